@@ -14,6 +14,7 @@ import structlog
 
 from orchestrator import condition_times, status
 from orchestrator.ansible.kubernetes import ClusterRunner
+from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller import logs, server
 from orchestrator.controller.announcements import Tell, announce_plan
@@ -83,12 +84,10 @@ def identity(environment: Mapping[str, str]) -> str:
     return environment.get("POD_NAME") or f"{socket.gethostname()}_{uuid.uuid4()}"
 
 
-def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> AnsibleFor:
-    """Return a factory that creates the Ansible runner for a CephCluster.
-
-    The callback `alone` returns False if another process may be working on the cluster.
-    The runner then gathers facts without starting Kubernetes Jobs.
-    """
+def runner_for(
+    settings: Settings, alone: Callable[[], bool] = lambda: True, visit: Visit | None = None
+) -> AnsibleFor:
+    """Return a factory that creates the Ansible runner for a CephCluster. See `ClusterRunner`."""
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
@@ -99,6 +98,7 @@ def runner_for(settings: Settings, alone: Callable[[], bool] = lambda: True) -> 
             on_progress=callbacks.on_progress,
             canceled=callbacks.canceled,
             alone=alone,
+            visit=visit,
             on_detection=callbacks.on_detection,
             settings=operator_settings.read(settings.environment),
             operator_namespace=settings.operator_namespace,

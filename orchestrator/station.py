@@ -1,6 +1,6 @@
 """Reconciles a CephCluster in Kubernetes once, from the command line, without the operator.
 
-The command takes the operator's Lease, so it never works at the same time as the operator. The
+A run takes the operator's Lease, so it never works at the same time as the operator. The
 cluster's spec, status and identity are stored in the API server. Only Ansible's artifacts are
 stored on the local machine.
 """
@@ -8,15 +8,17 @@ stored on the local machine.
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.app import Interruption, Workstation, create_recorder
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.manager import SETTINGS
 from orchestrator.controller.object_passes import NEXT_PART_SECONDS, ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
@@ -29,7 +31,7 @@ from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.objects import Children
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan, Reason, Step
+from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.operator import (
     AnsibleFor,
@@ -45,7 +47,14 @@ from orchestrator.reconcile import Result
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import annotate, key_of
-from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object, connect
+from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
+    CONFIG_MAP,
+    Connection,
+    ForbiddenError,
+    Object,
+    connect,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -114,7 +123,7 @@ REQUESTED = "orchestrator.ceph.io/requested"
 Commands for OSDs and for hosts update it, so that the operator reconciles the cluster.
 """
 
-RunnerFor = Callable[[Settings, Callable[[], bool]], AnsibleFor]
+RunnerFor = Callable[[Settings, Callable[[], bool], Visit], AnsibleFor]
 """The type of `operator.runner_for`."""
 
 
@@ -171,16 +180,6 @@ class Station(Workstation):
             if not one.ready
         )
 
-    def plan(self) -> tuple[Plan, Outcome | None]:
-        """Return the plan that `run()` would apply now.
-
-        While another process holds the operator's Lease, the disks are not scanned, because a
-        scan would disturb the Jobs of that process. The plan then uses the last known state
-        of the disks.
-        """
-        with _hold_lease_if_free(self.lease, self.managed.rights.token):
-            return Workstation.plan(self)
-
     def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
         """Run a playbook without taking the operator's Lease.
 
@@ -194,24 +193,18 @@ class Station(Workstation):
             )
         return outcome
 
-    def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
-        """Run all steps of the plan in Ansible's check mode.
-
-        This takes the operator's Lease, because check mode and real runs use the same pods.
-        """
-        with _hold_lease(self.lease, self.managed.rights.token):
-            return Workstation.rehearse(self)
-
 
 def build_station(
     settings: Settings,
     selection: Wanted,
     view: ProgressView,
     runner_for: RunnerFor,
+    on_job: Callable[[str], None] = lambda _name: None,
 ) -> Station:
     """Build the Station object, which runs CLI commands for a CephCluster in Kubernetes."""
     connection = connect(settings.kubeconfig)
     given = selection.object(connection, settings.namespace)
+    settings = _with_stored_settings(settings, connection)
     of_operator = operator_settings.read(settings.environment)
     raw = of_operator.applied(given)
     cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
@@ -225,6 +218,7 @@ def build_station(
         identity({}),  # not the pod's name: the command may run in the operator's pod
         times=settings.times,
     )
+    was_free, visit = _is_free(lease), Visit(lasts=lambda: not lease.held, announce=on_job)
     clusters = ManagedClusters(
         settings=settings,
         connection=connection,
@@ -232,7 +226,7 @@ def build_station(
         listeners=Listeners(
             on_step=recorder.on_step, ended=_ignore_outcome, on_progress=recorder.on_progress
         ),
-        ansible_for=runner_for(settings, lambda: lease.held),
+        ansible_for=runner_for(settings, lambda: was_free or lease.held, visit),
     )
     drivers = client_profiles(settings, connection)
     managed = clusters.managed(raw)
@@ -329,11 +323,17 @@ def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
         lease.release()
 
 
-@contextmanager
-def _hold_lease_if_free(lease: Lease, token: Token) -> Iterator[None]:
-    """Hold the operator's Lease inside a `with` statement, if the Lease is free.
+def _is_free(lease: Lease) -> bool:
+    try:
+        return not lease.holder()
+    except ForbiddenError:
+        return False
 
-    If another process holds the Lease, the body of the `with` statement still runs.
-    """
-    with _hold_lease(lease, token) if lease.confirm() else nullcontext():
-        yield
+
+def _with_stored_settings(settings: Settings, connection: Connection) -> Settings:
+    """Add the operator's settings, so that a command plans as the operator does."""
+    try:
+        stored = connection.get(CONFIG_MAP, settings.operator_namespace, SETTINGS) or {}
+    except ForbiddenError:
+        return settings
+    return replace(settings, environment={**(stored.get("data") or {}), **settings.environment})

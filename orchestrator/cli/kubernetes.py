@@ -78,7 +78,11 @@ def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> W
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.build_station(settings, wanted, view, composed.runner_for)
+    return stations.build_station(settings, wanted, view, composed.runner_for, _announce_job)
+
+
+def _announce_job(name: str) -> None:
+    click.echo(f"note: the Job {name} looks at the cluster, and is removed afterwards", err=True)
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:

@@ -8,6 +8,7 @@ import sys
 import time
 from collections.abc import Callable
 from contextlib import suppress
+from importlib.util import find_spec
 from typing import NoReturn
 
 import click
@@ -147,12 +148,11 @@ class _Session:
         """
         if sys.stdin.isatty():  # the user has confirmed the request, and not fewer copies
             self.station.world.review = consent.hold_steps
-        try:
-            with self._view.showing():
+        if not self._call.target.kubeconfig or find_spec("rados"):  # or only the operator can
+            with suppress(BusyError), self._view.showing():
                 return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)
-        except BusyError:
-            plan, facts = self._look()
-            return Result(plan=plan, facts=facts)
+        plan, facts = self._look()
+        return Result(plan=plan, facts=facts)
 
     def _is_over(self, result: Result) -> bool:
         if not self._call.wait or result.failed or _is_stuck(result.plan):

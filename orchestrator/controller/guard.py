@@ -84,7 +84,8 @@ class Guarded:
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         self.may()
-        self.sure()
+        if not check:
+            self.sure()
         return self._report_outcome(self.inner.apply(variables, check=check))
 
     def release(self, variables: Variables) -> Outcome:

@@ -10,6 +10,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
 
 from lab.kubernetes import demo
 from tests.integration.apiserver import drivers
+from tests.kubernetes import plugin, workstation
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 
@@ -97,10 +98,16 @@ def test_a_driver_finds_its_user_and_the_mons(built: Site):
 
 
 def test_rooks_tool_finds_the_cluster_in_the_operators_pod(built: Site):
-    """The command that `kubectl rook-ceph ceph fsid` runs in the operator's pod must work."""
-    conf = "--conf=/var/lib/rook/rook-ceph/rook-ceph.config"
-    said = built.kubectl("exec", demo.OPERATOR, "--", "ceph", "fsid", "--connect-timeout=10", conf)
-    assert said.strip() == built.status()["ceph"]["fsid"]
+    assert built.status()["ceph"]["fsid"] in plugin.call(built, "ceph fsid")
+
+
+def test_a_kubeconfig_is_enough_for_a_request(built: Site):
+    said = workstation.orchestrator(built, "osd drain 0 --yes")
+    until(lambda: not built.ceph("osd", "info", "0")["in"], 60, "the OSD is out")
+    workstation.orchestrator(built, "osd cancel 0 --yes --wait")
+
+    assert "the Job ceph-orchestrator-look-" in said
+    assert built.ceph("osd", "info", "0")["in"]
 
 
 def test_the_mons_are_behind_one_name(built: Site):

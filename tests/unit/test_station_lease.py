@@ -5,8 +5,8 @@ from orchestrator.controller.tokens import Token
 from tests.waiting import eventually
 
 
-def test_a_long_plan_renews_the_lease():
+def test_a_long_run_renews_the_lease():
     lease = Mock(times=Mock(retry=0.01))
-    with station._hold_lease_if_free(lease, Token()):
+    with station._hold_lease(lease, Token()):
         eventually(lambda: lease.confirm.call_count > 3)
     lease.release.assert_called_once()

@@ -152,7 +152,7 @@ class Disks:
         while True:
             pods = [pod for pod in self._pods() if pod["metadata"]["name"] in pod_names]
             if not any(map(_is_starting, pods)) or time.monotonic() >= until or self._canceled():
-                return sum(map(_is_running, pods)) == len(pod_names)
+                return sum(map(is_running, pods)) == len(pod_names)
             time.sleep(PAUSE_SECONDS)
 
     def sweep(self) -> None:
@@ -304,7 +304,7 @@ def _ready_pods(pods: Iterable[Raw], uids: Mapping[HostName, str]) -> dict[HostN
     return {
         node: str(pod["metadata"]["name"])
         for node, pod in _pods_by_node(pods, uids)
-        if _is_running(pod) or mon_folders.parse_pod_report(pod) is not None
+        if is_running(pod) or mon_folders.parse_pod_report(pod) is not None
     }
 
 
@@ -335,7 +335,7 @@ def _is_starting(pod: Raw) -> bool:
     return bool(reasons) and reasons <= {"ContainerCreating", "PodInitializing"}
 
 
-def _is_running(pod: Raw) -> bool:
+def is_running(pod: Raw) -> bool:
     """Return whether the pod's container is running and the pod isn't being deleted.
 
     Ansible tasks can run only in such a pod.

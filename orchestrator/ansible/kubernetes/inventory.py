@@ -41,7 +41,10 @@ def step_inventory(
     targets: dict[str, dict[str, Any]] = {str(name): {} for name in variables.targets}
     return {
         "all": {
-            "hosts": {**named, str(OPERATOR): local_connection_variables()},
+            "hosts": {
+                **named,
+                str(OPERATOR): connection_variables(cluster, pods.get(OPERATOR, "")),
+            },
             "vars": {
                 "daemon_supervisor": "kubernetes",
                 "daemon_cluster": cluster,
@@ -51,6 +54,13 @@ def step_inventory(
             "children": {TARGETS: {"hosts": targets}},
         }
     }
+
+
+def without_kubectl(inventory: dict[str, Any]) -> None:
+    """Let the hosts that are pods use our own connection, which a workstation always has."""
+    for host in inventory["all"]["hosts"].values():
+        if "ansible_kubectl_pod" in host:
+            host["ansible_connection"] = "ceph_orchestrator.ceph.pod"
 
 
 def connection_variables(cluster: Mapping[str, Any], pod: str) -> dict[str, Any]:

@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import asdict, replace
+from functools import cached_property
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +25,7 @@ from orchestrator.ansible.kubernetes import (
     reports,
 )
 from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.jobs import Purpose
@@ -30,6 +33,7 @@ from orchestrator.ansible.kubernetes.looking import Looker, LookError
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
+from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
@@ -42,7 +46,7 @@ from orchestrator.ansible.run import (
     silent_callbacks,
 )
 from orchestrator.model.facts import NO_RESTARTS, Restarts
-from orchestrator.model.formats.raw import Raw
+from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
@@ -86,8 +90,10 @@ class ClusterRunner:
     Its callbacks include:
 
     - `cluster()`: returns the current CephCluster object
-    - `alone()`: returns False if another process may be using the cluster's Jobs. Facts are
-      then gathered without Jobs.
+    - `alone()`: returns False if an operator works on the cluster. Its last disk scans are
+      then used.
+
+    A command of a user also gives its `visit`.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -103,7 +109,9 @@ class ClusterRunner:
         on_detection: Callable[[], None] = lambda: None,
         settings: OperatorSettings = nodes.USUAL,
         operator_namespace: str = "",
+        visit: Visit | None = None,
     ) -> None:
+        self._visit, self._is_outside = visit, kubeconfig is not None
         self._cluster, self._settings = cluster, settings
         self._operator_namespace = operator_namespace
         self._alone = alone
@@ -115,6 +123,8 @@ class ClusterRunner:
             IN_PROCESS: "1",
             SECONDS: str(settings.command_seconds),
         }
+        if operator_namespace:
+            environment["POD_NAMESPACE"] = operator_namespace
         if kubeconfig:
             environment["K8S_AUTH_KUBECONFIG"] = str(kubeconfig.resolve())
         self._looker = Looker(home, environment)
@@ -130,7 +140,12 @@ class ClusterRunner:
         self._disks = Disks(
             lambda: self._api, self._cluster_object, canceled, settings, lambda: self._discovery_api
         )
-        self._images = Detector(lambda: self._api, self._cluster_object, canceled, on_detection)
+        self._images = Detector(
+            lambda: self._api,
+            self._cluster_object,
+            canceled,
+            lambda: None if self._visits else on_detection(),
+        )
 
     def members(self) -> tuple[Member, ...]:
         return tuple(node.member for node in self._nodes())
@@ -304,13 +319,16 @@ class ClusterRunner:
         *,
         check: bool = False,
     ) -> Outcome:
+        is_request = self._visits and _is_request(variables)
         overlay = inventory.step_inventory(
             variables,
             read_affinity.remove_if_unsafe(self._cluster_object(), self._images.found().version),
-            pods,
+            {**pods, inventory.OPERATOR: self._pod_for_ceph()} if is_request else pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
         )
+        if self._visits:
+            inventory.without_kubectl(overlay)
         order = Order(
             playbook=variables.playbook,
             extra=inventory.extra_variables(variables, [str(name) for name in pods]),
@@ -392,8 +410,11 @@ class ClusterRunner:
         ready = reports.ready_nodes(all_nodes)
         digests = manifest_secrets.digests(self._secrets())
         image = self._images.found() if self._alone() else self._images.presumed()
+        pod = self._pod_for_ceph()
+        place = {"pod": pod, "container": inventory.CONTAINER}
         answer = self._looker.look(
             {
+                "pod": {**place, "namespace": self._api.namespace} if pod else None,
                 "cluster": read_affinity.remove_if_unsafe(self._cluster_object(), image.version),
                 "nodes": {
                     str(node.member.name): {
@@ -413,6 +434,29 @@ class ClusterRunner:
             canceled or self._canceled,
         )
         return {**answer, "digests": digests}
+
+    def _pod_for_ceph(self) -> str:
+        """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
+        if not (self._visits and self._is_outside and self._api.secret(mon_objects.SECRET)):
+            return ""
+        raw = self._cluster()  # the spec of a preview may name an image that does not exist
+        running = text_at(raw, "status", "version", "image")
+        image = running or text_at(raw, "spec", "cephVersion", "image")
+        try:
+            return self._client_pod.name(self._cluster_object(), image)
+        except StoreError:
+            if not find_spec("rados"):
+                raise
+        self._is_outside = False
+        return ""
+
+    @cached_property
+    def _client_pod(self) -> ClientPod:
+        return ClientPod(self._api, self._canceled)
+
+    @property
+    def _visits(self) -> bool:
+        return bool(self._visit and self._visit.lasts())
 
     def _nodes_to_rescan(
         self, all_nodes: Sequence[nodes.Node], outcome: Outcome, *, asked: bool
@@ -473,7 +517,10 @@ class ClusterRunner:
 
     @property
     def _api(self) -> Api:
-        return Api(self._connection, str(self._cluster_object()["metadata"]["namespace"]))
+        namespace = str(self._cluster_object()["metadata"]["namespace"])
+        if self._visit and self._visit.lasts():
+            return VisitorApi(self._connection, namespace, self._visit)
+        return Api(self._connection, namespace)
 
     def _cluster_object(self) -> dict[str, Any]:
         """Return the CephCluster object without its status.
@@ -495,3 +542,10 @@ class ClusterRunner:
 
 def _needs_osd_sizes(cluster: Raw) -> bool:
     return bool((cluster["spec"].get("storage") or {}).get("allowOsdCrushWeightUpdate"))
+
+
+def _is_request(variables: Variables) -> bool:
+    """Return whether a run only gives orders to Ceph, and so needs no API server."""
+    work = ("retirement_units", "retirement_deployments")
+    has_work = any(host.get(name) for host in variables.hosts.values() for name in work)
+    return variables.playbook == "retirement.yml" and not has_work

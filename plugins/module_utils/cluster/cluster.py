@@ -8,8 +8,6 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ansible.module_utils.basic import env_fallback
-
 from ..ceph.ceph_client import CephClient, CephError
 from ..mon import own_mon
 
@@ -24,10 +22,17 @@ MON_KEYRING = "/etc/ceph/ceph.mon.keyring"
 
 SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 
+
+def _from_environment(name: str) -> str:
+    from ansible.module_utils.basic import env_fallback  # noqa: PLC0415 - views run without Ansible
+
+    return str(env_fallback(name))
+
+
 # Options of every module that talks to the cluster; doc_fragments/cluster.py documents them.
 ARGUMENTS: dict[str, dict[str, Any]] = {
     "fsid": {"type": "str", "default": ""},
-    "timeout": {"type": "float", "default": 15.0, "fallback": (env_fallback, [SECONDS])},
+    "timeout": {"type": "float", "default": 15.0, "fallback": (_from_environment, [SECONDS])},
 }
 
 

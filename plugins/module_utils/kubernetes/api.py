@@ -309,13 +309,23 @@ def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
 
 
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
-    """Connect to the API server.
+    client = plain_client()
+    import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed
+
+    try:
+        return kubernetes.dynamic.DynamicClient(client, cache_file=_NO_CACHE)
+    except Exception as error:
+        raise KubernetesError(f"the API server cannot be reached: {error}") from error
+
+
+def plain_client() -> Any:  # noqa: ANN401 - the client's own
+    """Return an ApiClient.
 
     If an environment variable has the path of a kubeconfig file, use that file. Otherwise
     use the pod's service account.
     """
     try:
-        import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed
+        import kubernetes  # noqa: PLC0415 - only where it is needed
     except ImportError:
         raise KubernetesError(
             "Python's client of Kubernetes is missing: install the package kubernetes"
@@ -329,10 +339,10 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
         else:
             library.config.load_incluster_config(client_configuration=settings)
         client = library.client.ApiClient(settings)
-        client.rest_client.request = with_timeout(client.rest_client.request)
-        return library.dynamic.DynamicClient(client, cache_file=_NO_CACHE)
     except Exception as error:
         raise KubernetesError(f"the API server cannot be reached: {error}") from error
+    client.rest_client.request = with_timeout(client.rest_client.request)
+    return client
 
 
 def with_timeout(request: Callable[..., Any]) -> Callable[..., Any]:

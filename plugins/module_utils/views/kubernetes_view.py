@@ -37,7 +37,7 @@ from ..kubernetes.pods import services as kubernetes_services
 from ..kubernetes.volumes import claim_report as kubernetes_claim_report
 from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
 from ..mon import monmap
-from . import cluster_view
+from . import cluster_view, in_pod
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -82,7 +82,7 @@ class Objects:
 
     @cached_property
     def budgets(self) -> Mapping[str, Object]:
-        found = self.api.list("PodDisruptionBudget", self._cluster_selector)
+        found = self.api.list("PodDisruptionBudget")  # Rook's have no labels
         return {one["metadata"]["name"]: one for one in found}
 
     @cached_property
@@ -208,11 +208,11 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     `cluster` is None if the mons have no quorum.
 
     To query only Ceph and not Kubernetes, pass the mons' Secret and ConfigMap in
-    `parameters["stored"]`. `hosts` is then empty.
+    `parameters["stored"]`. `hosts` is then empty. With `parameters["pod"]`, Ceph is queried there.
     """
     if "stored" in parameters:
         stored = kubernetes_client_conf.Stored(parameters["stored"])
-        return {"hosts": {}, "cluster": _query_cluster(stored, parameters)[2].cluster}
+        return {"hosts": {}, **vars(_query_cluster(stored, parameters)[2])}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     claimed = bucket_claims.claimed(api, cluster.namespace)
@@ -290,12 +290,20 @@ def _query_cluster(
     has_mons = found.mons or kubernetes_client_conf.deployed_mons(api).mons
     if not (identity.fsid and identity.user_key and has_mons):
         return identity, found, Asked()
+    if parameters.get("pod"):
+        given = {
+            **parameters,
+            "pod": None,
+            "stored": kubernetes_client_conf.objects_for_client(api),
+        }
+        answer = in_pod.call(parameters["pod"], "views.kubernetes_view", given)
+        return identity, found, Asked(answer["cluster"], answer["monmap_age"])
     waiting = cluster_view.Waiting(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
         thorough=bool(parameters.get("thorough")),
-        claimed=parameters.get("claimed") or (),
+        claimed=[tuple(names) for names in parameters.get("claimed") or ()],
     )
     digests = (parameters.get("digests") or {}).values()
     hidden = [one for keys in digests for one in keys.values()]

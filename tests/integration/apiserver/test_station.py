@@ -29,7 +29,7 @@ def orchestrator(
 ):
     """Return a function that runs `orchestrator`, with simulated hosts instead of nodes."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(composition, "runner_for", lambda _settings, _alone: site.runners)
+    monkeypatch.setattr(composition, "runner_for", lambda *_arguments: site.runners)
     always = ["--kubeconfig", str(control_plane.kubeconfig), "--namespace", site.namespace]
     always += ["--operator-namespace", site.namespace]
 

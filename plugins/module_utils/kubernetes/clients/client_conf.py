@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
     from ..api import Api
 
+_MONS = "app=rook-ceph-mon"
 _VARIABLE = "CEPH_CONF"
 _TOOLS = "CEPH_ORCHESTRATOR_TOOLS_DIR"
 """The environment variable that says in which folder Rook's tools look for Ceph's config."""
@@ -86,9 +87,20 @@ class Stored:
         return found if isinstance(found, dict) else None
 
     def list(self, kind: str, selector: str = "") -> list[dict[str, Any]]:
-        """Always return an empty list. This class supports only lookups by name, with `get`."""
-        del kind, selector
-        return []
+        """Return the objects under the name of the kind. The caller has selected them."""
+        del selector
+        return list(self.objects.get(kind, ()))
+
+
+def objects_for_client(api: Api | Stored) -> dict[str, Any]:
+    """Return what a `Stored` needs for `load_and_write_conf`."""
+    named = (
+        ("Secret", kubernetes_identity.MON),
+        ("Secret", kubernetes_identity.CREDENTIALS),
+        ("ConfigMap", kubernetes_identity.ENDPOINTS),
+    )
+    objects = {f"{kind}/{name}": api.get(kind, name) for kind, name in named}
+    return {**objects, "Deployment": api.list("Deployment", _MONS)}
 
 
 def load_and_write_conf(
@@ -125,4 +137,4 @@ def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
 
 
 def deployed_mons(api: Api | Stored) -> kubernetes_identity.MonMap:
-    return kubernetes_identity.recover_mon_map(api.list("Deployment", "app=rook-ceph-mon"))
+    return kubernetes_identity.recover_mon_map(api.list("Deployment", _MONS))

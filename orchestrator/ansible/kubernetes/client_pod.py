@@ -1,0 +1,81 @@
+"""The pod in which a command on a workstation talks to Ceph. It has no privileges and no token."""
+
+import time
+import weakref
+from collections.abc import Callable
+from contextlib import suppress
+
+from orchestrator.ansible.kubernetes import jobs
+from orchestrator.ansible.kubernetes.api import PAUSE_SECONDS, Api, Object
+from orchestrator.ansible.kubernetes.disks import START_SECONDS, is_running
+from orchestrator.model.formats.raw import Raw
+from orchestrator.stores import StoreError
+
+NAME = "client"
+_SELECTOR = f"app={NAME}"
+_HOME = "/tmp"  # noqa: S108 - a volume of this pod alone
+_USER = 2016
+_PURPOSE = jobs.Purpose(
+    template=f"{NAME}-{{}}", labels={"app": NAME}, key="cmd-reporter", beside=("all", "mon")
+)
+
+
+class ClientPod:
+    """Starts the pod when it is first needed, and removes it when the program ends."""
+
+    def __init__(self, api: Api, canceled: Callable[[], bool]) -> None:
+        self._api, self._canceled = api, canceled
+        weakref.finalize(self, _remove, api)
+
+    def name(self, cluster: Raw, image: str) -> str:
+        """Return the running pod. A long command outlives a pod, and then gets another one."""
+        if running := self._running():
+            return running
+        _remove(self._api)
+        self._api.create_job(job(cluster, image), 0)
+        until = time.monotonic() + START_SECONDS
+        while time.monotonic() < until and not self._canceled():
+            time.sleep(PAUSE_SECONDS)
+            if running := self._running():
+                return running
+        raise StoreError(
+            f"no pod with the image {image} has started, to ask Ceph in; "
+            f"`kubectl --namespace {self._api.namespace} get events` says why"
+        )
+
+    def _running(self) -> str:
+        pods = filter(is_running, self._api.pods(_SELECTOR))
+        return next((str(pod["metadata"]["name"]) for pod in pods), "")
+
+
+def job(cluster: Raw, image: str) -> Object:
+    """Return a Job like that of a disk scan, but for any node, and without access to it."""
+    body = jobs.job(cluster, "any", _PURPOSE)
+    body["metadata"]["name"] = NAME
+    pod = body["spec"]["template"]["spec"]
+    del pod["nodeSelector"], pod["containers"][0]["envFrom"]
+    pod |= {
+        "automountServiceAccountToken": False,
+        "volumes": [{"name": "home", "emptyDir": {"medium": "Memory"}}],  # it holds the admin's key
+    }
+    pod["containers"][0] |= {
+        "image": image,
+        "command": ["sh", "-c", f"trap 'exit 0' TERM; sleep {jobs.DEADLINE_SECONDS} & wait"],
+        "workingDir": _HOME,
+        "env": [
+            {"name": "HOME", "value": _HOME},
+            {"name": "CEPH_CONF", "value": f"{_HOME}/ceph/ceph.conf"},
+        ],
+        "securityContext": {
+            "runAsUser": _USER,
+            "allowPrivilegeEscalation": False,
+            "capabilities": {"drop": ["ALL"]},
+        },
+        "volumeMounts": [{"name": "home", "mountPath": _HOME}],
+    }
+    return body
+
+
+def _remove(api: Api) -> None:
+    with suppress(StoreError):  # the Job has a deadline
+        api.delete_job(NAME)

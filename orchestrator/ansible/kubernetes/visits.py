@@ -1,0 +1,89 @@
+"""Lets a command look at a cluster whose Lease it does not hold, and leave nothing behind.
+
+The cluster may belong to an operator, even to Rook's. So the command's Jobs get names and labels
+of their own, and what it would note in ConfigMaps stays in memory.
+"""
+
+import re
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+from orchestrator.ansible.kubernetes.api import Api, Object
+
+APP = "ceph-orchestrator-look"
+_SELECTING = ("app", "rook_cluster")
+"""The labels by which both operators find their Jobs."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Visit:
+    """One command of a user.
+
+    - `lasts`: returns False while the command holds the Lease, and so works as the operator does
+    - `announce`: receives the name of each Job before it is created
+    - `jobs`: our name for each name that the operator would use
+    """
+
+    lasts: Callable[[], bool]
+    announce: Callable[[str], None]
+    name: str = field(default_factory=lambda: f"{APP}-{uuid.uuid4().hex[:6]}")
+    jobs: dict[str, str] = field(default_factory=dict)
+    config_maps: dict[str, Object] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class VisitorApi(Api):
+    """An `Api` that sees and deletes only the Jobs and pods of one visit."""
+
+    visit: Visit
+
+    def pods(self, selector: str) -> list[Object]:
+        return super().pods(self._own_selector(selector))
+
+    def jobs(self, selector: str) -> list[Object]:
+        return super().jobs(self._own_selector(selector))
+
+    def create_job(
+        self, body: Object, seconds: float, canceled: Callable[[], bool] = lambda: False
+    ) -> Object:
+        own_name = f"{self.visit.name}-{uuid.uuid4().hex[:6]}"
+        self.visit.jobs[body["metadata"]["name"]] = own_name
+        self.visit.announce(own_name)
+        job = self._relabelled(body)
+        job["metadata"]["name"] = own_name
+        template = self._relabelled(body["spec"]["template"])
+        # Kubernetes cleans up if the command is killed.
+        job["spec"] = {**body["spec"], "template": template, "ttlSecondsAfterFinished": 60}
+        return super().create_job(job, seconds, canceled)
+
+    def delete_job(self, name: str) -> None:
+        own_name = self.visit.jobs.get(name, name)
+        if own_name.startswith(self.visit.name):
+            super().delete_job(own_name)
+
+    def config_maps(self, selector: str) -> list[Object]:
+        """Return the stored ConfigMaps and our own. `selector` may have only terms with `=`."""
+        stored = {body["metadata"]["name"]: body for body in super().config_maps(selector)}
+        terms = {tuple(term.split("=")) for term in selector.split(",")}
+        every = (stored | self.visit.config_maps).values()
+        return [body for body in every if terms <= body["metadata"]["labels"].items()]
+
+    def config_map(self, name: str) -> Object | None:
+        return self.visit.config_maps.get(name) or super().config_map(name)
+
+    def put_config_map(self, body: Object) -> None:
+        self.visit.config_maps[body["metadata"]["name"]] = body
+
+    def delete_config_map(self, name: str) -> None:
+        self.visit.config_maps.pop(name, None)
+
+    def _own_selector(self, selector: str) -> str:
+        return re.sub(rf"(^|,)({'|'.join(_SELECTING)})\b", rf"\1{self.visit.name}/\2", selector)
+
+    def _relabelled(self, body: Object) -> Object:
+        labels = {
+            f"{self.visit.name}/{key}" if key in _SELECTING else key: value
+            for key, value in body["metadata"]["labels"].items()
+        }
+        return {**body, "metadata": {**body["metadata"], "labels": {**labels, "app": APP}}}

@@ -1,0 +1,46 @@
+"""Runs a program of `module_utils` in a pod with Ceph's image.
+
+A workstation needs that to ask Ceph: it may lack librados, and a route to the mons.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import zipfile
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..kubernetes import api, pod_commands
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_SOURCES = Path(__file__).parents[1]
+_UNPACK = "cat > code.zip && python3 -m zipfile -e code.zip ."
+
+
+def call(place: Mapping[str, str], program: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """Give JSON to the program, and return its JSON. `place` has namespace, pod and container."""
+    _output(place, _UNPACK, _packed_sources())
+    script = f"python3 -m {_SOURCES.name}.{program}"
+    answer: dict[str, Any] = json.loads(_output(place, script, json.dumps(parameters).encode()))
+    if answer.get("error"):
+        raise api.KubernetesError(answer["error"])
+    return answer
+
+
+def _output(place: Mapping[str, str], script: str, stdin: bytes) -> bytes:
+    ended = pod_commands.run(**place, script=script, stdin=stdin)
+    if ended.code:
+        why = ended.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+        raise api.KubernetesError(f"exit code {ended.code} in the pod {place['pod']}: {why}")
+    return ended.stdout
+
+
+def _packed_sources() -> bytes:
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
+        for path in _SOURCES.rglob("*.py"):
+            archive.writestr(str(path.relative_to(_SOURCES.parent)), path.read_bytes())
+    return packed.getvalue()

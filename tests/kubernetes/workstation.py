@@ -1,0 +1,36 @@
+"""Runs the command line as on a laptop: without kubectl, librados or a route to Services."""
+
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from tests.kubernetes.site import LONGEST, Site, until
+
+
+def orchestrator(site: Site, line: str, codes: tuple[int, ...] = (0,)) -> str:
+    program = Path(sys.executable).with_name("orchestrator")
+    with tempfile.TemporaryDirectory() as state:
+        done = subprocess.run(
+            [program, *line.split(), "--kubeconfig", site.kubeconfig],
+            env={**os.environ, "XDG_STATE_HOME": state, "PATH": os.defpath},
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=LONGEST,
+            check=False,
+        )
+    assert done.returncode in codes, done.stdout
+    until(
+        lambda: not site.names("jobs,pods", "app=ceph-orchestrator-look"), 10, "its pods are gone"
+    )
+    return done.stdout
+
+
+def all_objects(site: Site) -> dict[str, Any]:
+    """Return each object of the namespace but Events. Kubernetes itself writes those."""
+    listed = site.kubectl("api-resources", "--namespaced", "--verbs=list", "--output=name").split()
+    kinds = ",".join(kind for kind in listed if not kind.startswith("events"))
+    return {f"{body['kind']}/{body['metadata']['name']}": body for body in site.get(kinds)["items"]}
