@@ -5,26 +5,31 @@ what only this operator has is taken away. Then the operator starts, as after Ro
 """
 
 import json
+import re
 from typing import Any
 
 import pytest
 
 from handbook.shown import Block, blocks
-from lab.kubernetes import demo
+from lab.kubernetes import demo, operator_image
 from tests import shown
 from tests.contract.paths import ROOT
-from tests.kubernetes import rook, served
+from tests.kubernetes import rook, served, workstation
 from tests.kubernetes.site import Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
 GUIDE = ROOT / "docs" / "from-rook.md"
-STOP_ROOK, AWAIT_TAKE_OVER, GIVE_BACK = (one for one in blocks(GUIDE) if one.run == "nodes")
+KEEP_SETTINGS, STOP_ROOK, DEPLOY, AWAIT_TAKE_OVER, GIVE_BACK = (
+    one for one in blocks(GUIDE) if one.run == "nodes"
+)
 APPS = [f"rook-ceph-{kind}" for kind in ("mon", "mgr", "osd", "mds", "rgw", "crashcollector")]
 KINDS = f"app in ({','.join(APPS)})"
 RECORD = f"{rook.OURS}record"
 SECRETS = ("rook-ceph-mon", "rook-ceph-mons-keyring", "rook-ceph-admin-keyring", "rook-ceph-config")
 DRIVER = "csi-rbdplugin-provisioner"
+INTERVAL = "ROOK_MON_HEALTHCHECK_INTERVAL"
+READING = ("plan", "devices", "status", "upgrade status", "osd drain 0 --check")
 NOTES = ("ceph-orchestrator-devices", "rook-ceph-detect-version")
 
 
@@ -40,6 +45,8 @@ def rooks(built: Site, before: dict[str, Any]) -> None:
     served.until_ready(built, *served.SERVED)
     before["fsid"] = built.ceph("status")["fsid"]
     add_driver_of_old_rook(built)
+    built.kubectl("set", "env", demo.OPERATOR, f"{INTERVAL}=44s", "ROOK_LOG_LEVEL=ERROR")
+    follow_guide(built, KEEP_SETTINGS)
     follow_guide(built, STOP_ROOK)
     rewrite(built, before["fsid"])
     for name in built.names("deployments", KINDS):
@@ -48,10 +55,26 @@ def rooks(built: Site, before: dict[str, Any]) -> None:
     until(lambda: healthy(built), 240, "Rook's cluster is healthy")
     before |= look(built)
     before["mons"] = built.get("configmap/rook-ceph-mon-endpoints")["data"]
-    deploy_operator(built)
+    before["read"] = read_from_a_workstation(built)
+    follow_guide(built, DEPLOY)
     until(lambda: all(records(built)), 600, "every Deployment is noted as kept")
     until(lambda: converged(built), 300, "the operator found nothing left to do")
     follow_guide(built, AWAIT_TAKE_OVER)
+
+
+def read_from_a_workstation(site: Site) -> dict[str, tuple[str, list[str]]]:
+    """Return the output of each command that only reads, and the objects that it has changed."""
+    job = "rook-ceph-osd-prepare-node-1"  # Rook keeps its finished Jobs
+    site.kubectl("create", "job", job, "--image", operator_image.CEPH, "--", "true")
+    site.kubectl("label", "job", job, "app=rook-ceph-osd-prepare", "rook_cluster=rook-ceph")
+    site.kubectl("wait", "job", job, "--for=condition=Complete", "--timeout=100s")
+    results = {}
+    for line in READING:
+        old = workstation.all_objects(site)
+        said = workstation.orchestrator(site, line, codes=(0, 10))
+        new = workstation.all_objects(site)
+        results[line] = said, [name for name in old | new if old.get(name) != new.get(name)]
+    return results
 
 
 def add_driver_of_old_rook(site: Site) -> None:
@@ -157,6 +180,24 @@ def test_it_is_recognised_and_no_pod_starts_again(built: Site, before: dict[str,
     status = built.get("cephcluster/rook-ceph")["status"]
     assert (status["ceph"]["fsid"], status["phase"]) == (before["fsid"], "Ready")
     assert built.ceph("status")["fsid"] == before["fsid"]
+
+
+@pytest.mark.parametrize("line", READING)
+def test_a_command_that_reads_changes_no_object(before: dict[str, Any], line: str) -> None:
+    _, changed = before["read"][line]
+    assert changed == []
+
+
+def test_the_plan_before_the_move_tells_the_truth(before: dict[str, Any]) -> None:
+    plan, devices = (before["read"][line][0] for line in ("plan", "devices"))
+    assert "lab-disk-a" in devices
+    assert "it is taken over; no restart" in plan, plan
+    assert not re.search(r"  (create +(crash|csi)|prepare|restart) |: missing", plan), plan
+
+
+def test_the_settings_stay_and_the_config_map_wins_as_with_rook(built: Site) -> None:
+    names = (INTERVAL, "ROOK_LOG_LEVEL")
+    assert built.kubectl("exec", demo.OPERATOR, "--", "printenv", *names).split() == ["44s", "INFO"]
 
 
 def test_the_drivers_of_an_old_rook_stay(built: Site) -> None:
