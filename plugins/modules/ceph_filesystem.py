@@ -111,6 +111,8 @@ commands:
 
 import errno
 import time
+from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -128,6 +130,7 @@ if TYPE_CHECKING:
     from ..module_utils.ceph.ceph_client import CephClient
 
 _PAUSE_SECONDS = 0.5
+_MGR_TRIES = 10
 _GROUP = "fs subvolumegroup create"
 
 _FILESYSTEM: dict[str, dict[str, Any]] = {
@@ -275,9 +278,26 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
         time.sleep(_PAUSE_SECONDS)
     if "volumes" in failed_modules.in_map(client.command("mgr dump")):
         return  # only CSI needs the group
-    groups = client.command("fs subvolumegroup ls", target="mgr", vol_name=name) or ()
+    groups = _list_groups(client, name) or ()
     if not any(group["name"] == "csi" for group in groups):  # or it would lose owner and mode
         client.command(_GROUP, target="mgr", vol_name=name, group_name="csi")
+
+
+def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
+    """A filesystem that goes down evicts the mgr. That keeps its dead session while it is asked."""
+    ask = partial(client.command, "fs subvolumegroup ls", target="mgr", vol_name=name)
+    try:
+        return ask()
+    except CephError as error:
+        if error.errno != errno.ESHUTDOWN:
+            raise
+    client.command("mgr fail")
+    for _ in range(_MGR_TRIES):
+        with suppress(CephError):
+            client.reconnect()
+            return ask()
+        time.sleep(4 * _PAUSE_SECONDS)
+    return ask()
 
 
 def main() -> None:

@@ -53,6 +53,17 @@ def test_a_lost_answer_does_not_end_the_wait_for_an_mds(run, ceph):
     assert ceph.connections == 2
 
 
+@pytest.mark.parametrize(("code", "fails_over"), [(errno.ESHUTDOWN, True), (errno.EACCES, False)])
+def test_only_a_mgr_that_was_evicted_is_replaced(run, ceph, code, fails_over):
+    ceph.answers["fs subvolumegroup ls"] = [Answer(CephError(code, "opendir")), Answer([])]
+    ceph.answers["mgr fail"] = ""
+
+    result = run(ceph_filesystem, filesystems=[FILES])
+
+    assert ("failed" not in result) is fails_over
+    assert sent(ceph) == [("mgr fail", {})] * fails_over
+
+
 def test_a_new_filesystem_is_made_on_its_pools(run, ceph):
     def create(**_given):
         ceph.answers["fs dump"] = {"filesystems": [fs_map()]}
