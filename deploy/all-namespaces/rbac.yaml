@@ -27,7 +27,7 @@ subjects:
     name: rook-ceph-system
     namespace: rook-ceph
 ---
-# The Role of ../rbac/operator.yaml. It counts only in a namespace that binds it, as Rook's chart rook-ceph-cluster does.
+# The Role of ../rbac/operator.yaml. It counts only where it is bound, as by the chart rook-ceph-cluster.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
