@@ -264,6 +264,7 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
         "record": kubernetes_cluster.record(deployment),
         "drifted": [
             *_edit_messages(deployment, edited),
+            *_lost_owner(snapshot, deployment),
             *_shared_object_drift(snapshot, kind, name),
             *_supporting_object_drift(snapshot, str(notes.get(kubernetes_cluster.BESIDE) or "")),
         ],
@@ -473,6 +474,13 @@ def _edit_messages(deployment: Mapping[str, Any], edited_paths: list[str]) -> li
         if edited_paths
         else []
     )
+
+
+def _lost_owner(snapshot: Known, deployment: Mapping[str, Any]) -> Iterator[str]:
+    """`kubectl rook-ceph restore-deleted` removes the owners, and the operator must set them."""
+    metadata, is_ours = deployment["metadata"], kubernetes_cluster.record(deployment)
+    if snapshot.cluster.uid and is_ours and not metadata.get("ownerReferences"):
+        yield f"Deployment {metadata['name']} has no owner"
 
 
 def _lost_keyrings(snapshot: Known, kind: str, name: str) -> list[str]:
