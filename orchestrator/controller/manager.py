@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from orchestrator.controller import object_changes
+from orchestrator.controller import new_kinds, object_changes
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
@@ -130,6 +130,7 @@ class Manager:
     lanes: dict[str, ObjectLane] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
+    _stopped: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def __post_init__(self) -> None:
@@ -147,12 +148,15 @@ class Manager:
         self.worker.start()
         for informer in self.informers:
             informer.start()
+        given = (self.inputs.connection, self._on_drivers, self._stopped)
+        threading.Thread(target=new_kinds.watch, args=given, name="new-kinds", daemon=True).start()
 
     def stop(self, reason: str) -> bool:
         """Cancel all reconcile passes and stop all threads.
 
         Returns whether all threads ended before their timeout.
         """
+        self._stopped.set()
         self.queue.close()
         with self._lock:
             managed_clusters = tuple(self.managed_clusters.values())
@@ -332,6 +336,10 @@ class Manager:
         del change, raw
         for key in tuple(self.managed_clusters):
             self.queue.wake(key, NODE_SECONDS)
+
+    def _on_drivers(self) -> None:
+        for key in tuple(self.managed_clusters):
+            self.queue.wake(key, 0)
 
     def _on_discovery(self, change: News, raw: Raw) -> None:
         """Queue a reconcile pass for all clusters, because the disks of a node have changed.

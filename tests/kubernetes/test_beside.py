@@ -68,8 +68,7 @@ def test_the_drivers_operator_gets_the_mons_and_the_secrets(built: Site):
     apply(built, *(drivers.definition(kind, spec) for kind, spec in drivers.SPECS.items()))
     crds = [f"crd/{kind.name.lower()}s.csi.ceph.io" for kind in drivers.SPECS]
     built.kubectl("wait", "--for=condition=Established", *crds)
-    built.kubectl("label", "--overwrite", demo.NAME, "drivers=installed")  # it wakes the operator
-    until(lambda: held(built, "cephconnections") != {}, 120, "the drivers' operator knows the mons")
+    until(lambda: held(built, "cephconnections") != {}, 30, "the drivers' operator knows the mons")
     services = built.get("services", "--selector", "app=rook-ceph-mon")["items"]
     mons = sorted(f"{one['spec']['clusterIP']}:6789" for one in services)
     assert sorted(held(built, "cephconnections")["monitors"]) == mons
