@@ -38,6 +38,10 @@ def until_operator_is_back(site: Site) -> None:
     until(lambda: site.passes(result="converged") > 0, 120, "the new operator has converged")
 
 
+def uuids(site: Site) -> set[str]:
+    return {osd["uuid"] for osd in site.ceph("osd", "dump")["osds"]}
+
+
 def osds_up(site: Site) -> dict[int, bool]:
     return {osd["osd"]: bool(osd["up"]) for osd in site.ceph("osd", "dump")["osds"]}
 
@@ -93,7 +97,7 @@ def test_a_deleted_object_is_restored_without_a_restart(built: Site, kind: str, 
 
 
 def test_only_a_dead_osd_is_purged(built: Site):
-    before = osds_up(built)
+    before, dead = uuids(built), built.ceph("osd", "info", "1")["uuid"]
     with pytest.raises(LabError, match=r"osd\.1 is up"):
         plugin.call(built, "rook purge-osd 1")
     ruin = "blkdiscard --force /var/lib/ceph/osd/ceph-1/block"
@@ -103,8 +107,8 @@ def test_only_a_dead_osd_is_purged(built: Site):
 
     plugin.call(built, "rook purge-osd 1")
 
-    assert osds_up(built).keys() == before.keys() - {1}
-    assert built.names("deployments", "ceph-osd-id=1") == []
+    assert before - uuids(built) == {dead}  # its disk is blank, and may be a new OSD already
+    assert dead not in str(built.get("deployments"))
     built.toolbox("ceph", "crash", "archive-all")
 
 
