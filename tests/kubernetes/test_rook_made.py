@@ -274,6 +274,7 @@ def test_subvolumes_hold_a_filesystem_that_was_not_taken_over(built: Site) -> No
     assert built.names("deployments", "app=rook-ceph-mds")
     # With its tag the filesystem is ours again, and the next test can delete it.
     built.toolbox("ceph", "osd", "pool", "application", "set", *tag, "CephFilesystem=files")
+    built.kubectl("delete", "pods", *built.operators())  # its present pass may not know the tag
     built.toolbox("ceph", "fs", "subvolume", "rm", *subvolume)
 
 
