@@ -38,6 +38,7 @@ class ClientPod:
             time.sleep(PAUSE_SECONDS)
             if running := self._running():
                 return running
+        _remove(self._api)
         raise StoreError(
             f"no pod with the image {image} has started, to ask Ceph in; "
             f"`kubectl --namespace {self._api.namespace} get events` says why"

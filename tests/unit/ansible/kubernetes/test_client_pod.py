@@ -1,0 +1,46 @@
+"""The pod in which a workstation talks to Ceph."""
+
+from unittest.mock import Mock
+
+import pytest
+
+from orchestrator.ansible.kubernetes import client_pod
+from orchestrator.stores import StoreError
+
+CLUSTER = {
+    "metadata": {"name": "c", "namespace": "rook-ceph", "uid": "u-1"},
+    "spec": {"cephVersion": {"image": "next"}},
+}
+
+
+def running(name):
+    state = {"running": {"startedAt": "then"}}
+    return [{"metadata": {"name": name}, "status": {"containerStatuses": [{"state": state}]}}]
+
+
+def test_it_has_no_access_to_its_node_or_the_api_server():
+    pod = client_pod.job(CLUSTER, "present")["spec"]["template"]["spec"]
+
+    assert not {"hostPath", "privileged", "nodeSelector"} & set(str(pod).split("'"))
+    assert pod["automountServiceAccountToken"] is False
+    assert pod["containers"][0]["image"] == "present"
+
+
+def test_it_is_used_again_until_it_ends(monkeypatch):
+    monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
+    api = Mock(pods=Mock(side_effect=[[], running("a"), running("a"), [], running("b")]))
+    pod = client_pod.ClientPod(api, lambda: False)
+
+    assert [pod.name(CLUSTER, "present") for _ in range(3)] == ["a", "a", "b"]
+    assert api.create_job.call_count == 2
+
+
+def test_one_that_does_not_start_is_named_and_removed(monkeypatch):
+    monkeypatch.setattr(client_pod, "START_SECONDS", 0)
+    api = Mock(pods=Mock(return_value=[]), namespace="rook-ceph")
+    pod = client_pod.ClientPod(api, lambda: False)
+
+    with pytest.raises(StoreError, match="no pod with the image present"):
+        pod.name(CLUSTER, "present")
+
+    assert [call[0] for call in api.method_calls][-2:] == ["create_job", "delete_job"]
