@@ -1,5 +1,7 @@
 """Test the text output of a plan."""
 
+from dataclasses import replace
+
 from orchestrator.console.plans import plan_text, reason_text
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, Plan, Reason
@@ -63,3 +65,11 @@ def test_a_blocked_plan_says_that_nothing_can_be_done():
 
 def test_a_reason_has_its_code_first():
     assert reason_text(NOTE) == "MonSurplus: 3 mons exist"
+
+
+def test_before_a_takeover_the_obstacles_come_first():
+    step = replace(MON, changes=(replace(MON.changes[0], takes_over=True),))
+
+    text = plan_text(KEY, Plan(steps=(step,), blocked=(SILENT,)))
+
+    assert text.index("blocked:") < text.index("run 1:")

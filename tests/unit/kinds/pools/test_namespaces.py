@@ -94,3 +94,12 @@ def test_a_deleted_namespace_goes_unless_the_records_are_unknown():
     unknown = replace(unknown, cluster=replace(unknown.cluster, made=None))
     assert codes(namespaces.plan_removal(namespace(), unknown)) == ["RadosNamespacesUnknown"]
     assert codes(planned(unknown)) == ["RadosNamespacesUnknown"]
+
+
+def test_one_that_somebody_else_made_is_taken_over_and_not_created():
+    facts = known(IMAGES)
+    facts = replace(facts, cluster=replace(facts.cluster, rados_namespaces={"images": ("team-a",)}))
+
+    (change,) = planned(facts).changes
+
+    assert (change.action, change.takes_over) == ("update", True)
