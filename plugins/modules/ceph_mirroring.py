@@ -10,7 +10,7 @@ description:
   - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
   - It keeps a record in the mons. It removes only schedules, directories and peers that an
     earlier call has named.
-  - It never turns mirroring off while images are mirrored: the peer would delete its copies.
+  - It never turns mirroring off while images are mirrored. The peer would delete its copies.
   - Filesystems need the mgr module C(mirroring), and their schedules need C(snap_schedule).
   - If one entry fails, the others go on. The module then fails and names each that has failed.
 extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing]
@@ -229,7 +229,7 @@ class MirroringSetup:
             mirroring.turn_off()
 
     def _exists(self, name: str) -> bool:
-        _, pool, *namespace = name.split("/")
+        __, pool, *namespace = name.split("/")
         there = mirror_records.parent(name) in self._ids
         return there and (not namespace or namespace[0] in pool_removal.namespaces(pool))
 

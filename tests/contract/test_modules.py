@@ -91,3 +91,9 @@ def test_every_result_has_a_sample(name: str) -> None:
     for key, result in constant(f"modules/{name}.py", "RETURN").items():
         if "contains" not in result:
             assert "sample" in result, key
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_colon_has_not_turned_a_paragraph_into_a_mapping(name: str) -> None:
+    paragraphs = constant(f"modules/{name}.py", "DOCUMENTATION")["description"]
+    assert all(isinstance(paragraph, str) for paragraph in paragraphs)
