@@ -312,7 +312,7 @@ class NotificationWriter:
         if changed and not self._check:
             store.write_notification(*place, wanted)
             if moves:  # Ceph has accepted the new one, but removes only by the id that all share
-                for _ in store.namesakes(*place, entry["name"]):
+                for __ in store.namesakes(*place, entry["name"]):
                     store.remove_notification(*place, entry["name"])
                 store.write_notification(*place, wanted)
         record.write(entry["record"])

@@ -292,7 +292,7 @@ def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
         if error.errno != errno.ESHUTDOWN:
             raise
     client.command("mgr fail")
-    for _ in range(_MGR_TRIES):
+    for __ in range(_MGR_TRIES):
         with suppress(CephError):
             client.reconnect()
             return ask()

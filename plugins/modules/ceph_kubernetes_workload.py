@@ -159,7 +159,7 @@ class Workloads:
         return kubernetes_cosi.objects(self._cluster, workload)
 
     def _gateway(self, workload: Mapping[str, Any]) -> list[Object]:
-        identity, _ = kubernetes_client_conf.load_and_write_conf(self._api)
+        identity, __ = kubernetes_client_conf.load_and_write_conf(self._api)
         settings = workload["settings"]
         if (name := settings.get("config_map")) and not self._api.get("ConfigMap", name):
             raise KubernetesError(

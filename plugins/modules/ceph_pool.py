@@ -300,7 +300,7 @@ def _record_earlier_values(
 def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> Iterator[Failure]:
     """Record which pools there are now. Yield a message if that fails."""
     try:
-        stored, (existing_pools, _) = earlier_values.read(client), observe(client)
+        stored, (existing_pools, __) = earlier_values.read(client), observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
         earlier_values.write(client, stored, records)
     except CephError as error:

@@ -1,5 +1,6 @@
 """There is one list of exceptions for `ansible-test sanity`, with a reason for each."""
 
+import ast
 import re
 
 import pytest
@@ -17,12 +18,13 @@ def wanted() -> set[str]:
 
     Ansible expects modules to be under the GPL, and allows a shebang line only in modules.
     """
-    modules = (path.name for path in (ROOT / "plugins" / "modules").glob("*.py"))
+    folders = ("connection", "lookup", "modules", "shell")
+    modules = (path for folder in folders for path in ROOT.glob(f"plugins/{folder}/*.py"))
     programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
     return {
         *(
-            f"plugins/modules/{name} validate-modules:missing-gplv3-license  # {LICENCE}"
-            for name in modules
+            f"{path.relative_to(ROOT)} validate-modules:missing-gplv3-license  # {LICENCE}"
+            for path in modules
         ),
         *(f"{path.relative_to(ROOT)} shebang  # {PROGRAM}" for path in programs),
     }
@@ -38,3 +40,10 @@ def test_the_list_is_the_same_for_every_ansible(minor: int) -> None:
 def test_there_is_no_other_list() -> None:
     found = {re.sub(r"\D+", "", path.stem[7:]) for path in SANITY.iterdir()}
     assert found == {f"2{minor}" for minor in range(OLDEST, NEWEST + 1)}
+
+
+def test_unused_values_have_a_name_that_ansible_allows() -> None:
+    """It reserves `_` for translations. Its own check is too slow for `make test`."""
+    for path in (*ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/files/*.py")):
+        nodes = ast.walk(ast.parse(path.read_text()))
+        assert not any(isinstance(node, ast.Name) and node.id == "_" for node in nodes), path

@@ -168,7 +168,7 @@ class CephClient:
             self.reconnect()
         if not self._child:
             raise CephError(errno.ENOTCONN, "not connected to the cluster")
-        names = ", ".join(dict.fromkeys(prefix for prefix, _ in commands))
+        names = ", ".join(dict.fromkeys(prefix for prefix, __ in commands))
         try:
             self._child.channel.send(
                 [_encode_command(prefix, **given) for prefix, given in commands]
@@ -291,7 +291,7 @@ def _execute_one(
     text: str,
     inbuf: bytes,
 ) -> bytes | CephError:
-    kind, _, name = target.partition(".")
+    kind, __, name = target.partition(".")
     send = getattr(cluster, f"{kind}_command")
     try:
         code, output, message = send(int(name), text, inbuf) if name else send(text, inbuf)

@@ -60,5 +60,5 @@ def _meanings(value: str) -> Iterator[str | Decimal]:
     if levels := _LEVELS.fullmatch(text):  # for the log file and the log in memory
         yield f"{int(levels[1])}/{int(levels[2] or levels[1])}"
     spans = _SPAN.findall(text)
-    if spans and not _SPAN.sub("", text) and all(unit in _SECONDS for _, unit in spans):
+    if spans and not _SPAN.sub("", text) and all(unit in _SECONDS for __, unit in spans):
         yield Decimal(sum(int(count) * _SECONDS[unit] for count, unit in spans))

@@ -46,15 +46,15 @@ class Reader:
         return Reader(self._take(self.number("I")), version)
 
     def texts(self) -> list[str]:
-        return [self.text() for _ in range(self.number("I"))]
+        return [self.text() for __ in range(self.number("I"))]
 
     def mapping(self, value: Callable[[Reader], _Value]) -> dict[str, _Value]:
-        return {self.text(): value(self) for _ in range(self.number("I"))}
+        return {self.text(): value(self) for __ in range(self.number("I"))}
 
     def skip(self, *, texts: int = 0, structures: int = 0) -> None:
-        for _ in range(texts):
+        for __ in range(texts):
             self.text()
-        for _ in range(structures):
+        for __ in range(structures):
             self.structure()
 
     def _take(self, count: int) -> bytes:

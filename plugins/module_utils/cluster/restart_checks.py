@@ -19,7 +19,7 @@ Of our daemon types, only these appear in the service map.
 
 def objection(client: CephClient, daemon: str) -> str:
     """Say why the daemon must not restart now. Return "" if it may."""
-    kind, _, name = daemon.partition(".")
+    kind, __, name = daemon.partition(".")
     if kind == "osd":
         return stoppable.check_osds(client, [int(name)]).reason
     if kind != "mon":

@@ -35,14 +35,14 @@ def why_not_back(client: CephClient, daemons: Sequence[str], version: str) -> st
 def _first_unlisted(client: CephClient, daemons: Sequence[str]) -> str:
     up = pg_copies.boot_epochs(client.command("osd dump")) if _osd_ids(daemons) else {}
     for daemon in daemons:
-        kind, _, name = daemon.partition(".")
+        kind, __, name = daemon.partition(".")
         if not (int(name) in up if kind == "osd" else restart_checks.instances(client, daemon)):
             return daemon
     return ""
 
 
 def _has_version(client: CephClient, daemon: str, version: str) -> bool:
-    kind, _, name = daemon.partition(".")
+    kind, __, name = daemon.partition(".")
     if kind == "osd":
         listed = [client.command("osd metadata", id=int(name))]
     else:

@@ -155,7 +155,7 @@ def of_entity(entity: str) -> tuple[DaemonType, str]:
 
     For `client.fs-mirror`, both the type and the id are `fs-mirror`.
     """
-    name, _, daemon_id = entity.removeprefix("client.").partition(".")
+    name, __, daemon_id = entity.removeprefix("client.").partition(".")
     return by_name("nfs" if name == "nfs-ganesha" else name), daemon_id or name
 
 

@@ -41,7 +41,7 @@ def restored(copy: str, present: str, *added: Sections) -> str:
         return text
     # If somebody has edited a line, copy the line unchanged, including its quotes.
     edited: dict[str, dict[str, str]] = {}
-    for section, name, _ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
+    for section, name, __ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
         edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
     return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited)
 

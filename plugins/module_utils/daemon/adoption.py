@@ -118,7 +118,7 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     return sorted(
         name
         for name, uuid in daemons().items()
-        for kind, _, number in [name.partition(".")]
+        for kind, __, number in [name.partition(".")]
         if kind == "osd"
         and (unit_states.ETC / f"ceph-osd@{number}.service.d" / DROP_IN).exists()
         and (

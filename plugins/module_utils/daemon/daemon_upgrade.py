@@ -24,7 +24,7 @@ def outdated_units(daemons: Sequence[str]) -> list[str]:
     installed = _numbers(SUPERVISOR.version([])) if daemons else ""
     return [
         SUPERVISOR.unit(kind, daemon_id)
-        for kind, _, daemon_id in (name.partition(".") for name in daemons)
+        for kind, __, daemon_id in (name.partition(".") for name in daemons)
         if _numbers(running_version.ask_daemon(kind, daemon_id)) != installed
     ]
 
@@ -54,7 +54,7 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
         states = systemctl.show(units)
         return readiness.Look([one for one in units if states[one].sub != "auto-restart"], {})
 
-    seen, _ = readiness.wait_until_ready(look, seconds)
+    seen, __ = readiness.wait_until_ready(look, seconds)
     return [one for one in units if one not in seen.missing]
 
 
@@ -64,7 +64,7 @@ def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     Just after a restart, Ceph may still list the old processes. Without this wait, a readiness
     check could mistake them for the new processes.
     """
-    seen, _ = readiness.wait_until_ready(
+    seen, __ = readiness.wait_until_ready(
         lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds
     )
     if seen.missing:

@@ -44,7 +44,7 @@ def of_frontends(frontends: str) -> list[Endpoint]:
     for name, values in _settings(frontends):
         for value in values.split("+") if name.removeprefix("ssl_") in ("port", "endpoint") else ():
             tls = name.startswith("ssl_") or value.endswith("s")
-            address, _, port = value.removesuffix("s").rpartition(":")
+            address, __, port = value.removesuffix("s").rpartition(":")
             if name.endswith("endpoint") and not port.isdecimal():
                 address, port = value, "443" if tls else "80"
             if re.fullmatch(r"[0-9]{1,5}", port):

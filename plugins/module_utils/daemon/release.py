@@ -115,7 +115,7 @@ def _conf(
 
 
 def _section(daemon: str) -> str:
-    kind, _, daemon_id = daemon.partition(".")
+    kind, __, daemon_id = daemon.partition(".")
     return kind if kind == "osd" else daemon_types.by_name(kind).entity(daemon_id)
 
 

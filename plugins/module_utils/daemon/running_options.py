@@ -82,6 +82,6 @@ def ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 
 
 def sockets(daemon: str) -> list[Path]:
-    kind, _, daemon_id = daemon.partition(".")
+    kind, __, daemon_id = daemon.partition(".")
     stem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}"
     return [*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")]

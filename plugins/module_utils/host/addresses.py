@@ -125,10 +125,10 @@ def _ssh_connections() -> Iterator[str]:
     The ancestors matter because sudo and su remove the variable.
     """
     process = os.getpid()
-    for _ in range(_MOST_PARENTS):
+    for __ in range(_MOST_PARENTS):
         with contextlib.suppress(OSError):
             for entry in (_PROC / str(process) / "environ").read_bytes().split(b"\0"):
-                name, _, value = entry.partition(b"=")
+                name, __, value = entry.partition(b"=")
                 if name == b"SSH_CONNECTION":
                     yield value.decode(errors="replace")
         process = _parent_pid(process)

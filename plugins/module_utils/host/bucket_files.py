@@ -50,7 +50,7 @@ def content(variables: Mapping[str, str]) -> str:
 
 def path_of(claim: str) -> Path:
     """Return the path of a bucket claim's file. Pass the claim as NAMESPACE/NAME."""
-    namespace, _, name = claim.partition("/")
+    namespace, __, name = claim.partition("/")
     if not namespace or not name or "/" in name or namespace.startswith("."):
         raise managed_file.HostError(f"{claim!r} must be NAMESPACE/NAME")
     return FOLDER / namespace / f"{name}.env"

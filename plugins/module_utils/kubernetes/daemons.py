@@ -522,7 +522,7 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
     notes = (one["metadata"].get("annotations") or {} for one in deployments)
     listed = (str(one.get(kubernetes_cluster.BESIDE) or "").split(",") for one in notes)
     pairs = (one.partition("/") for names in listed for one in names)
-    return [name for kind, _, name in pairs if kind == "ConfigMap"]
+    return [name for kind, __, name in pairs if kind == "ConfigMap"]
 
 
 def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
@@ -539,7 +539,7 @@ def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
     return [
         complaint
         for one in filter(None, annotation.split(","))
-        for kind, _, name in [one.partition("/")]
+        for kind, __, name in [one.partition("/")]
         for complaint in kubernetes_drift.describe_missing_or_edited(
             kind, [name], held.get(kind, {})
         )

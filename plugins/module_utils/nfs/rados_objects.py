@@ -144,7 +144,7 @@ class Namespace:
 
     def servers(self) -> dict[str, int]:
         with self._rados.ReadOpCtx() as query:
-            found, _ = self._pool.get_omap_vals(query, "", "", _MOST_SERVERS)
+            found, __ = self._pool.get_omap_vals(query, "", "", _MOST_SERVERS)
             try:
                 self._pool.operate_read_op(query, _GRACE)
             except self._rados.ObjectNotFound:
@@ -174,7 +174,7 @@ class Namespace:
 
 def _retry(write: Callable[[], None]) -> None:
     """Call `write`, and call it again if an NFS server or the mgr changed the object meanwhile."""
-    for _ in range(_TRIES - 1):
+    for __ in range(_TRIES - 1):
         try:
             write()
         except Exception as error:  # noqa: PERF203 - rados has no own class for these errors

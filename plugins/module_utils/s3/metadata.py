@@ -26,7 +26,7 @@ def zone_id(data: bytes) -> str:
 def zone_places(data: bytes, name: str) -> dict[str, Place]:
     """RGWZoneParams: where the zone keeps each type of thing."""
     zone = Reader(data).structure(18)
-    buckets, _control, _gc, log, *_others, users = (_place(zone) for _ in range(10))
+    buckets, _control, _gc, log, *_others, users = (_place(zone) for __ in range(10))
     places = {"buckets": buckets, "log": log, "users": users}
     if zone.version < _ZONE_WITH_ACCOUNTS:
         return places | {part: (f"{name}.rgw.meta", part) for part in ("topics", "accounts")}
@@ -65,7 +65,7 @@ def user(data: bytes) -> dict[str, Any]:
     info.skip(texts=1)  # placement
     info.texts()  # its tags
     info.skip(structures=1)  # quota of each bucket
-    for _ in range(info.number("I")):  # keys for temporary URLs
+    for __ in range(info.number("I")):  # keys for temporary URLs
         info.number("i")
         info.skip(texts=1)
     fields |= _quota(info)

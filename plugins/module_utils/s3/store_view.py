@@ -110,7 +110,7 @@ def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool
     pools = zone_reader.Pools(connection)
     in_root = (name.partition(".") for name in pools.names(zone_reader.ROOT))
     return {
-        "names": sorted(f"{_NAMES[noun]} {name}" for noun, _, name in in_root if noun in _NAMES),
+        "names": sorted(f"{_NAMES[noun]} {name}" for noun, __, name in in_root if noun in _NAMES),
         "stores": {
             name: _read_store(pools, name, recorded, thorough=thorough)
             for name, recorded in stores.items()

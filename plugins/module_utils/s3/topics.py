@@ -89,7 +89,7 @@ def _present(existing: Mapping[str, Any]) -> dict[str, str]:
     pairs = (one.partition("=") for one in str(target.get("push_endpoint_args")).split("&"))
     return {
         **_DEFAULTS,
-        **{name: value for name, _, value in pairs},
+        **{name: value for name, __, value in pairs},
         "push-endpoint": target.get("push_endpoint") or "",
         "persistent": str(bool(target.get("persistent"))).lower(),
         "OpaqueData": existing.get("opaqueData") or "",

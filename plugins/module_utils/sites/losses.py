@@ -65,7 +65,7 @@ def _loss(admin: Admin, bucket: str, peers: Sequence[Client], *, indexed: bool) 
             return "it may have no index to compare"
         listings = [copies.list_at(peer, bucket) for peer in peers]
         missing = copies.only_here(copies.list_here(admin, bucket), listings)
-        first, more = next(missing, None), sum(1 for _ in missing)
+        first, more = next(missing, None), sum(1 for __ in missing)
     except HostError as error:
         return f"not compared: {error}"
     if first is None:

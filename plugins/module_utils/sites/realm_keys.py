@@ -108,6 +108,6 @@ def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
 
     For example, another tool may have created the realm's system user under a different name.
     """
-    pool, _, namespace = zone["user_keys_pool"].partition(":")
+    pool, __, namespace = zone["user_keys_pool"].partition(":")
     listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], admin.seconds)
     return keys.access in listed.splitlines()

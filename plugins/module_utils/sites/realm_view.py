@@ -30,7 +30,7 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
     """Describe each of our realms. One that cannot be read in time is left out."""
     try:
         made = (key.partition("/") for key in made_objects.parse_records(records))
-        names = [name for kind, _, name in made if kind == REALM]
+        names = [name for kind, __, name in made if kind == REALM]
         pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
         keys = {name: realm_keys.stored(client, name) for name in names}
     except (CephError, *_ODD):

@@ -37,7 +37,7 @@ class Records:
 
     def text(self, kind: str, name: str) -> str:
         stored = config_keys.get(self.client, f"{made_objects.PREFIX}{kind}/{name}")
-        text, _, root = str(stored or "").strip('"').rpartition("-")
+        text, __, root = str(stored or "").strip('"').rpartition("-")
         return text if root == str(self.root) else ""
 
     def is_ours(self, kind: str, name: str) -> bool:

@@ -49,7 +49,7 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
 
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
     root = (admin.find("zone", "get") or {}).get("domain_root", f"{admin.zone}.rgw.meta:root")
-    pool, _, namespace = root.partition(":")
+    pool, __, namespace = root.partition(":")
     there = pool in existing_pools
     return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if there else []
 

@@ -34,7 +34,7 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
     sources += [(period.master, True)] if period.master and not period.is_master(admin.zone) else []
     if not sources:
         return []
-    zones = {zone["name"]: zone for zone, _ in sources}
+    zones = {zone["name"]: zone for zone, __ in sources}
     zones[admin.zone] = periods.member(period.group(admin.zonegroup), admin.zone) or {}
     with ThreadPoolExecutor(len(zones)) as threads:
         answers = dict(zip(zones, threads.map(lambda zone: _probe(zone, keys), zones.values())))

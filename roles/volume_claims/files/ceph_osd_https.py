@@ -99,7 +99,7 @@ class Server:
 
 def bearer(url: str, form: Mapping[str, str]) -> dict[str, str]:
     """Log in at the token URL of an OAuth 2 server. Return the header with the token."""
-    server, _, path = url.rpartition("/")
+    server, __, path = url.rpartition("/")
     answer = Server(server, tls(), headers={"Content-Type": FORM}).ask("POST", f"/{path}", form)
     if not answer.get("access_token"):
         raise StoreError(f"{url} gives no token")

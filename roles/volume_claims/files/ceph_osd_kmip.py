@@ -70,7 +70,7 @@ def values(message: bytes) -> Iterator[tuple[int, bytes]]:
     """
     position = 0
     while position + HEAD.size <= len(message):
-        _, tag, kind, length = HEAD.unpack_from(message, position)
+        __, tag, kind, length = HEAD.unpack_from(message, position)
         position += HEAD.size
         if kind != STRUCTURE:
             yield tag, message[position : position + length]

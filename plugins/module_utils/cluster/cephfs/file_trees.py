@@ -109,7 +109,7 @@ class _Tree:
     def mounts(self) -> dict[str, int] | None:
         """Count the sessions of each user at rank 0, where every client opens one."""
         command = json.dumps({"prefix": "session ls", "format": "json"})
-        code, output, _ = self._files.mds_command(f"{self._name}:0", command, b"")
+        code, output, __ = self._files.mds_command(f"{self._name}:0", command, b"")
         if code:
             return None
         users = (

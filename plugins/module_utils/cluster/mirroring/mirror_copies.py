@@ -88,7 +88,7 @@ def images(places: Sequence[str]) -> Entry:
     with mirror_access.own_cluster() as connection:
 
         def read(place: str) -> Entry:
-            name, _, namespace = place.partition("/")
+            name, __, namespace = place.partition("/")
             with connection.open_ioctx(name) as pool:
                 pool.set_namespace(namespace)
                 listed = mirror_access.binding("rbd").RBD().mirror_image_status_list(pool)

@@ -120,7 +120,7 @@ def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
     steps = rule["steps"]
     taken = next((str(one["item_name"]) for one in steps if one["op"] == "take"), "")
     chosen = [str(one["type"]) for one in steps if str(one["op"]).startswith("choose")]
-    root, _, device_class = taken.partition("~")
+    root, __, device_class = taken.partition("~")
     return {
         "name": str(rule["rule_name"]),
         "root": root,
@@ -131,7 +131,7 @@ def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _step(step: Mapping[str, Any]) -> str:
-    verb, _, way = str(step["op"]).partition("_")
+    verb, __, way = str(step["op"]).partition("_")
     if verb == "take":
         root, tilde, device_class = str(step["item_name"]).partition("~")
         return f"take {root}{' class ' if tilde else ''}{device_class}"

@@ -49,7 +49,7 @@ def _names(pool: Any, new_read: Any) -> Iterator[str]:  # noqa: ANN401 - types o
     keys = [""]
     while keys:
         with new_read() as read:
-            entries, _ = pool.get_omap_vals(read, keys[-1], _KEY_PREFIX, _PAGE)
+            entries, __ = pool.get_omap_vals(read, keys[-1], _KEY_PREFIX, _PAGE)
             pool.operate_read_op(read, _OBJECT)
-            keys = [key for key, _ in entries]
+            keys = [key for key, __ in entries]
         yield from (key[len(_KEY_PREFIX) :] for key in keys)

@@ -26,7 +26,7 @@ def keep(client: CephClient, store: str, options: Sequence[str], *, check: bool)
     record = config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{store}")
     recorded = set(str(record or "").strip('"').split())
     for option in sorted(recorded - set(options)):
-        section, _, name = option.partition("/")
+        section, __, name = option.partition("/")
         command = commands.Command("config rm", {"who": section, "name": name})
         if not check:
             client.command(command.prefix, **command.arguments)

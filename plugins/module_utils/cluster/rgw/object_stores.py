@@ -72,7 +72,7 @@ def _restoration(
     if name not in existing.groups:
         yield RESTORE_GROUP
     if name not in existing.zones:
-        number = next(zone["id"] for zone in group["zones"] if zone["name"] == name)
+        number = {zone["name"]: zone["id"] for zone in group["zones"]}[name]
         master = ("--master",) if number == group["master_zone"] else ()
         yield ("zone", "create", f"--zone-id={number}", *master, *default)
         yield _COMMIT

@@ -68,7 +68,7 @@ class Delivery:
     """
 
     def __init__(self, api: Api, entry: Mapping[str, Any]) -> None:
-        self._namespace, _, self._name = entry["claim"].partition("/")
+        self._namespace, __, self._name = entry["claim"].partition("/")
         self._api, self._entry = api.elsewhere(self._namespace), entry
         self.written: list[str] = []
 

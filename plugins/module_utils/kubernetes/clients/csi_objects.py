@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from ..cluster import Cluster
 
     Object = dict[str, Any]
-    Held = Mapping[str, Sequence[Mapping[str, Any]] | None]
+    Held = Mapping[str, "Sequence[Mapping[str, Any]] | None"]
 
 VERSION = "csi.ceph.io/v1"
 CONNECTION, PROFILE = "CephConnection", "ClientProfile"

@@ -101,7 +101,7 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
         for one in (job.get("status") or {}).get("conditions") or ()
         if one["type"] in ("Complete", "Failed") and one["status"] == "True"
     ]
-    _, end, name = max(ends, default=("", "", ""))
+    __, end, name = max(ends, default=("", "", ""))
     return {
         "name": live["metadata"]["name"],
         "record": kubernetes_cluster.record(live),
