@@ -81,6 +81,14 @@ class Kubernetes:
         annotation = f"test/changed={time.time()}"
         self._site.kubectl("annotate", "--overwrite", demo.NAME, flag, annotation)
         self._kubectl(self._manifests[-1:], "annotate", "--overwrite", annotation)
+        # The status may still be the old one, and a daemon may serve from its memory.
+        plan = ("exec", demo.OPERATOR, "--", "sh", "-c", "orchestrator plan; echo $?")
+        eventually(
+            lambda: self._site.kubectl(*plan),
+            PASS_SECONDS,
+            good=lambda said: said.split()[-1] in {"0", "3"} and "\nrun 1:" not in said,
+            pause=5,
+        )
 
     def status(self) -> tuple[bool, str]:
         ours = [manifest for manifest in self._manifests if manifest["kind"] not in WITHOUT_STATUS]
