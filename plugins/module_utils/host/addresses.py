@@ -128,7 +128,7 @@ def _ssh_connections() -> Iterator[str]:
     for __ in range(_MOST_PARENTS):
         with contextlib.suppress(OSError):
             for entry in (_PROC / str(process) / "environ").read_bytes().split(b"\0"):
-                name, __, value = entry.partition(b"=")
+                name, _equals, value = entry.partition(b"=")
                 if name == b"SSH_CONNECTION":
                     yield value.decode(errors="replace")
         process = _parent_pid(process)

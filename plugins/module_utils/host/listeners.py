@@ -58,7 +58,7 @@ def held_ports() -> list[HeldPort]:
 
 def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
     sockets = sorted(row for name in ("tcp", "tcp6") for row in _sockets(name) if row[1] in ports)
-    owners = _owners({inode for __, __, inode in sockets}) if sockets else {}
+    owners = _owners({inode for _address, _port, inode in sockets}) if sockets else {}
     for address, port, inode in sockets:
         yield HeldPort(port, address, *owners.get(inode, _NOBODY))
 
