@@ -10,6 +10,7 @@ attributes:
     description: Shows what would change, and changes nothing.
     support: full
 """
-    _WITH_DIFF = DOCUMENTATION + "  diff_mode:\n    description: {}\n    support: {}\n"
-    COMMANDS = _WITH_DIFF.format("It shows the commands.", "full")
-    KEYS = _WITH_DIFF.format("There is no diff, because it would show keys.", "none")
+    # The yamllint of ansible-test crashes on a computed text, unless it has an annotation.
+    _WITH_DIFF: str = DOCUMENTATION + "  diff_mode:\n    description: {}\n    support: {}\n"
+    COMMANDS: str = _WITH_DIFF.format("It shows the commands.", "full")
+    KEYS: str = _WITH_DIFF.format("There is no diff, because it would show keys.", "none")

@@ -120,5 +120,6 @@ _DESCRIBED = """\
 
 
 class ModuleDocFragment:
-    DOCUMENTATION = _NAMED
-    DESCRIBED = _NAMED + _DESCRIBED
+    # The yamllint of ansible-test crashes on a computed text, unless it has an annotation.
+    DOCUMENTATION: str = _NAMED
+    DESCRIBED: str = _NAMED + _DESCRIBED
