@@ -22,6 +22,7 @@ def wanted() -> set[str]:
     modules = (path for folder in folders for path in ROOT.glob(f"plugins/{folder}/*.py"))
     programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
     return {
+        "examples/demo.yaml yamllint!skip  # a manifest may have several documents",
         *(
             f"{path.relative_to(ROOT)} validate-modules:missing-gplv3-license  # {LICENCE}"
             for path in modules
