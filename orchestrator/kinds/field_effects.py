@@ -35,6 +35,13 @@ _MIRRORED = ("mirroring.enabled", "mirroring.peers.secretNames", *_SCHEDULE)
 _MIRROR_CHECK = _field_paths("statusCheck.mirror", "disabled", "interval")
 _POD = ("annotations", "labels", "priorityClassName")
 _PROBE = ("disabled", "probe")
+_PLACEMENT = "sharedPools.poolPlacements[]"
+_SHARED_POOLS = (
+    *_field_paths("sharedPools", "dataPoolName", "metadataPoolName"),
+    *_field_paths(_PLACEMENT, "dataNonECPoolName", "dataPoolName", "metadataPoolName"),
+    *_field_paths(_PLACEMENT, "default", "name"),
+    *_field_paths(f"{_PLACEMENT}.storageClasses[]", "dataPoolName", "name"),
+)
 
 BLOCK_POOL = FieldEffects(
     everywhere=(*_POOL, "application", "enableRBDStats", "name", *_MIRRORED, "mirroring.mode"),
@@ -95,6 +102,7 @@ OBJECT_STORE = FieldEffects(
         *_field_paths("gateway", "disableMultisiteSyncTraffic", "rgwCommandFlags", "rgwConfig"),
         *_field_paths("hosting.advertiseEndpoint", "dnsName", "port", "useTls"),
         *_field_paths("protocols.swift", "accountInUrl", "urlPrefix", "versioningEnabled"),
+        *_SHARED_POOLS,
         "defaultRealm",
         "hosting.dnsNames",
         "preservePoolsOnDelete",
@@ -114,7 +122,6 @@ OBJECT_STORE = FieldEffects(
             "gateway", "opsLogSidecar", "readAffinity", "rgwConfigFromSecret", "securePort"
         ),
         *_field_paths("security", "kms.connectionDetails", "s3.connectionDetails"),
-        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName", "poolPlacements"),
         "auth.keystone",
         *_field_paths("dataPool", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
@@ -125,17 +132,14 @@ OBJECT_STORE = FieldEffects(
         "metadataPool.application": "rgw",
         "protocols.s3.authUseKeystone": False,
         "protocols.s3.enabled": True,
+        "sharedPools.preserveRadosNamespaceDataOnDelete": True,
     },
 )
-_PLACEMENT = "sharedPools.poolPlacements[]"
 OBJECT_ZONE = FieldEffects(
     everywhere=(
         *_field_paths("dataPool", *_POOL),
         *_field_paths("metadataPool", *_POOL),
-        *_field_paths("sharedPools", "dataPoolName", "metadataPoolName"),
-        *_field_paths(_PLACEMENT, "dataNonECPoolName", "dataPoolName", "metadataPoolName"),
-        *_field_paths(_PLACEMENT, "default", "name"),
-        *_field_paths(f"{_PLACEMENT}.storageClasses[]", "dataPoolName", "name"),
+        *_SHARED_POOLS,
         "customEndpoints",
         "preservePoolsOnDelete",
         "zoneGroup",

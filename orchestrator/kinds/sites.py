@@ -17,6 +17,8 @@ from orchestrator.model.objects import Child, Objects
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 STORE = "ZoneStore"
 """A type of record in the mons. Each such record maps an object store to its zone."""
+LAYOUT = "StoreLayout"
+"""The record of a store with `sharedPools`: their hash, and the shared pool for metadata."""
 ROOT = ".rgw.root"
 """The pool that holds the realms and zones. All object stores share this pool."""
 
@@ -126,10 +128,16 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
 
     If this pool is deleted, we assume that the store's users and topics are gone too.
 
-    The pool is normally `<store>.rgw.meta`. A store in a CephObjectZone may use pools with
-    any names, so the result for such a store is `.rgw.root`.
+    The pool is normally `<store>.rgw.meta`. A store in a CephObjectZone or on shared pools may
+    use pools with any names, so the result for such a store is `.rgw.root`.
     """
-    return ROOT if of_store(store, cluster) else f"{store}.rgw.meta"
+    return ROOT if of_store(store, cluster) or shared_pool(store, cluster) else f"{store}.rgw.meta"
+
+
+def shared_pool(store: str, cluster: Cluster | None) -> str:
+    """Return the shared pool in which we have put the metadata of a single store, if any."""
+    record = records(LAYOUT, cluster).get(store)
+    return "/".join(record.words[1:]) if record else ""
 
 
 def kind_with_name(name: str, cluster: Cluster | None, wanted: Objects | None = None) -> str:

@@ -33,6 +33,14 @@ options:
         description: Whether commands without the name of a realm mean this one.
         type: bool
         default: false
+      layout:
+        description: Where the store keeps what, as for M(ceph_orchestrator.ceph.ceph_object_zone).
+        type: dict
+        default: {}
+      record:
+        description: A text that is stored with I(layout). Later runs compare it to notice changes.
+        type: str
+        default: ""
       gateway_options:
         description:
           - The options that the caller sets in the mons for the gateways, each as C(SECTION/NAME).
@@ -68,6 +76,10 @@ options:
         type: list
         elements: str
         default: []
+      shared_pool:
+        description: The shared pool with the store's metadata. It is searched for buckets.
+        type: str
+        default: ""
       zone:
         description:
           - The zone that the store serves. The module then removes nothing. It fails if this is the
@@ -123,21 +135,25 @@ from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.sites import zone_stores
+from ..module_utils.sites import store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
+from ..module_utils.sites.records import LAYOUT, Records
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
     from ..module_utils.ceph.ceph_client import CephClient
 
-_REMOVED: dict[str, dict[str, Any]] = {
+_SHARED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
     **{name: {"type": "str", "default": ""} for name in ("realm", "zonegroup", "zone")},
 }
+_REMOVED = {**_SHARED, "shared_pool": {"type": "str", "default": ""}}
 _STORE = {
-    **_REMOVED,
+    **_SHARED,
+    "layout": {"type": "dict", "default": {}},
+    "record": {"type": "str", "default": ""},
     "default": {"type": "bool", "default": False},
     "gateway_options": {"type": "list", "elements": "str"},
 }
@@ -149,11 +165,13 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
     with cluster.connect(module.params) as client:
-        there = {str(pool["pool_name"]) for pool in client.command("osd dump")["pools"]}
+        there = {
+            pool["pool_name"]: pool.get("pool") for pool in client.command("osd dump")["pools"]
+        }
         failures = [
             failure
             for store in wanted
-            for failure in _ensure_store(store, there, done, check=module.check_mode)
+            for failure in _ensure_store(client, store, there, done, check=module.check_mode)
         ]
         failures += [
             failure
@@ -174,8 +192,9 @@ def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _ensure_store(
+    client: CephClient,
     store: Mapping[str, Any],
-    existing_pools: Collection[str],
+    existing_pools: Mapping[str, int],
     command_log: list[str],
     *,
     check: bool,
@@ -194,8 +213,12 @@ def _ensure_store(
         yield Failure(f"object store {name}", f"the pools {', '.join(missing)} are not there")
         return
     try:
-        found = object_stores.observe(name)
         admin = Admin(name, name, name, check=check, log=command_log)
+        if store["layout"]:
+            records = Records(client, existing_pools.get(object_store_removal.ROOT, 0), check)
+            store_layouts.ensure(admin, records, store, existing_pools)
+            return
+        found = object_stores.observe(name)
         for words in object_stores.commands(store, found):
             restores = words == object_stores.RESTORE_GROUP
             admin.change(*words, document=found.committed if restores else None)
@@ -216,7 +239,7 @@ def _remove_store(
         rules = client.command("osd crush rule dump")
         there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
         found = object_store_removal.observe(name, there)
-        if left := object_store_removal.describe_buckets(name, there, found):
+        if left := object_store_removal.describe_buckets(name, there, found, store["shared_pool"]):
             yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{left}]"))
             return
         for words in object_store_removal.realm_commands(name, found):
@@ -228,8 +251,8 @@ def _remove_store(
             if not check:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
-        if not check:
-            made_objects.delete_record(client, gateway_options.KIND, name)
+        for kind in () if check else (gateway_options.KIND, LAYOUT):
+            made_objects.delete_record(client, kind, name)
     except (CephError, HostError) as error:
         yield Failure(f"object store {name}", error)
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.kinds import sites
-from orchestrator.kinds.object_stores import frontends
+from orchestrator.kinds import known, sites
+from orchestrator.kinds.object_stores import frontends, shared_pools
 from orchestrator.kinds.object_stores.gateways import RGW, belongs_to_store
 from orchestrator.kinds.object_stores.options import FRONTENDS
 from orchestrator.model import adoption
@@ -66,7 +66,7 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
 def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict[str, str]:
     """Return the store's realm, zone group and zone, as input for Ansible modules.
 
-    - For a store with `spec.zone`, the result has `realm`, `zonegroup` and `zone`.
+    - For a store with `spec.zone` or on shared pools, it has `realm`, `zonegroup` and `zone`.
     - For an adopted store, the result has `realm` and `zonegroup`.
     - For any other store, the result is empty. The modules then use the store's name for all three.
 
@@ -74,6 +74,12 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
     """
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input
+    child = sites.find("CephObjectStore", store, wanted) if wanted else None
+    will_share = child and shared_pools.metadata_pool(child.spec.shared_pools)
+    if sites.shared_pool(store, facts.cluster) or (
+        will_share and f"{store}{_META}" not in known.pools(facts.cluster)
+    ):
+        return sites.Site(store, store, store).as_input
     found = next((one for one in find_gateways(facts) if one.zone == store), None)
     if found is None:
         return {}

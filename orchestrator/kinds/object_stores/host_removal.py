@@ -28,7 +28,8 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
-    if not pools and not ids and not sites.of_store(store, cluster):
+    shared = sites.shared_pool(store, cluster)
+    if not (pools or ids or shared or sites.of_store(store, cluster)):
         return ObjectPlan()
     kept = f"its data belongs to the zone {site.zone}" if site else "its pools stay with their data"
     reason = removal.data_loss_message(pools, cluster) if pools else kept
@@ -39,6 +40,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
         "pools": pools,
         "gateways": [{"id": one, "settings": settings} for one in ids],
         **(site.as_input if site else {}),
+        **({"shared_pool": shared} if shared else {}),
     }
     return ObjectPlan(
         changes=(change, *_gateway_removals(store, running)),
@@ -84,9 +86,13 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     for name, record in in_zones.items():
         key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
+    layouts = sites.records(sites.LAYOUT, facts.cluster)
+    sharing = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
+    for name in (name for name in sharing if not layouts[name].taken):
+        yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):
-        if name in in_zones or any(
+        if name in {*in_zones, *sharing} or any(
             map(owners.was_taken_over, owners.managed_pools(planning.KIND, name, facts.cluster))
         ):
             continue

@@ -13,16 +13,18 @@ from orchestrator.kinds.object_stores import (
     found_gateways,
     options,
     secrets,
+    shared_pools,
     unbuilt,
     zone_obstacles,
     zone_pools,
 )
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
 from orchestrator.kinds.object_stores.gateways import Gateways
+from orchestrator.kinds.object_stores.layouts import StoreLayout
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.kinds.object_stores.zone_pools import DATA, pool_names
-from orchestrator.kinds.pools import crush_roots
+from orchestrator.kinds.object_stores.zone_pools import DATA
+from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import ROOT
@@ -128,7 +130,9 @@ class _Store:
         self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
         self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
-        own = iter(()) if zone else zone_pools.wanted_pools(KIND, self.name, self.spec, root=root)
+        own = iter(()) if zone else self._own_pools(root=root)
+        self._has_own_zone = not (zone or self.adopted)
+        self._layout = StoreLayout(self.name, self.spec.shared_pools, facts.cluster)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
             for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
@@ -157,6 +161,12 @@ class _Store:
                 ids=self.adopted,
             )
 
+    def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
+        yield from zone_pools.wanted_pools(KIND, self.name, self.spec, root=root)
+        if root and shared_pools.metadata_pool(self.spec.shared_pools):
+            settings = zone_pools.root_settings(self._wanted, self._facts)
+            yield zone_pools.metadata_pool(ROOT, settings, owners.build_tag(KIND, self.name))
+
     @cached_property
     def blocked(self) -> tuple[Reason, ...]:
         return tuple(self._blocking_reasons())
@@ -167,10 +177,11 @@ class _Store:
             return
         yield from self.stored.blocked
         yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
-        if self.adopted and self.spec.zone.name:
-            text = f"object store {self.name}: adopted gateways keep their zone; remove spec.zone"
+        if self.adopted and (self.spec.zone.name or self._layout.as_input):
+            text = f"object store {self.name}: adopted gateways keep their zone; remove spec."
+            text += "zone" if self.spec.zone.name else "sharedPools"
             yield Reason(code="ObjectStoreImpossible", message=text)
-        if not self.adopted and not self.spec.zone.name:
+        if self._has_own_zone:
             yield from self._own_zone_obstacles()
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.shortfall()
@@ -178,12 +189,9 @@ class _Store:
     def _own_zone_obstacles(self) -> Iterator[Reason]:
         if not self.gateways.present:
             yield from found_gateways.new_realm_obstacles(f"object store {self.name}", self._facts)
-        if missing := zone_pools.missing_pools(self.name, self.wanted_pools, self._facts):
-            text = (
-                f"object store {self.name}: the pools {', '.join(missing)} are not there, and its "
-                "manifest does not describe them. Add metadataPool and dataPool"
-            )
-            yield Reason(code="ObjectStoreImpossible", message=text)
+        yield from list(self._layout.refusals()) or zone_obstacles.pool_obstacles(
+            self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._facts
+        )
 
     @property
     def changes(self) -> tuple[Change, ...]:
@@ -200,10 +208,12 @@ class _Store:
         elif lost := self._lost_parts():
             reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
+        elif self._has_own_zone and (reason := self._layout.difference()):
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
 
     def _lost_parts(self) -> list[str]:
         names = self._facts.cluster.object_stores.names if self._facts.cluster else None
-        if names is None or self.adopted or self.spec.zone.name:
+        if names is None or not self._has_own_zone:
             return []
         return [
             part for part in ("realm", "zone group", "zone") if f"{part} {self.name}" not in names
@@ -243,7 +253,10 @@ class _Store:
             entry["gateway_options"] = self.gateways.own_options
         if self.site:
             return entry | self.site.as_input
-        entry["pools"] = [ROOT, *pool_names(self.name)]
+        entry |= {
+            "pools": [ROOT, *zone_obstacles.needed_pools(self._child)],
+            **self._layout.as_input,
+        }
         return {**entry, "default": True} if self.spec.default_realm else entry
 
 

@@ -8,8 +8,8 @@ from typing import Any
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import host_removal, planning
 from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
+from orchestrator.kinds.object_stores.shared_pools import metadata_pool
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.kinds.object_stores.unbuilt import shares_pools
 from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools.planning import UNKNOWN
 from orchestrator.model.facts import Cluster, Facts
@@ -43,6 +43,10 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
 
 def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     store, spec = child.key.name, child.spec
+    if shared := sites.shared_pool(store, cluster):
+        return _removal(child, {"pools": [], "shared_pool": shared}, cluster)
+    if metadata_pool(spec.shared_pools) and _has_leftovers(store, [], cluster):
+        return _leave_in_ceph(child, cluster)
     described = planning.manifest_pool_names(store, spec)
     there = any(pool.name in described for pool in cluster.pools or ())
     if there and not owners.managed_pools(planning.KIND, store, cluster):
@@ -50,7 +54,7 @@ def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
     if not _has_leftovers(store, pools, cluster):
         return ObjectPlan()
-    if spec.zone.name or shares_pools(spec):
+    if spec.zone.name:
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
     return _removal(child, {"pools": pools}, cluster)
 
@@ -60,9 +64,11 @@ def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     store, spec = child.key.name, child.spec
     if cluster.made is None:
         return ObjectPlan(blocked=(UNKNOWN,))
-    if (spec.zone.name or shares_pools(spec)) and _has_leftovers(store, [], cluster):
+    if spec.zone.name and _has_leftovers(store, [], cluster):
         return ObjectPlan(blocked=(_unsupported_store_reason(store),))
-    checks = {planning.ROLE: {"object_stores_removed": [{"name": store}]}}
+    shared = metadata_pool(spec.shared_pools)
+    entry = {"name": store, **({"shared_pool": shared} if shared else {})}
+    checks = {planning.ROLE: {"object_stores_removed": [entry]}}
     return takeover.leave_in_ceph(Subject(Noun.OBJECT_STORE, store), checks=checks)
 
 
@@ -107,11 +113,11 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
 def _unsupported_store_reason(store: str) -> Reason:
     """Return the error for an object store that we cannot delete safely.
 
-    This is a store with `spec.sharedPools`, or a store in a zone that we did not set up. Only
+    This is a store in a zone that we did not set up. Only
     Rook can have created it, and we cannot check whether it still has buckets.
     """
     text = (
-        f"object store {store}: it has spec.sharedPools, or a zone that was never Ready here. So "
+        f"object store {store}: it has a zone that was never Ready here. So "
         "nobody knows whether it still has buckets, and it stays; "
         "delete it with Rook or with Ceph's commands"
     )

@@ -6,6 +6,7 @@ Rook refuses such manifests too.
 from collections.abc import Iterator
 from typing import Any
 
+from orchestrator.kinds.object_stores import shared_pools
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools
@@ -35,6 +36,37 @@ def _check_metadata_pool(spec: WithPools) -> Iterator[Finding]:
     if spec.metadata_pool.is_erasure_coded:
         path = ("metadataPool", "erasureCoded")
         yield Finding(path, "is not possible for metadata", "use replicated here")
+
+
+def _check_shared_names(spec: WithPools) -> Iterator[Finding]:
+    shared = spec.shared_pools
+    if bool(shared.metadata_pool_name) != bool(shared.data_pool_name):
+        field = "dataPoolName" if shared.metadata_pool_name else "metadataPoolName"
+        yield Finding(("sharedPools", field), "is required beside the other name", "add it")
+
+
+def _check_placements(spec: WithPools) -> Iterator[Finding]:
+    placements = spec.shared_pools.pool_placements
+    for index, one in enumerate(placements):
+        path, earlier = ("sharedPools", "poolPlacements", index), placements[:index]
+        if any(other.name == one.name for other in earlier):
+            yield Finding((*path, "name"), "names a second placement", "keep one", one.name)
+        if one.default and any(other.default for other in earlier):
+            yield Finding((*path, "default"), "is true for a second placement", "keep one default")
+        if one.name == shared_pools.DEFAULT and not one.default:
+            yield Finding((*path, "name"), "is only for the default", "add default: true", one.name)
+        names = [shared_pools.STANDARD]
+        for number, storage in enumerate(one.storage_classes):
+            if storage.name in names:
+                where = (*path, "storageClasses", number, "name")
+                yield Finding(where, "is taken", "use another name", storage.name)
+            names.append(storage.name)
+
+
+def _warn_unused_pools(spec: WithPools) -> Iterator[Finding]:
+    shares = shared_pools.metadata_pool(spec.shared_pools)
+    for name, _ in pools_in_spec(spec) if shares else ():
+        yield Finding((name,), "makes no pool, because sharedPools are used", "remove it")
 
 
 def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
@@ -81,6 +113,7 @@ def _warn_dashboard_enabled(spec: ObjectStoreSpec) -> Iterator[Finding]:
 def _warn_pools_in_zone(spec: ObjectStoreSpec) -> Iterator[Finding]:
     fields = [name for name, _ in pools_in_spec(spec)]
     fields += ["preservePoolsOnDelete"] if spec.preserve_pools_on_delete else []
+    fields += ["sharedPools"] if shared_pools.pool_names(spec.shared_pools) else []
     for name in fields if spec.zone.name else ():
         message = "has no effect: the pools of a store with spec.zone belong to that zone"
         yield Finding((name,), message, "move it to the CephObjectZone")
@@ -89,8 +122,10 @@ def _warn_pools_in_zone(spec: ObjectStoreSpec) -> Iterator[Finding]:
 POOL_REFUSALS: tuple[Rule[Any], ...] = (
     Rule(_check_pools, ("metadataPool.**", "dataPool.**")),
     Rule(_check_metadata_pool, ("metadataPool.**",)),
+    Rule(_check_shared_names, ("sharedPools.**",)),
+    Rule(_check_placements, ("sharedPools.**",)),
 )
-POOL_WARNINGS: tuple[Rule[Any], ...] = (Rule(_pool_warnings),)
+POOL_WARNINGS: tuple[Rule[Any], ...] = (Rule(_pool_warnings), Rule(_warn_unused_pools))
 REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     *POOL_REFUSALS,
     Rule(_check_ports, ("gateway.**",)),

@@ -57,6 +57,14 @@ def pool_names(shared: SharedPools) -> list[str]:
     return sorted(set(filter(None, names)))
 
 
+def needing_copies(shared: SharedPools) -> list[str]:
+    """Return the shared pools that hold indexes, which erasure coded pools cannot."""
+    names = [shared.metadata_pool_name]
+    for placement in shared.pool_placements:
+        names += [placement.metadata_pool_name, placement.data_non_ec_pool_name]
+    return sorted(set(filter(None, names)))
+
+
 def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
     """Return the option `layout` of the Ansible module `ceph_object_zone`.
 

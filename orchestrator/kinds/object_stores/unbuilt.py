@@ -12,8 +12,6 @@ from orchestrator.model.plan import Reason
 from orchestrator.model.platform import Platform
 
 _INSTEAD = {
-    "sharedPools": "Move sharedPools to a CephObjectZone, which needs a CephObjectZoneGroup and a "
-    "CephObjectRealm, and name that zone in spec.zone.name (docs/sites.md)",
     "gateway.externalRgwEndpoints": "Remove this store, and give applications the address of "
     "these gateways",
     "security": "Without this field, the store cannot encrypt objects with keys from that service",
@@ -25,7 +23,6 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> I
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     gateway, security = spec.gateway, spec.security
     fields = {
-        "sharedPools": shares_pools(spec),
         "gateway.externalRgwEndpoints": gateway.external_rgw_endpoints,
         "security": security
         and (security.kms.connection_details or security.s3.connection_details),
@@ -40,12 +37,6 @@ def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> I
         yield Reason(code="ObjectStoreNotBuilt", message=text)
     if platform.has_services:
         yield from _impossible_in_pods(store, spec)
-
-
-def shares_pools(spec: ObjectStoreSpec) -> bool:
-    """Return whether the store uses `sharedPools` instead of its own pools."""
-    shared = spec.shared_pools
-    return bool(shared.metadata_pool_name or shared.data_pool_name or shared.pool_placements)
 
 
 def _impossible_in_pods(store: str, spec: ObjectStoreSpec) -> Iterator[Reason]:

@@ -46,9 +46,7 @@ def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
 
 
 def described_pools(zone: Child[Any]) -> list[WantedPool]:
-    if shared_pools.metadata_pool(zone.spec.shared_pools):
-        return []
-    own = zone_pools.wanted_pools(ZONE, zone.key.name, zone.spec)
+    own = zone_pools.wanted_pools(zone.key.kind, zone.key.name, zone.spec)
     return [replace(pool, take_over=takeover.is_allowed(zone)) for pool in own]
 
 
@@ -87,9 +85,22 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
     yield from _moved(zone, 2, zone.spec.zone_group, facts)
     yield from wait_for(subject, GROUP, zone.spec.zone_group, wanted, facts)
     yield from pools.plan_pools(described, facts.cluster, crush_roots.of_cluster(wanted)).blocked
+    yield from pool_obstacles(subject, "ZoneImpossible", zone, wanted, facts)
+
+
+def pool_obstacles(
+    subject: str, code: str, zone: Child[Any], wanted: Objects, facts: Facts
+) -> Iterator[Reason]:
+    """Name the missing and the unfit pools of a zone, or of a store with a zone of its own."""
+    for name in shared_pools.needing_copies(zone.spec.shared_pools):
+        given = (pool.spec for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == name)
+        present = known.pools(facts.cluster).get(name)
+        if present.erasure_coded if present else any(spec.is_erasure_coded for spec in given):
+            text = f"{subject}: the pool {name} is erasure coded, so it cannot hold metadata. "
+            yield Reason(code=code, message=f"{text}Name a replicated pool in spec.sharedPools")
     there = (
         known.pools(facts.cluster),
-        {pool.name for pool in described},
+        {pool.name for pool in described_pools(zone)},
         block_pools(wanted),
     )
     if missing := [name for name in needed_pools(zone) if not any(name in one for one in there)]:
@@ -99,7 +110,7 @@ def of_zone(zone: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]
             f"them. Add {'CephBlockPools' if shared else 'metadataPool and dataPool'}"
         )
         yield Reason(
-            code="ZoneImpossible",
+            code=code,
             message=text,
             transient=shared and facts.platform.objects_may_follow,
         )
@@ -163,5 +174,7 @@ def _served_zone(store: str, facts: Facts) -> str:
     """Return the zone that the store serves now. Empty for a new store."""
     if site := sites.of_store(store, facts.cluster):
         return site.zone
-    own = f"{store}.rgw.meta" in known.pools(facts.cluster)
+    own = f"{store}.rgw.meta" in known.pools(facts.cluster) or sites.shared_pool(
+        store, facts.cluster
+    )
     return store if own and store not in sites.records(ZONE, facts.cluster) else ""

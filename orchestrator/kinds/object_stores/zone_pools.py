@@ -3,18 +3,25 @@
 from collections.abc import Iterator
 from typing import Protocol
 
-from orchestrator.kinds import known
+from orchestrator.kinds import sites
+from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores.spec import SharedPools
 from orchestrator.kinds.pools import owners
+from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.kinds.sites import ROOT
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.objects import Objects
+from orchestrator.planning import stretch
 
 METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
 DATA = "buckets.data"
 LEAST_PGS = "8"
 APPLICATION = "rgw"
+_COPIES = 3
+_PLACE_OF_COPIES = ("replicated", "failure_domain", "crush_root", "device_class")
 
 
 class WithPools(Protocol):
@@ -22,6 +29,8 @@ class WithPools(Protocol):
     def metadata_pool(self) -> PoolSpec: ...
     @property
     def data_pool(self) -> PoolSpec: ...
+    @property
+    def shared_pools(self) -> SharedPools: ...
     @property
     def preserve_pools_on_delete(self) -> bool: ...
 
@@ -48,7 +57,7 @@ def wanted_pools(
 
     If `root` is true, include the pool `.rgw.root`.
     """
-    described = dict(pools_in_spec(spec))
+    described = {} if shared_pools.metadata_pool(spec.shared_pools) else dict(pools_in_spec(spec))
     note = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
     if metadata := described.get("metadataPool"):
         for name in (*([ROOT] if root else []), *pool_names(zone)[:-1]):
@@ -61,16 +70,6 @@ def metadata_pool(name: str, spec: PoolSpec, owner: str) -> WantedPool:
     parameters = {"pg_num_min": LEAST_PGS, **spec.parameters}
     small = spec.model_copy(update={"parameters": parameters})
     return WantedPool(name=name, application=APPLICATION, spec=small, owner=owner)
-
-
-def missing_pools(zone: str, described: list[WantedPool], facts: Facts) -> list[str]:
-    """Return the names of the zone's missing pools.
-
-    A pool counts as present if it exists in Ceph, or if the manifest describes it.
-    """
-    there = known.pools(facts.cluster)
-    planned = {pool.name for pool in described}
-    return [name for name in pool_names(zone) if name not in there and name not in planned]
 
 
 @derived
@@ -86,3 +85,30 @@ def has_root(facts: Facts) -> bool:
         and not owners.interrupted_creation_tag(pool, cluster)
         for pool in cluster.pools or ()
     )
+
+
+def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
+    """Return the settings for the pool `.rgw.root`.
+
+    Use the first `metadataPool` of a zone or store, or its shared pool for metadata. Without
+    any, use Ceph's default pool size.
+    """
+    for one in (*wanted.of(sites.ZONE), *wanted.of("CephObjectStore")):
+        if described := dict(pools_in_spec(one.spec)).get("metadataPool"):
+            return described
+        shared = shared_pools.metadata_pool(one.spec.shared_pools)
+        for pool in (pool for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == shared):
+            return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACE_OF_COPIES})
+    if facts.cluster is None:
+        return PoolSpec(replicated=Replicated(size=_COPIES))
+    hosts = [osd.host for osd in facts.cluster.osds if osd.in_]
+    copies = Replicated(size=_default_size(facts.cluster), require_safe_replica_size=False)
+    domain = "host" if len(set(hosts)) >= copies.size else "osd"
+    return PoolSpec(failure_domain=domain, replicated=copies)
+
+
+def _default_size(cluster: Cluster) -> int:
+    if cluster.tiebreaker:
+        return 2 * stretch.COPIES_IN_ZONE
+    sizes = (one.value for one in cluster.config if one.name == "osd_pool_default_size")
+    return next((int(one) for one in sizes if one.isdecimal() and int(one)), _COPIES)

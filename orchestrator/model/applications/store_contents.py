@@ -65,8 +65,12 @@ class Contents:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectStores:
-    """`names` has each realm, zone group and zone, such as `zone paris`. None if unknown."""
+    """`names` has each realm, zone group and zone, such as `zone paris`. None if unknown.
 
+    `layouts` has the pool and the RADOS namespace of each part of each zone.
+    """
+
+    layouts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     names: tuple[str, ...] | None = None
     stores: Mapping[str, Contents] = field(default_factory=dict)
     error: str = ""

@@ -39,6 +39,27 @@ def zone_places(data: bytes, name: str) -> dict[str, Place]:
     return places | {"topics": _place(zone), "accounts": _place(zone)}
 
 
+def zone_layout(data: bytes) -> dict[str, str]:
+    """RGWZoneParams: `POOL:NAMESPACE` of the `metadata`, and of each part of each placement."""
+    zone = Reader(data).structure(18)
+    layout = {"metadata": ":".join(_place(zone))}
+    zone.skip(structures=11)  # nine pools, name, system key
+    for name, parts in zone.mapping(_placement).items():
+        layout |= {f"{part} of {name}": place for part, place in parts.items()}
+    return layout
+
+
+def _placement(outer: Reader) -> dict[str, str]:
+    """RGWZonePlacementInfo."""
+    placement = outer.structure(8)
+    index, _standard, extra = placement.text(), placement.text(), placement.text()
+    placement.number("I")  # type of the index
+    placement.skip(texts=1)  # compression
+    classes = placement.structure(1).mapping(lambda entry: entry.structure(1))
+    pools = {f"class {name}": ":".join(_place(one)) for name, one in classes.items() if one.flag()}
+    return {"index": index, "uploads": extra, **pools}
+
+
 def _place(outer: Reader) -> Place:
     pool = outer.structure(10)
     return pool.text(), pool.text()

@@ -108,8 +108,13 @@ def _add_record(stores: Mapping[str, _Recorded], key: str, text: str) -> None:
 
 def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool) -> Raw:
     pools = zone_reader.Pools(connection)
-    in_root = (name.partition(".") for name in pools.names(zone_reader.ROOT))
+    in_root = [name.partition(".") for name in pools.names(zone_reader.ROOT)]
+    layouts = {}
+    for zone in (name for noun, __, name in in_root if noun == "zone_names"):
+        with suppress(LookupError, ValueError):  # then it is unknown
+            layouts[zone] = zone_reader.ZoneReader(pools, zone).layout()
     return {
+        "layouts": layouts,
         "names": sorted(f"{_NAMES[noun]} {name}" for noun, __, name in in_root if noun in _NAMES),
         "stores": {
             name: _read_store(pools, name, recorded, thorough=thorough)

@@ -68,6 +68,10 @@ class ZoneReader:
         if not data:
             raise LookupError(f"Ceph has no zone {zone}")
         self._pools, self._places = pools, metadata.zone_places(data, zone)
+        self._data = data
+
+    def layout(self) -> dict[str, str]:
+        return metadata.zone_layout(self._data)
 
     def names(self, section: str) -> set[str]:
         """List the `users`, `accounts`, `buckets` or `topics`, among other names."""

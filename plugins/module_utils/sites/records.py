@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone", "ZoneStore"
+LAYOUT = "StoreLayout"
 
 
 @dataclass(frozen=True)

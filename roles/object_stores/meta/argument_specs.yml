@@ -33,6 +33,9 @@ argument_specs:
             description: Pools that are removed too, with all their data.
             type: list
             elements: str
+          shared_pool:
+            description: The shared pool with its metadata, which stays.
+            type: str
           zone:
             description: The zone that it serves, if it has none of its own. The zone stays.
             type: str

@@ -5,6 +5,7 @@
     _object_stores_gone:
       - name: "{{ _object_stores_one.name }}"
         pools: "{{ _object_stores_one.pools | default([]) }}"
+        shared_pool: "{{ _object_stores_one.shared_pool | default('') }}"
         realm: "{{ _object_stores_one.realm | default('') }}"
         zonegroup: "{{ _object_stores_one.zonegroup | default('') }}"
         zone: "{{ _object_stores_one.zone | default('') }}"

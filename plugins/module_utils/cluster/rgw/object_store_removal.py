@@ -30,11 +30,15 @@ def observe(name: str, pools: Pools) -> object_stores.Found:
     return object_stores.observe(name) if ROOT in pools else object_stores.Found()
 
 
-def describe_buckets(name: str, pools: Pools, existing: object_stores.Found) -> str:
+def describe_buckets(
+    name: str, pools: Pools, existing: object_stores.Found, shared_pool: str = ""
+) -> str:
     """Return the first few bucket names of an object store, or "" if it has no buckets.
 
     Only one page of results is requested, because a store may have very many buckets.
     """
+    if shared_pool in pools and (left := buckets_from_rados(shared_pool, f"{name}.meta.root")):
+        return pool_removal.abbreviate_names(left)
     if f"{name}.rgw.meta" not in pools:
         return ""
     if name not in existing.zones:

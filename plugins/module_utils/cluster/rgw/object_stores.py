@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 SECONDS = 120.0
 RESTORE_GROUP = ("zonegroup", "set")
 """This command needs `Found.committed` as its document."""
-_COMMIT = ("period", "update", "--commit")
+COMMIT = ("period", "update", "--commit")
 _KEY = re.compile(r"""("(?:access|secret)_key"\s*:\s*")[^"]*""")
 """Matches the access keys and secret keys in the output of `radosgw-admin`."""
 
@@ -63,7 +63,7 @@ def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, 
             yield (noun, "create", "--master", *default)
         elif noun in existing.orphans:
             yield (noun, "modify")  # this joins the new realm
-    yield _COMMIT
+    yield COMMIT
 
 
 def _restoration(
@@ -75,7 +75,7 @@ def _restoration(
         number = {zone["name"]: zone["id"] for zone in group["zones"]}[name]
         master = ("--master",) if number == group["master_zone"] else ()
         yield ("zone", "create", f"--zone-id={number}", *master, *default)
-        yield _COMMIT
+        yield COMMIT
 
 
 def observe(name: str) -> Found:

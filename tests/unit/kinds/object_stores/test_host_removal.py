@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from orchestrator.kinds.object_stores import host_removal, planning, removal
+from orchestrator.kinds.object_stores import host_removal, removal, zone_pools
 from orchestrator.model.facts import AuthEntity
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, child, room
 
@@ -21,7 +21,7 @@ def test_a_store_goes_with_its_own_pools_and_its_gateways():
     plan = removed(*OURS)
     assert [one.subject for one in plan.changes] == ["object store objects"]
     (entry,) = plan.roles["object_stores"]["object_stores_removed"]
-    assert sorted(entry["pools"]) == sorted(planning.pool_names("objects"))
+    assert sorted(entry["pools"]) == sorted(zone_pools.pool_names("objects"))
     assert [one["id"] for one in entry["gateways"]] == ["objects.a"]
 
 

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds.object_stores import planning
+from orchestrator.kinds.object_stores import planning, zone_pools
 from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Osd, Pool
@@ -26,7 +26,7 @@ POOLS = tuple(
         owner="CephObjectStore=objects",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *planning.pool_names("objects")), start=1)
+    for number, name in enumerate((planning.ROOT, *zone_pools.pool_names("objects")), start=1)
 )
 
 
@@ -177,7 +177,7 @@ def test_two_stores_on_one_port_share_no_host():
 def test_the_pool_that_all_stores_share_stays_as_it_is():
     root = Pool(id=1, name=planning.ROOT, size=2, rule="other", applications=("rgw",))
     made = planned(room(root)).roles["pools"]["pools_wanted"]
-    assert [pool["name"] for pool in made] == planning.pool_names("objects")
+    assert [pool["name"] for pool in made] == zone_pools.pool_names("objects")
 
 
 def test_hosts_without_the_program_are_named():
@@ -199,7 +199,7 @@ def test_gateways_go_to_the_hosts_of_the_inventorys_group():
     [
         ({"zone": {"name": "paris"}}, "ZoneWaits"),
         ({"gateway": {"securePort": 443}}, "ObjectStoreNotBuilt"),
-        ({"metadataPool": {}, "sharedPools": {"metadataPoolName": "a"}}, "ObjectStoreNotBuilt"),
+        ({"metadataPool": {}, "sharedPools": {"metadataPoolName": "a"}}, "ObjectStoreImpossible"),
         ({"metadataPool": {}}, "ObjectStoreImpossible"),
     ],
 )

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds.object_stores import OBJECT_STORE, planning, removal
+from orchestrator.kinds.object_stores import OBJECT_STORE, planning, removal, zone_pools
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways, daemon_id
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.facts import AuthEntity, DaemonType, Pool, Setting
@@ -30,7 +30,7 @@ POOLS = tuple(
         owner=f"CephObjectStore={STORE}",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *planning.pool_names(STORE)), start=1)
+    for number, name in enumerate((planning.ROOT, *zone_pools.pool_names(STORE)), start=1)
 )
 OPTIONS = tuple(
     Setting(section=USER, name=f"rgw_{name}", value="true")
@@ -185,19 +185,26 @@ def removed(found, **more):
 
 def test_a_deleted_store_goes_with_its_pools_its_gateways_and_their_options():
     (entry,) = removed(pods(*POOLS, users=[USER], config=OPTIONS))
-    assert entry["pools"] == planning.pool_names(STORE)
+    assert entry["pools"] == zone_pools.pool_names(STORE)
     assert entry["gateways"] == [{"id": ID}]
     assert [one["section"] for one in entry["settings"]] == [USER] * 4
     assert removed(pods()) == []
 
 
 def test_a_store_whose_buckets_may_be_elsewhere_stays():
+    found = pods(users=[USER])
+    found = replace(found, cluster=replace(found.cluster, made={}))
+    plan = removal.plan(child({**SMALLEST, "zone": {"name": "here"}}), found)
+    assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
+
+
+def test_rooks_store_on_shared_pools_is_searched_for_buckets_before_its_gateways_go():
+    found = pods(users=[USER])
+    found = replace(found, cluster=replace(found.cluster, made={}))
     shared = {"sharedPools": {"metadataPoolName": "meta", "dataPoolName": "data"}}
-    for more in (shared, {"zone": {"name": "here"}}):
-        found = pods(users=[USER])
-        found = replace(found, cluster=replace(found.cluster, made={}))
-        plan = removal.plan(child({**SMALLEST, **more}), found)
-        assert (plan.changes, codes(plan.blocked)) == ((), ["ObjectStoreNotBuilt"])
+    assert removal.plan(child(shared), found).checks["object_stores"] == {
+        "object_stores_removed": [{"name": STORE, "shared_pool": "meta"}]
+    }
 
 
 def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():

@@ -40,13 +40,13 @@ def places():
     return json.loads(Path(__file__).with_name("zone_of_ceph_20.json").read_text())
 
 
-def look(places, records=(), claimed=(), *, thorough=False):
+def look(places, records=(), claimed=(), *, thorough=False, section="stores"):
     rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name))
     client = SimpleNamespace(call=lambda work, _seconds: work(rados))
     made = {
         f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
     }
-    return store_view.query(client, MONS, made, claimed, thorough=thorough)["stores"]["laws"]
+    return store_view.query(client, MONS, made, claimed, thorough=thorough)[section]["laws"]
 
 
 def test_an_account_and_its_user_are_read_without_keys(places):
@@ -98,3 +98,12 @@ def test_buckets_and_topics_are_read(places):
     assert (notification["topic"], notification["events"]) == ("first", ["s3:ObjectCreated:*"])
     assert store["topics"]["first"]["persistent"] == owned.digest("true")
     assert "http:" not in json.dumps(store)
+
+
+def test_the_places_of_a_zone_are_read(places):
+    assert look(places, section="layouts") == {
+        "metadata": "laws.rgw.meta:root",
+        "index of default-placement": "laws.rgw.buckets.index",
+        "uploads of default-placement": "laws.rgw.buckets.non-ec",
+        "class STANDARD of default-placement": "laws.rgw.buckets.data:",
+    }

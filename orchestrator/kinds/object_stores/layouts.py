@@ -1,0 +1,62 @@
+"""Compares the `sharedPools` of a single object store with where its zone has its data."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from orchestrator.kinds import known, sites
+from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores.spec import SharedPools
+from orchestrator.model.facts import Cluster
+from orchestrator.model.plan import Reason
+from orchestrator.planning.options.records import config_hash
+
+
+class StoreLayout:
+    """Placements and storage classes are only added, because Ceph moves no data between pools."""
+
+    def __init__(self, store: str, shared: SharedPools, cluster: Cluster | None) -> None:
+        self._store, self._cluster = store, cluster
+        self._layout = shared_pools.layout(store, shared)
+        self._record = f"{config_hash(**self._layout)}/{shared_pools.metadata_pool(shared)}"
+        self._present = dict(cluster.object_stores.layouts.get(store, {})) if cluster else {}
+        if not self._present and (pool := sites.shared_pool(store, cluster)):
+            self._present["metadata"] = f"{pool}:{store}.meta.root"
+        if not self._present:
+            self._present["metadata"] = f"{store}.rgw.meta:root"
+
+    @property
+    def as_input(self) -> dict[str, Any]:
+        return {"layout": self._layout, "record": self._record} if self._layout else {}
+
+    def _wanted(self) -> Iterator[tuple[str, str]]:
+        if root := self._layout.get("pools", {}).get("domain_root"):
+            yield "metadata", root
+        elif self._present["metadata"].endswith(f":{self._store}.meta.root"):
+            yield "metadata", f"{self._store}.rgw.meta:root"
+        for name, placement in self._layout.get("placements", {}).items():
+            yield f"index of {name}", placement["index_pool"]
+            yield f"uploads of {name}", placement["data_extra_pool"]
+            for storage, place in placement["classes"].items():
+                yield f"class {storage} of {name}", place
+
+    def refusals(self) -> Iterator[Reason]:
+        if self._present["metadata"].partition(":")[0] not in known.pools(self._cluster):
+            return  # a zone that was just begun has no data
+        for part, place in self._wanted():
+            if (present := self._present.get(part, place)) != place:
+                text = (
+                    f"object store {self._store} has the {part} in {present}, and would not find "
+                    f"it in {place}. Undo the change of spec.sharedPools"
+                )
+                yield Reason(code="ObjectStoreImpossible", message=text)
+                return
+
+    def difference(self) -> str:
+        was_read = self._cluster and self._store in self._cluster.object_stores.layouts
+        new = [f"{part} in {at}" for part, at in self._wanted() if self._present.get(part) != at]
+        if new and was_read:
+            return ", ".join(new)
+        record = sites.records(sites.LAYOUT, self._cluster).get(self._store)
+        if self._layout and (record is None or record.text != self._record):
+            return f"placements {', '.join(self._layout['placements'])}"
+        return ""
