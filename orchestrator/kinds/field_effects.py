@@ -103,6 +103,21 @@ OBJECT_STORE = FieldEffects(
         *_field_paths("hosting.advertiseEndpoint", "dnsName", "port", "useTls"),
         *_field_paths("protocols.swift", "accountInUrl", "urlPrefix", "versioningEnabled"),
         *_SHARED_POOLS,
+        *_field_paths("auth.keystone", "acceptedRoles", "implicitTenants", "tokenCacheSize"),
+        *_field_paths("auth.keystone", "serviceUserSecretName", "url"),
+        *_field_paths("gateway", "additionalVolumeMounts[]", "caBundleRef", "rgwConfigFromSecret"),
+        *_field_paths("gateway", "opsLogSidecar.resources", "securePort", "sslCertificateRef"),
+        *_field_paths("gateway.externalRgwEndpoints[]", "hostname", "ip"),
+        *_field_paths("protocols.s3", "authUseKeystone", "enabled"),
+        *_field_paths("security", "cipherSuites", "ciphers", "tlsGroups"),
+        *_field_paths("security.kms", "connectionDetails", "tokenSecretName"),
+        *_field_paths("security.s3", "connectionDetails", "tokenSecretName"),
+        *_field_paths(
+            "security.sslOptions", "defaultWorkarounds", "noCompression", "sslv2", "sslv3"
+        ),
+        *_field_paths(
+            "security.sslOptions", "singleDiffieHellmanUse", "tlsv1_0", "tlsv1_1", "tlsv1_2"
+        ),
         "defaultRealm",
         "hosting.dnsNames",
         "preservePoolsOnDelete",
@@ -110,19 +125,13 @@ OBJECT_STORE = FieldEffects(
         "zone.name",
     ),
     in_pods=(
-        *_field_paths("gateway", *_POD, "hostNetwork", "securePort", "sslCertificateRef"),
-        *_field_paths("gateway.externalRgwEndpoints[]", "hostname", "ip"),
+        *_field_paths("gateway", *_POD, "hostNetwork"),
         *_field_paths("gateway.service", "annotations", "labels"),
         *_field_paths("healthCheck.readinessProbe", *_PROBE),
         *_field_paths("healthCheck.startupProbe", *_PROBE),
     ),
     in_plan=(
-        *_field_paths("gateway", "caBundleRef", "externalRgwEndpoints"),
-        *_field_paths(
-            "gateway", "opsLogSidecar", "readAffinity", "rgwConfigFromSecret", "securePort"
-        ),
-        *_field_paths("security", "kms.connectionDetails", "s3.connectionDetails"),
-        "auth.keystone",
+        "gateway.readAffinity",
         *_field_paths("dataPool", *_MIRRORING),
         *_field_paths("metadataPool", *_MIRRORING),
     ),
@@ -130,8 +139,6 @@ OBJECT_STORE = FieldEffects(
         "dataPool.application": "rgw",
         "gateway.hostNetwork": True,
         "metadataPool.application": "rgw",
-        "protocols.s3.authUseKeystone": False,
-        "protocols.s3.enabled": True,
         "sharedPools.preserveRadosNamespaceDataOnDelete": True,
     },
 )

@@ -8,7 +8,13 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import AuthEntity, Cluster, Filesystem, Pool
+from orchestrator.model.facts import AuthEntity, Cluster, Facts, Filesystem, Pool
+
+
+@derived
+def secrets(facts: Facts) -> Mapping[str, Mapping[str, str]]:
+    """Return the digests of the values in `ceph_secrets`, by the Secret's name and key."""
+    return {name: keys for host in facts.hosts.values() for name, keys in host.secrets.items()}
 
 
 @derived

@@ -112,6 +112,17 @@ _DESCRIBED = """\
           - Other content that the daemon reads only when it starts. A change restarts the daemon.
         type: str
         default: ""
+      given_files:
+        description:
+          - Under systemd, files that only the daemon may read, each with C(name) and C(key) of a
+            secret. The file C(NAME) is C(given-NAME) in I(data_dir).
+          - If its name is a path below C(/var/rgw), the daemon sees it there.
+        type: dict
+        default: {}
+      mounts:
+        description: Under systemd, what the daemon sees at each of these paths below C(/var/rgw).
+        type: dict
+        default: {}
       about:
         description: Information that other supervisors show. It has no effect under systemd.
         type: dict

@@ -237,6 +237,26 @@ def with_secrets(
     return [{**one, "value": _value(one, secrets), "secret": True} for one in settings]
 
 
+def named_secrets(
+    value: object, secrets: Mapping[str, Mapping[str, Any]]
+) -> dict[str, dict[str, str]]:
+    """Return only the secrets to which a `{name, key}` anywhere in `value` refers."""
+    named: dict[str, dict[str, str]] = {}
+    for name, key in _references(value):
+        if (secrets.get(name) or {}).get(key) is not None:
+            named.setdefault(name, {})[key] = _text(secrets[name][key])
+    return named
+
+
+def _references(value: Any) -> Iterator[tuple[str, str]]:  # noqa: ANN401 - whatever YAML gave
+    if hasattr(value, "items"):
+        if isinstance(value.get("name"), str) and isinstance(value.get("key"), str):
+            yield str(value["name"]), str(value["key"])
+        value = list(value.values())
+    for inner in value if isinstance(value, (list, tuple)) else ():
+        yield from _references(inner)
+
+
 def peer_tokens(
     mirrored: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, str]]:
@@ -318,7 +338,7 @@ def with_addrs(mons: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return [{**mon, "addrs": _addresses(mon)} for mon in mons]
 
 
-_OWN = ("claim", "resources", "environment", "settings", "object")
+_OWN = ("claim", "resources", "environment", "settings", "object", "given_files", "mounts")
 
 
 def _daemon_overrides(instance: Mapping[str, Any]) -> dict[str, Any]:
@@ -363,6 +383,6 @@ class FilterModule:
             *(booting, classed, crush_location, osd_outcome, osd_work),
             *(daemon_descriptions, filled, owned_by_nobody, restarted, tcp_ports, unit),
             *(absent_users, for_users, with_keys, with_objects),
-            *(digests, peer_tokens, secret_value, with_secrets),
+            *(digests, named_secrets, peer_tokens, secret_value, with_secrets),
         ]
         return {function.__name__: function for function in functions}

@@ -113,6 +113,7 @@ from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes import identity as kubernetes_identity
 from ..module_utils.kubernetes.pods import pod as kubernetes_pod
 from ..module_utils.kubernetes.pods import rgw as kubernetes_rgw
+from ..module_utils.kubernetes.pods import rgw_additions
 from ..module_utils.kubernetes.pods import versions as kubernetes_versions
 from ..module_utils.kubernetes.updates import absence as kubernetes_absence
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
@@ -180,6 +181,7 @@ class Keeper:
         return kubernetes_pod.conf_map_name(self._node, there)
 
     def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
+        self._check_volumes(descriptions)
         daemons = [self._with_store(self._with_certificate_type(one)) for one in descriptions]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
@@ -205,6 +207,16 @@ class Keeper:
                 self._await_volume(mon["claim"]["name"])
             kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
             self._raise_if_mon_refused()
+
+    def _check_volumes(self, daemons: Sequence[Mapping[str, Any]]) -> None:
+        """The old pod of a gateway stops first, so the new one must be able to start."""
+        for daemon in daemons:
+            for kind, name in rgw_additions.needed_objects(daemon):
+                if not self._api.get(kind, name):
+                    raise managed_file.HostError(
+                        f"rgw.{daemon['id']} was left as it is: the {kind} {name} of spec.gateway."
+                        "additionalVolumeMounts is not there. Create it, or correct the name"
+                    )
 
     def _await_volume(self, claim: str) -> None:
         """Fail early if a mon gets no volume. The wait for its quorum is long and tells less."""

@@ -47,6 +47,10 @@ options:
           - The module records them, and unsets those that only an earlier call has named.
         type: list
         elements: str
+      hidden_options:
+        description: Like I(gateway_options), for options whose values the facts must not show.
+        type: list
+        elements: str
       zone:
         description: An existing zone that the store serves. The module then only records this.
         type: str
@@ -144,6 +148,7 @@ if TYPE_CHECKING:
 
     from ..module_utils.ceph.ceph_client import CephClient
 
+_RECORDS = {"gateway_options": gateway_options.KIND, "hidden_options": gateway_options.SECRETS}
 _SHARED: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "pools": {"type": "list", "elements": "str", "default": []},
@@ -155,7 +160,7 @@ _STORE = {
     "layout": {"type": "dict", "default": {}},
     "record": {"type": "str", "default": ""},
     "default": {"type": "bool", "default": False},
-    "gateway_options": {"type": "list", "elements": "str"},
+    **{option: {"type": "list", "elements": "str"} for option in _RECORDS},
 }
 
 
@@ -181,8 +186,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         ]
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
         for store in module.params["stores"]:
-            if (names := store["gateway_options"]) is not None:
-                done += gateway_options.keep(client, store["name"], names, check=module.check_mode)
+            for option, kind in _RECORDS.items():
+                if (names := store[option]) is not None:
+                    done += gateway_options.keep(
+                        client, store["name"], names, check=module.check_mode, kind=kind
+                    )
     return commands.result_or_fail(module, done, failures)
 
 
@@ -251,8 +259,9 @@ def _remove_store(
             if not check:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
-        for kind in () if check else (gateway_options.KIND, LAYOUT):
-            made_objects.delete_record(client, kind, name)
+        if not check:
+            gateway_options.forget(client, name)
+            made_objects.delete_record(client, LAYOUT, name)
     except (CephError, HostError) as error:
         yield Failure(f"object store {name}", error)
 

@@ -74,6 +74,11 @@ options:
         description: Its mode.
         type: str
         default: "0644"
+  secrets:
+    description: The contents of O(daemons[].given_files), by name and key.
+    type: dict
+    default: {}
+    version_added: 0.2.0
   wait:
     description:
       - Seconds to wait until all daemons run, and until absent ones have stopped.
@@ -148,6 +153,7 @@ from ..module_utils.daemon import (
     daemon_description,
     daemon_setup,
     daemon_upgrade,
+    given_files,
     removal,
     serving_setup,
 )
@@ -179,6 +185,8 @@ _DAEMON: dict[str, dict[str, Any]] = {
     "data": {"type": "str", "choices": ["keep", "aside", "delete"], "default": "keep"},
     "restart": {"type": "bool", "default": True},
     "restart_on": {"type": "str", "default": ""},
+    "given_files": {"type": "dict", "default": {}},
+    "mounts": {"type": "dict", "default": {}},
     "about": {"type": "dict", "default": {}},
 }
 
@@ -188,7 +196,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["daemons"]
     gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
     given = [
-        daemon_description.parse(entry, files) for entry in entries if entry["state"] == "present"
+        daemon_description.parse(
+            entry, [*files, *given_files.files(entry, module.params["secrets"])]
+        )
+        for entry in entries
+        if entry["state"] == "present"
     ]
     taken = _remove_daemons(module, gone) if gone else {}
     kept = _ensure_daemons(module, given) if given or not gone else {}
@@ -275,6 +287,7 @@ def main() -> None:
             "daemons": {"type": "list", "elements": "dict", "required": True, "options": _DAEMON},
             "enabled": {"type": "bool", "default": True},
             "files": {"type": "list", "elements": "dict", "default": [], "options": _FILE},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
             "upgraded": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "float", "default": 60.0},
             "serve_wait": {"type": "float", "default": 0.0},

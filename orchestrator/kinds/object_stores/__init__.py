@@ -6,6 +6,7 @@ from orchestrator.kinds import field_effects
 from orchestrator.kinds.object_stores import (
     access,
     accounts,
+    gateway_secrets,
     host_removal,
     planning,
     removal,
@@ -22,6 +23,9 @@ from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.manifest.kind import AGE, PHASE, RECONCILE_PHASES, Column, Kind
 from orchestrator.model.manifest.support import FieldEffects
 from orchestrator.model.objects import Child
+
+_SECRET_SECONDS = 60.0
+"""No watch reports the Secrets that users make, so the operator reads them this often."""
 
 
 def _referred_name(child: Child[Any], field: str) -> object:
@@ -69,6 +73,8 @@ OBJECT_STORE = Kind(
     fits=rules.check_against_cluster,
     effects=field_effects.OBJECT_STORE,
     first_status={"cephx": {"daemon": {"keyGeneration": 1}}},
+    secrets=gateway_secrets.names,
+    poll_seconds=lambda store: _SECRET_SECONDS if gateway_secrets.names(store) else None,
     plan=planning.plan,
     remove=removal.plan,
     made=host_removal.created_stores,

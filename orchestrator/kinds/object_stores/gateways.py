@@ -8,12 +8,13 @@ from typing import Any
 from orchestrator.kinds.daemon_sets import on_hosts
 from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resource
-from orchestrator.kinds.object_stores import frontends, options
+from orchestrator.kinds.object_stores import frontends, gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.daemons.resources import DaemonResources
 from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
+from orchestrator.model.formats.raw import text_at
 from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -117,6 +118,10 @@ class Gateways:
         return [*(host for host, _ in self.present), *self.plan.new.values()]
 
     @property
+    def all_ids(self) -> set[str]:
+        return {*self._ids_with_keys, *(daemon.id for _, daemon in self.present), *self.plan.new}
+
+    @property
     def _ids_with_keys(self) -> list[str]:
         ids = on_hosts.ids_with_keys(RGW, f"{self.store}.", self.facts)
         return [name for name in ids if belongs_to_store(self.store, name)]
@@ -141,11 +146,31 @@ class Gateways:
         given = self.spec.gateway.resources
         return resources.read(given.limits, given.requests)
 
+    def _given(self, name: str) -> dict[str, Any]:
+        """Return the parts of a gateway's description that only some stores have."""
+        secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.facts)
+        environment = secrets.environment
+        if self.spec.gateway.ca_bundle_ref:
+            files = options.FILES_ON_HOSTS.replace("$id", f"rgw.{name}")
+            environment["CURL_CA_BUNDLE"] = f"{files}{gateway_secrets.AUTHORITIES}"
+        mounts = {
+            gateway_secrets.mount_path(mount): path
+            for mount in self.spec.gateway.additional_volume_mounts
+            if (path := text_at(mount.volume_source, "hostPath", "path"))
+        }
+        parts = {"environment": environment, "given_files": secrets.files, "mounts": mounts}
+        return {part: value for part, value in parts.items() if value}
+
     def record(self, name: str) -> str:
         limits = resources.config_hash_fields(self._limits)
-        record = describe(type=str(RGW), id=name, settings=self._conf_options, **limits)
+        record = describe(
+            type=str(RGW), id=name, settings=self._conf_options, **limits, **self._given(name)
+        )
         shown = {"port": str(options.http_port(self.spec)), **record.settings}
-        if not options.custom_frontends(self.spec):  # ours only repeat the port
+        if options.has_https_on_hosts(self.spec):
+            shown["securePort"] = str(self.spec.gateway.secure_port)
+            shown["tls"] = options.tls_settings(self.spec) or "default"
+        if not options.custom_frontends(self.spec):  # ours only repeat these
             shown.pop(options.FRONTENDS, None)
         return Description(record, shown)
 
@@ -154,6 +179,7 @@ class Gateways:
         limits = self._limits.limits
         settings = self._conf_options
         own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
+        own |= self._given(name)
         if ports := [held.port for held in self._ports]:
             own |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
         return {**own, "resources": limits} if limits else own

@@ -15,13 +15,16 @@ from orchestrator.kinds.object_stores import (
     secrets,
     shared_pools,
     unbuilt,
+    vault,
     zone_obstacles,
     zone_pools,
 )
 from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
+from orchestrator.kinds.object_stores.gateway_secrets import GatewaySecrets
 from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.layouts import StoreLayout
 from orchestrator.kinds.object_stores.pod_gateways import PodGateways
+from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import DATA
 from orchestrator.kinds.pools import crush_roots, owners
@@ -101,6 +104,8 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
         named.add(ROOT)
     for child in children:
         store = _Store(child, wanted, facts, root=ROOT not in named)
+        if is_external(child.spec) and not store.gateways.present:
+            continue  # it only tells applications an address
         yield store
         if not store.blocked:
             named.add(ROOT)
@@ -141,25 +146,35 @@ class _Store:
             self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
         )
         self._platform = facts.platform
-        self.gateways: Gateways | PodGateways = (
-            PodGateways(child=child, facts=facts, site=self.site)
-            if facts.platform.places_daemons
-            else Gateways(
-                store=self.name,
-                spec=self.spec,
-                cluster=wanted.cluster.spec,
-                facts=facts,
-                site=self.site,
-            )
-        )
+        self.gateways = self._gateways(self.spec)
+        self._withheld = self._withhold_later_fields()
+        self._secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
+
+    def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
+        facts, cluster = self._facts, self._wanted.cluster.spec
+        if self._platform.places_daemons:
+            return PodGateways(child=replace(self._child, spec=spec), facts=facts, site=self.site)
         if self.adopted:
-            self.gateways = AdoptedGateways(
-                store=self.name,
-                spec=self.spec,
-                cluster=wanted.cluster.spec,
-                facts=facts,
-                ids=self.adopted,
+            return AdoptedGateways(
+                store=self.name, spec=spec, cluster=cluster, facts=facts, ids=self.adopted
             )
+        return Gateways(store=self.name, spec=spec, cluster=cluster, facts=facts, site=self.site)
+
+    def _withhold_later_fields(self) -> list[str]:
+        """Keep a newer orchestrator from restarting gateways only because it knows more fields.
+
+        Earlier releases stored no settings beside a daemon's hash, and refused stores with Vault.
+        """
+        daemons = [daemon for _, daemon in self.gateways.present]
+        old = daemons and all(daemon.record and not daemon.described for daemon in daemons)
+        asked = takeover.is_allowed(self._child) or vault.of_store(self.spec)
+        if not self.adopted and (asked or not old):
+            return []
+        earlier = self._gateways(unbuilt.without_later_fields(self.spec, self._platform))
+        if not self.adopted and (earlier.plan.changes or not self.gateways.plan.changes):
+            return []
+        self.gateways = earlier
+        return unbuilt.later_fields(self.spec, self._platform)
 
     def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
         yield from zone_pools.wanted_pools(KIND, self.name, self.spec, root=root)
@@ -172,6 +187,11 @@ class _Store:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
+        if is_external(self.spec):
+            text = f"object store {self.name} has gateways of its own, so it cannot get "
+            text += "spec.gateway.externalRgwEndpoints. Remove that field, or use another name"
+            yield Reason(code="ObjectStoreImpossible", message=text)
+            return
         if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
             yield from unsupported  # the other remedies would lead away from this one
             return
@@ -183,6 +203,7 @@ class _Store:
             yield Reason(code="ObjectStoreImpossible", message=text)
         if self._has_own_zone:
             yield from self._own_zone_obstacles()
+        yield from self._secrets.missing()
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.shortfall()
 
@@ -209,6 +230,9 @@ class _Store:
             reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
         elif self._has_own_zone and (reason := self._layout.difference()):
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
+        elif names := self._secrets.differences(self.gateways.all_ids):
+            reason = f"options from Secrets: {', '.join(names)}"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
 
     def _lost_parts(self) -> list[str]:
@@ -240,10 +264,24 @@ class _Store:
     def notices(self) -> Iterator[Reason]:
         yield from self._api_notices()
         yield from self.stored.notices
+        if self._withheld:
+            text = f"object store {self.name}: its gateways keep their settings for "
+            text += f"{', '.join(self._withheld)}"
+            text += (
+                ", because they are adopted; change them there by hand"
+                if self.adopted
+                else " until their next change or upgrade. To restart them now, add the annotation "
+                f"`{takeover.ANNOTATION}: {takeover.CONSENT}`"
+            )
+            yield Reason(code="ObjectStoreIncomplete", message=text)
         yield from contents.unread_notices(self.name, self._facts)
         yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
         if self.gateways.lacking < self.gateways.count:
             yield from self.gateways.shortfall()
+
+    @property
+    def secret_settings(self) -> dict[str, dict[str, Any]]:
+        return self._secrets.settings(self.gateways.all_ids)
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -251,6 +289,8 @@ class _Store:
         entry: dict[str, Any] = {"name": self.name}
         if isinstance(self.gateways, PodGateways):
             entry["gateway_options"] = self.gateways.own_options
+        if self._secrets.differences(self.gateways.all_ids):
+            entry["hidden_options"] = list(self.secret_settings)
         if self.site:
             return entry | self.site.as_input
         entry |= {
@@ -291,6 +331,8 @@ def _roles(stores: list[_Store]) -> Mapping[str, Mapping[str, Any]]:
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
     if zones := [one.entry for one in stores if not one.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
+    if hidden := [setting for store in stores for setting in store.secret_settings.values()]:
+        roles[ROLE] = {**roles[ROLE], "object_stores_secret_settings": hidden}
     if any(one.gateways.plan.changes for one in stores):
         settings = [
             {"section": section, "name": name, "value": value}

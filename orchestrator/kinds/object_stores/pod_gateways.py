@@ -12,7 +12,7 @@ from typing import Any
 from orchestrator.kinds import pod_daemons, takeover
 from orchestrator.kinds.daemon_sets import in_pods
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, Placed, SetPlan
-from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores import gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.daemons import supervisor
@@ -59,6 +59,10 @@ class PodGateways:
     @property
     def _id(self) -> str:
         return daemon_id(self.child.key.name)
+
+    @property
+    def all_ids(self) -> set[str]:
+        return {self._id}
 
     @cached_property
     def present(self) -> tuple[Placed, ...]:
@@ -137,6 +141,27 @@ class PodGateways:
             "host_network": gateway.host_network,
             "service": service,
             "path": options.health_probe_path(self.spec),
+            **{name: value for name, value in self._given().items() if value},
+        }
+
+    def _given(self) -> dict[str, Any]:
+        """Return the settings that only some stores have."""
+        gateway, log = self.spec.gateway, self.spec.gateway.ops_log_sidecar
+        secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.facts)
+        return {
+            "environment": secrets.environment,
+            "given_files": secrets.files,
+            "mounts": {
+                gateway_secrets.mount_path(mount): mount.model_dump(mode="json")["volume_source"]
+                for mount in gateway.additional_volume_mounts
+            },
+            "ops_log": log
+            and {
+                "resources": log.resources.model_dump(
+                    mode="json", by_alias=True, exclude_unset=True
+                )
+            },
+            "tls": gateway.secure_port and options.tls_settings(self.spec),
         }
 
     @property

@@ -3,21 +3,24 @@
 Rook refuses such manifests too.
 """
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
-from orchestrator.kinds.object_stores import shared_pools
+from orchestrator.kinds.object_stores import shared_pools, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.zone_pools import WithPools, pools_in_spec
 from orchestrator.kinds.pools import rules as pools
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.formats.raw import text_at, value_at
 from orchestrator.model.manifest.checks import resource_rules
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
 _HIGHEST_PORT = 65535
+_PART_OF_PATH = re.compile(r"(?!\.\.?$)[\w.@+-]+", re.ASCII)
 
 
 def _pools_with_paths(spec: WithPools) -> Iterator[tuple[Path, PoolSpec]]:
@@ -78,6 +81,66 @@ def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(("gateway", "port"), "is required without securePort", "add port: 80")
 
 
+def _check_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for use in vault.of_store(spec):
+        yield from use.mistakes()
+
+
+def _warn_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for use in vault.of_store(spec):
+        yield from use.warnings()
+
+
+def _check_tls(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    given = spec.security.model_dump(by_alias=True) if spec.security else {}
+    for field in ("ciphers", "cipherSuites", "tlsGroups"):
+        for index, name in enumerate(given.get(field, ())):
+            if not re.fullmatch(r"[\w!+@=:.?*/-]+", name, re.ASCII):
+                remedy = "write each name of OpenSSL as an item of its own"
+                yield Finding(("security", field, index), "is not one name", remedy, name)
+
+
+def _check_keystone(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    keystone, path = spec.auth.keystone, ("auth", "keystone")
+    if keystone is None:
+        return
+    if not keystone.url.startswith(("http://", "https://")):
+        remedy = "write it like https://keystone.example.com:5000"
+        yield Finding((*path, "url"), "is no URL", remedy, keystone.url)
+    if (tenants := keystone.implicit_tenants).lower() not in {"", "true", "false", "s3", "swift"}:
+        remedy = 'write s3, swift, "true" or "false"'
+        yield Finding((*path, "implicitTenants"), "is not known", remedy, tenants)
+    if not keystone.service_user_secret_name:
+        yield Finding((*path, "serviceUserSecretName"), "must not be empty", "name a Secret")
+
+
+def _check_secret_options(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for option, source in spec.gateway.rgw_config_from_secret.items():
+        if not source.name:
+            path = ("gateway", "rgwConfigFromSecret", option, "name")
+            yield Finding(path, "is required", "name a Secret")
+
+
+def _is_plain_path(path: str) -> bool:
+    return all(map(_PART_OF_PATH.fullmatch, path.strip("/").split("/")))
+
+
+def _check_mounts(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    taken = set()
+    for index, mount in enumerate(spec.gateway.additional_volume_mounts):
+        path, folder = ("gateway", "additionalVolumeMounts", index), mount.sub_path.strip("/")
+        if not _is_plain_path(folder) or folder in taken:
+            problem = "must be a folder of its own below /var/rgw"
+            yield Finding((*path, "subPath"), problem, "write a name like ldap", mount.sub_path)
+        taken.add(folder)
+        items = value_at(mount.volume_source, "secret", "items") or []
+        if not isinstance(items, list | tuple) or not all(
+            text_at(item, "key") and _is_plain_path(text_at(item, "path")) for item in items
+        ):
+            where = (*path, "volumeSource", "secret", "items")
+            yield Finding(where, "is no list of files", "write [{key: password, path: password}]")
+
+
 def _check_instances(spec: ObjectStoreSpec) -> Iterator[Finding]:
     wanted = spec.gateway.instances
     if wanted < 0:
@@ -129,12 +192,18 @@ POOL_WARNINGS: tuple[Rule[Any], ...] = (Rule(_pool_warnings), Rule(_warn_unused_
 REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     *POOL_REFUSALS,
     Rule(_check_ports, ("gateway.**",)),
+    Rule(_check_vault, ("security.**",)),
+    Rule(_check_tls, ("security.**",)),
+    Rule(_check_keystone, ("auth.**",)),
+    Rule(_check_secret_options, ("gateway.**",)),
+    Rule(_check_mounts, ("gateway.**",)),
     Rule(_check_instances, ("gateway.**",)),
     Rule(_check_resources, ("gateway.resources.**",)),
     Rule(_check_default_realm, ("defaultRealm", "zone.**")),
 )
 WARNINGS: tuple[Rule[ObjectStoreSpec], ...] = (
     *POOL_WARNINGS,
+    Rule(_warn_vault),
     Rule(_warn_dashboard_enabled),
     Rule(_warn_pools_in_zone),
 )

@@ -32,6 +32,10 @@ class SecretValue(KubeObject):
     name: str = ""
     optional: bool = False
 
+    @property
+    def as_input(self) -> dict[str, str]:
+        return {"name": self.name, "key": self.key}
+
 
 class VolumeMount(KubeObject):
     sub_path: str

@@ -11,27 +11,23 @@ from orchestrator.kinds.object_stores.spec import LONGEST_NAME, ObjectStoreSpec
 from orchestrator.model.plan import Reason
 from orchestrator.model.platform import Platform
 
-_INSTEAD = {
-    "gateway.externalRgwEndpoints": "Remove this store, and give applications the address of "
-    "these gateways",
-    "security": "Without this field, the store cannot encrypt objects with keys from that service",
-    "gateway.port: 0": "Set a port. It serves plain HTTP, so put a proxy with TLS in front of it",
+_LATER_FIELDS = {
+    "auth": ("keystone",),
+    "gateway": (
+        *("additional_volume_mounts", "ca_bundle_ref"),
+        *("ops_log_sidecar", "rgw_config_from_secret"),
+    ),
+    "protocols": ("s3",),
+    "security": ("cipher_suites", "ciphers", "kms", "s3", "ssl_options", "tls_groups"),
 }
 
 
 def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> Iterator[Reason]:
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
-    gateway, security = spec.gateway, spec.security
-    fields = {
-        "gateway.externalRgwEndpoints": gateway.external_rgw_endpoints,
-        "security": security
-        and (security.kms.connection_details or security.s3.connection_details),
-        "gateway.port: 0": not gateway.port and not platform.has_secrets,
-    }
-    for field, value in fields.items():
-        if value:
-            text = f"object store {store}: spec.{field} is not built yet, so nothing is made of it"
-            yield Reason(code="ObjectStoreNotBuilt", message=f"{text}. {_INSTEAD[field]}")
+    if not spec.gateway.port and not platform.has_secrets:
+        text = f"object store {store}: gateways on hosts need spec.gateway.port, also beside "
+        text += "securePort. Set it, and close it for clients in the firewall"
+        yield Reason(code="ObjectStoreNotBuilt", message=text)
     if len(store) > LONGEST_NAME:
         text = f"object store {store}: its name has more than {LONGEST_NAME} characters; shorten it"
         yield Reason(code="ObjectStoreNotBuilt", message=text)
@@ -56,16 +52,46 @@ def ignored_field_notices(
     store: str, spec: ObjectStoreSpec, platform: Platform
 ) -> Iterator[Reason]:
     """Report the fields of `spec` that are ignored because they are not implemented yet."""
-    gateway = spec.gateway
+    gateway, on_hosts = spec.gateway, not platform.has_secrets
     fields = {
-        "auth.keystone": spec.auth.keystone,
-        "gateway.caBundleRef": gateway.ca_bundle_ref,
-        "gateway.opsLogSidecar": gateway.ops_log_sidecar,
         "gateway.readAffinity": gateway.read_affinity,
-        "gateway.rgwConfigFromSecret": gateway.rgw_config_from_secret,
-        "gateway.securePort": gateway.secure_port and not platform.has_secrets,
+        "gateway.securePort": on_hosts and gateway.secure_port and not gateway.ssl_certificate_ref,
+        **{
+            f"gateway.additionalVolumeMounts[{index}]": on_hosts
+            and not mount.volume_source.keys() & {"secret", "hostPath"}
+            for index, mount in enumerate(gateway.additional_volume_mounts)
+        },
     }
     named = [f"spec.{field}" for field, value in fields.items() if value]
     if named:
-        text = f"object store {store} is made without {', '.join(named)}: no effect yet"
+        text = f"object store {store} is made without {', '.join(named)}: "
+        text += (
+            "see docs/gateways.md" if on_hosts else "a pod of Rook's loses it with its next change"
+        )
         yield Reason(code="ObjectStoreIncomplete", message=text)
+
+
+def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
+    """Take out what adopted gateways do not get, and what earlier releases gave to none."""
+    fields = {section: set(names) for section, names in _LATER_FIELDS.items()}
+    fields["gateway"] |= set() if platform.has_secrets else {"ssl_certificate_ref"}
+    sections = {
+        section: part.model_copy(update={name: getattr(type(part)(), name) for name in names})
+        for section, names in fields.items()
+        if (part := getattr(spec, section))
+    }
+    return spec.model_copy(update=sections)
+
+
+def later_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
+    """Return the paths of the fields that `without_later_fields` takes out."""
+    new, old = (
+        one.model_dump(by_alias=True, include=set(_LATER_FIELDS))
+        for one in (spec, without_later_fields(spec, platform))
+    )
+    return [
+        f"spec.{section}.{name}"
+        for section, part in new.items()
+        for name in part or ()
+        if part[name] != old[section][name]
+    ]

@@ -41,7 +41,7 @@ def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
     """
     name = secret_name(realm.key.name)
     ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
-    found = next((one.secrets[name] for one in facts.hosts.values() if name in one.secrets), {})
+    found = known.secrets(facts).get(name, {})
     return {} if ours and not realm.spec.pull.endpoint else found
 
 

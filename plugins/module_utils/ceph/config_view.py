@@ -19,21 +19,21 @@ DASHBOARD = "mgr/dashboard/"
 
 
 def describe_settings(
-    dump: list[Mapping[str, Any]], ownership_record: object, secret_digests: Collection[str]
+    dump: list[Mapping[str, Any]], ownership_record: object, secrets: Collection[str]
 ) -> list[dict[str, str]]:
     """List all settings of the cluster, with a digest in place of each secret value.
 
     `ownership_record` lists the options that we set, and says which of them are secret.
-    A value also counts as secret if its digest is in `secret_digests`.
+    A value also counts as secret if `secrets` has its digest, or its `SECTION/NAME`.
     """
     names = owned.Owned(ownership_record).secret_names()
-    return [_describe_setting(one, names, secret_digests) for one in dump]
+    return [_describe_setting(one, names, secrets) for one in dump]
 
 
 def _describe_setting(
     setting: Mapping[str, Any],
     secret_names: Collection[tuple[str, str]],
-    secret_digests: Collection[str],
+    secrets: Collection[str],
 ) -> dict[str, str]:
     """Describe one Ceph config setting.
 
@@ -50,7 +50,8 @@ def _describe_setting(
     hidden = (
         redact.is_secret(name)
         or (who, name) in secret_names
-        or owned.digest(value) in secret_digests
+        or owned.digest(value) in secrets
+        or f"{who}/{name}" in secrets
     )
     shown = owned.digest(value) if hidden else value
     return {"section": section, "mask": mask, "name": name, "value": shown}

@@ -34,6 +34,7 @@ class ManagedFile:
 
     - `keep`: if true, an existing file keeps its mode and owner, and a symlink is not replaced
     - `note`: a backup file with the previous content. The backup is written first.
+    - `secret`: no diff shows it
     """
 
     path: str
@@ -42,6 +43,7 @@ class ManagedFile:
     owner: str = "root"
     keep: bool = False
     note: ManagedFile | None = None
+    secret: bool = False
 
     @property
     def sha256(self) -> str:
@@ -120,6 +122,7 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
             "after": redact.redact_file(file.content),
         }
         for file in files
+        if not file.secret
     ]
 
 

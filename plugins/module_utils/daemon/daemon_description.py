@@ -15,6 +15,7 @@ from ..common import daemon_types
 from ..common.managed_file import ManagedFile
 from ..nfs import host_server
 from ..systemd import systemctl
+from . import given_files
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -77,6 +78,7 @@ class Daemon:
     environment: tuple[tuple[str, str], ...] = ()
     settings: tuple[tuple[str, str], ...] = ()
     resources: tuple[tuple[str, str], ...] = ()
+    mounts: tuple[tuple[str, str], ...] = ()
     data: str = "keep"
     restart: bool = True
     restart_on: str = ""
@@ -117,7 +119,7 @@ class Daemon:
     def process(self) -> str:
         """Return a hash of all settings that take effect only after a restart."""
         more = (self.restart_on,) if self.restart_on else ()
-        return hashlib.sha256(repr((*self.environment, *more)).encode()).hexdigest()
+        return hashlib.sha256(repr((*self.environment, *more, *self.mounts)).encode()).hexdigest()
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
         return (*self.files, self.drop_in())
@@ -128,6 +130,12 @@ class Daemon:
             for name, value in self.environment
         ]
         lines += limits(dict(self.resources))
+        if self.mounts:
+            lines.append(f"TemporaryFileSystem={given_files.MOUNTS}")
+            lines += [
+                f'BindPaths="{escape_for_systemd(source)}":"{escape_for_systemd(seen)}"'
+                for seen, source in self.mounts
+            ]
         if self.before_start:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
             # data.
@@ -150,7 +158,9 @@ class Daemon:
             "resources": dict(self.resources),
             "files": {file.path: file.sha256 for file in self.owned_files()},
         }
-        return ManagedFile(self.record_path, json.dumps(content, indent=1, sort_keys=True) + "\n")
+        text = json.dumps(content, indent=1, sort_keys=True) + "\n"
+        secret = any(file.secret for file in self.files)  # a digest can confirm a guess
+        return ManagedFile(self.record_path, text, 0o600 if secret else 0o644, secret=secret)
 
 
 def limits(resources: Mapping[str, str]) -> list[str]:
@@ -186,6 +196,7 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
         resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),
+        mounts=sorted_pairs(given_files.mounts(entry)),
         data=entry["data"],
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),

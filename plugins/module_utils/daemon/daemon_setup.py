@@ -16,7 +16,7 @@ from ..common import daemon_types, managed_file, program
 from ..common.managed_file import HostError, ManagedFile
 from ..nfs import host_server
 from ..systemd import systemctl
-from . import daemon_description, serving, serving_setup
+from . import daemon_description, given_files, serving, serving_setup
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -227,6 +227,8 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
         _wait([one.unit for one in daemons], seconds, began)
     for file in (file for file in changes.records if file.path not in early):
         managed_file.write(file)
+    for daemon in changes.starting(daemons):
+        given_files.remove_others(daemon.data_dir, daemon.files)
 
 
 def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:

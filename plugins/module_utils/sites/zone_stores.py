@@ -29,7 +29,8 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     object stores that refer to a CephObjectZone.
     """
     for name in () if check else parameters["forgotten"]:
-        for kind in (STORE, object_users.SENT_TO_MASTER, gateway_options.KIND):
+        gateway_options.forget(client, name)
+        for kind in (STORE, object_users.SENT_TO_MASTER):
             made_objects.delete_record(client, kind, name)
     wanted, removed = (
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")

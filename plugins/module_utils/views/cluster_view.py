@@ -29,7 +29,7 @@ from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
 from ..cluster.osds import grown_osds, osd_usage, retirement_checks, spare_osds, stoppable
 from ..cluster.pool import pools, rados_namespaces
-from ..cluster.rgw import zone_peers
+from ..cluster.rgw import gateway_options, zone_peers
 from ..mon import own_mon
 from ..s3 import store_view
 from ..sites import realm_view
@@ -225,7 +225,11 @@ def build_sections(
 
     If an answer cannot be parsed, only the sections that depend on it are left out.
     """
-    answers = {**answers, SECRETS: frozenset(secret_digests)}
+    made = answers.get(MADE)
+    hidden = (
+        gateway_options.hidden(made_objects.parse_records(made)) if isinstance(made, dict) else ()
+    )
+    answers = {**answers, SECRETS: frozenset((*secret_digests, *hidden))}
     sections = {}
     for section, (commands, make) in _SECTIONS.items():
         if all(command in answers for command in commands):

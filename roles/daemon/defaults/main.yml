@@ -17,6 +17,9 @@ daemon_enabled: true
 # Files that all these daemons need: `path`, `content` and `mode` of each.
 daemon_files: []
 
+# The contents of their `given_files`, by the name and key of a secret.
+daemon_given: {}
+
 # Seconds to wait until all of them run. The time of commands before a start does not count.
 daemon_start_timeout: 60
 

@@ -39,6 +39,10 @@ argument_specs:
         description: Settings that are written only if ceph.conf does not have them.
         type: dict
         default: {}
+      daemon_given:
+        description: The contents of the daemons' I(given_files), by the name and key of a secret.
+        type: dict
+        default: {}
       daemon_files:
         description: Files that all these daemons need.
         type: list

@@ -10,6 +10,7 @@
     conf: "{{ daemon_conf }}"
     conf_defaults: "{{ daemon_conf_defaults }}"
     files: "{{ daemon_files }}"
+    secrets: "{{ daemon_given }}"
     daemons: "{{ daemon_instances }}"
     descriptions: "{{ ceph_descriptions | default(omit) }}"
     enabled: "{{ daemon_enabled }}"

@@ -4,7 +4,7 @@
   ceph_orchestrator.ceph.ceph_bucket_notification:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ daemon_cluster.metadata.namespace | default('') }}"
-    secrets: "{{ _notifications_secrets }}"
+    secrets: "{{ notifications_topics | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
     topics: "{{ notifications_topics }}"
     notifications: "{{ notifications_wanted }}"
   delegate_to: "{{ _cluster_admin_host }}"

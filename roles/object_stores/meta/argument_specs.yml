@@ -19,6 +19,14 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      ceph_secrets:
+        description: The values for O(object_stores_secret_settings), by name and key.
+        type: dict
+      object_stores_secret_settings:
+        description: Options in the mons, each with C(section), C(name), and a C(secret) of C(name) and C(key).
+        type: list
+        elements: dict
+        default: []
       object_stores_removed:
         description: Object stores to remove, with their gateways.
         type: list

@@ -8,6 +8,22 @@
   when: object_stores_wanted | length > 0
   tags: object_stores_run
 
+- name: Set the options that gateways get from secrets
+  when: object_stores_secret_settings | length > 0
+  tags: object_stores_run
+  block:
+    - name: Set the secret options
+      ceph_orchestrator.ceph.ceph_config:
+        fsid: "{{ ceph_fsid | default('') }}"
+        settings: "{{ object_stores_secret_settings | ceph_orchestrator.ceph.with_secrets(ceph_secrets) }}"
+      delegate_to: "{{ _cluster_admin_host }}"
+      run_once: true
+      no_log: true
+  rescue:
+    - name: Report what could not be set
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
+
 - name: Remove object stores
   ansible.builtin.include_tasks: absent.yml
   loop: "{{ object_stores_removed }}"

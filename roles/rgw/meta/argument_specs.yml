@@ -38,6 +38,9 @@ argument_specs:
       ceph_cluster_network:
         description: The network between OSDs, for ceph.conf. By default its line stays as it is.
         type: str
+      ceph_secrets:
+        description: The contents of I(given_files), by name and key.
+        type: dict
       rgw_daemons:
         description: The gateways of this host.
         type: list
@@ -64,6 +67,15 @@ argument_specs:
             type: str
           resources:
             description: Its resource limits, as documented for the module ceph_systemd_daemon.
+            type: dict
+          environment:
+            description: Its variables, as documented for the module ceph_systemd_daemon.
+            type: dict
+          given_files:
+            description: Its files from O(ceph_secrets), as documented for the module ceph_systemd_daemon.
+            type: dict
+          mounts:
+            description: Paths of the host that it sees elsewhere, as documented for the module ceph_systemd_daemon.
             type: dict
           object:
             description:

@@ -8,3 +8,4 @@
     daemon_instances: "{{ _rgw_instances }}"
     daemon_ports: "{{ _rgw_daemons | ceph_orchestrator.ceph.tcp_ports }}"
     daemon_serve_timeout: "{{ rgw_timeout }}"
+    daemon_given: "{{ _rgw_daemons | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"

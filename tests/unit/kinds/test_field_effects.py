@@ -48,18 +48,13 @@ def gateway(**values):
 @pytest.mark.parametrize(
     ("kind", "spec", "path"),
     [
-        (STORE, {"protocols": {"s3": {"enabled": False}}}, "protocols.s3.enabled"),
-        (STORE, {"protocols": {"s3": {"authUseKeystone": True}}}, "protocols.s3.authUseKeystone"),
-        (STORE, {"security": {"sslOptions": {"sslv3": False}}}, "security.sslOptions.sslv3"),
         (STORE, gateway(dashboardEnabled=True), "gateway.dashboardEnabled"),
         (STORE, gateway(dashboardEnabled=False), "gateway.dashboardEnabled"),
         (STORE, {"dataPool": OUTRANKED}, "dataPool.compressionMode"),
-        (STORE, {"allowUsersInNamespaces": ["*"]}, "allowUsersInNamespaces"),
         (FILES, {"dataPools": [{**POOL, "enableRBDStats": True}]}, "dataPools[].enableRBDStats"),
         (FILES, {"metadataPool": OUTRANKED}, "metadataPool.compressionMode"),
         (FILES, {"dataPools": []}, "metadataPool"),
         (FILES, {"statusCheck": {"mirror": {"disabled": True}}}, "statusCheck"),
-        ("CephObjectStoreUser", {"clusterNamespace": "other"}, "clusterNamespace"),
     ],
 )
 def test_a_field_without_effect_is_named_once(kind, spec, path, platform):

@@ -68,23 +68,23 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
         remedy = f"write one of {', '.join(_REQUIRED)}"
         yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", remedy)
     elif details:
-        yield from _check_details(name, details)
+        yield from check_details(name, details, _DETAILS)
         by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
         held = _IN_TOKEN_SECRET.get(name)
         if held and not by_account and not spec.security.kms.token_secret_name:
             yield Finding((*_KMS, "tokenSecretName"), "is required", f"name a Secret with {held}")
 
 
-def _check_details(provider: str, details: Mapping[str, str]) -> Iterator[Finding]:
+def check_details(provider: str, details: Mapping[str, str], path: Path) -> Iterator[Finding]:
     for name, remedy in _required(provider, details):
         if name not in details:
-            yield Finding((*_DETAILS, name), "is required", remedy)
+            yield Finding((*path, name), "is required", remedy)
     for name, (pattern, example) in _FORMS.items():
         if name in details and not re.fullmatch(pattern, details[name], re.ASCII):
-            yield Finding((*_DETAILS, name), "is not valid", f"write {example}")
+            yield Finding((*path, name), "is not valid", f"write {example}")
     for name, remedy in _CREDENTIALS.items():
         if name in details:
-            yield Finding((*_DETAILS, name), "must not be in the manifest", remedy)
+            yield Finding((*path, name), "must not be in the manifest", remedy)
 
 
 def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, str]]:

@@ -11,19 +11,23 @@ from ...ceph import config_keys
 from .. import commands, made_objects
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from ...ceph.ceph_client import CephClient
 
 KIND = "GatewayOptions"
+SECRETS = "GatewaySecrets"
+"""The record of the options whose values came from Secrets. No look shows these values."""
 
 
-def keep(client: CephClient, store: str, options: Sequence[str], *, check: bool) -> Iterator[str]:
+def keep(
+    client: CephClient, store: str, options: Sequence[str], *, check: bool, kind: str = KIND
+) -> Iterator[str]:
     """Unset what is no longer in `options`, and yield the commands. Each is `SECTION/NAME`.
 
     Call this before the options are set. Then the record also covers an edit that fails halfway.
     """
-    record = config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{store}")
+    record = config_keys.get(client, f"{made_objects.PREFIX}{kind}/{store}")
     recorded = set(str(record or "").strip('"').split())
     for option in sorted(recorded - set(options)):
         section, __, name = option.partition("/")
@@ -32,4 +36,17 @@ def keep(client: CephClient, store: str, options: Sequence[str], *, check: bool)
             client.command(command.prefix, **command.arguments)
         yield command.shown
     if recorded != set(options) and not check:
-        made_objects.write_record(client, KIND, store, " ".join(sorted(options)))
+        made_objects.write_record(client, kind, store, " ".join(sorted(options)))
+
+
+def forget(client: CephClient, store: str) -> None:
+    """Remove the records of a store that is gone, and the secrets of its gateways."""
+    list(keep(client, store, (), check=False, kind=SECRETS))
+    for kind in (KIND, SECRETS):
+        made_objects.delete_record(client, kind, store)
+
+
+def hidden(records: Mapping[str, str]) -> set[str]:
+    """Return the secret options of all stores."""
+    texts = (text for key, text in records.items() if key.startswith(f"{SECRETS}/"))
+    return {option for text in texts for option in text.split()}

@@ -15,6 +15,7 @@ from ...common import daemon_types
 from ...common.managed_file import HostError
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
+from . import rgw_additions
 from . import scheduling as kubernetes_scheduling
 
 if TYPE_CHECKING:
@@ -92,6 +93,7 @@ def deployment(cluster: Cluster, daemon: Mapping[str, Any], fsid: str) -> Object
             *_certificate_volumes(gateway),
         ],
     }
+    rgw_additions.add(cluster, pod, gateway)
     built = kubernetes_pod.deployment(
         cluster,
         "rgw",
@@ -169,6 +171,7 @@ def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
         words += [f"ssl_port={ports['https']}", f"ssl_certificate={_CERTIFICATES}/rgw-cert.pem"]
         if gateway.get("certificate_type") != CERTIFICATE_AND_KEY:
             words.append(f"ssl_private_key={_CERTIFICATES}/rgw-key.pem")
+        words += gateway.get("tls", "").split()
     return " ".join(words)
 
 

@@ -1,0 +1,132 @@
+"""What the gateways of a store take from Secrets: options and files. A plan has only digests."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds import known, takeover
+from orchestrator.kinds.object_stores import options, vault
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
+from orchestrator.planning.options import option_values
+from orchestrator.planning.options.records import config_hash
+
+AUTHORITIES = "cabundle"
+_MOUNTS = "/var/rgw"
+
+
+def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
+    """Return the Secrets that the operator must read. The kubelet reads the others."""
+    sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
+    return tuple(sorted({source.name for source in sources.values()}))
+
+
+def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
+    files = {name: source for use in vault.of_store(spec) for name, source in use.files.items()}
+    if secret := spec.gateway.ca_bundle_ref:
+        files[AUTHORITIES] = SecretValue(name=secret, key=AUTHORITIES)
+    return files
+
+
+def mount_path(mount: VolumeMount) -> str:
+    return f"{_MOUNTS}/{mount.sub_path.strip('/')}"
+
+
+@dataclass(frozen=True)
+class GatewaySecrets:
+    """Compares the Secrets that a store names with those that exist, and with the mons."""
+
+    store: str
+    spec: ObjectStoreSpec
+    facts: Facts
+
+    def _digest(self, source: SecretValue) -> str:
+        return known.secrets(self.facts).get(source.name, {}).get(source.key, "")
+
+    def _without_absent(self, sources: dict[str, SecretValue]) -> dict[str, SecretValue]:
+        return {name: at for name, at in sources.items() if self._digest(at) or not at.optional}
+
+    @cached_property
+    def _options(self) -> dict[str, SecretValue]:
+        return self._without_absent(options.secret_options(self.spec))
+
+    @cached_property
+    def _files(self) -> dict[str, SecretValue]:
+        """By their names. A name that is a path says where a gateway on a host sees the file."""
+        files = _files_everywhere(self.spec)
+        if not self.facts.platform.has_secrets:
+            files |= self._certificate()
+            for mount in self.spec.gateway.additional_volume_mounts:
+                files |= self._mounted(mount)
+        return self._without_absent(files)
+
+    def _certificate(self) -> dict[str, SecretValue]:
+        name = self.spec.gateway.ssl_certificate_ref
+        in_one = "cert" in known.secrets(self.facts).get(name, {})
+        return {
+            file: SecretValue(name=name, key="cert" if in_one else key)
+            for file, key in (("certificate", "tls.crt"), ("key", "tls.key"))
+            if options.has_https_on_hosts(self.spec)
+        }
+
+    def _mounted(self, mount: VolumeMount) -> dict[str, SecretValue]:
+        source = mapping_at(mount.volume_source, "secret")
+        name, optional = text_at(source, "secretName"), bool(source.get("optional"))
+        keys = {item["path"]: item["key"] for item in source.get("items") or ()}
+        keys = keys or {key: key for key in known.secrets(self.facts).get(name, [""])}
+        return {
+            f"{mount_path(mount)}/{path}": SecretValue(name=name, key=key, optional=optional)
+            for path, key in keys.items()
+            if source
+        }
+
+    @property
+    def files(self) -> dict[str, dict[str, str]]:
+        return {name: source.as_input for name, source in self._files.items()}
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """Gateways read these values at their start, so new ones must change their process.
+
+        The hash is too short to tell a password from wrong guesses.
+        """
+        values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
+        if self.spec.auth.keystone:
+            values |= options.keystone_options(self.spec)
+        return {"GIVEN_SECRETS": config_hash(values=values)[:6]} if values else {}
+
+    def missing(self) -> Iterator[Reason]:
+        platform = self.facts.platform
+        for use, source in (self._options | self._files).items():
+            if not self._digest(source):
+                key = f" with the key {source.key}" if source.key else ""
+                text = f"object store {self.store} needs the Secret {source.name}{key} in "
+                text += f"{platform.place_of_secrets(self.facts.namespace)}, for {use}"
+                yield Reason(
+                    code="SecretMissing", message=text, transient=platform.objects_may_follow
+                )
+
+    def settings(self, ids: Iterable[str]) -> dict[str, dict[str, Any]]:
+        """Return what these gateways need in the mons, by `SECTION/NAME`."""
+        return {
+            f"{section}/{name}": {"section": section, "name": name, "secret": source.as_input}
+            for section in map(DaemonType.RGW.about.entity, sorted(ids))
+            for name, source in self._options.items()
+        }
+
+    def differences(self, ids: Iterable[str]) -> list[str]:
+        """Return the options that the mons must get, or lose."""
+        wanted, cluster = self.settings(ids), self.facts.cluster
+        recorded = takeover.stored_record(f"GatewaySecrets/{self.store}", cluster).split()
+        config = cluster.config if cluster and wanted else ()
+        present = {f"{setting.who}/{setting.name}": setting.value for setting in config}
+        differing = wanted.keys() ^ set(recorded)
+        for key, setting in wanted.items():
+            digest = self._digest(self._options[setting["name"]])
+            if not option_values.are_equivalent(present.get(key, ""), digest):
+                differing.add(key)
+        return sorted({key.partition("/")[2] for key in differing})

@@ -1,0 +1,92 @@
+"""Encryption of objects with keys from Vault: `security.kms` (SSE-KMS) and `security.s3`."""
+
+import posixpath
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue
+from orchestrator.model.manifest.checks import key_store_rules
+from orchestrator.model.manifest.mistakes.problems import Finding
+from orchestrator.model.spec.security import KeyManagement
+
+_ENGINE, _METHOD, _PATH = "VAULT_SECRET_ENGINE", "VAULT_AUTH_METHOD", "VAULT_BACKEND_PATH"
+_CERTIFICATES = {
+    "VAULT_CACERT": ("ssl_cacert", "cert"),
+    "VAULT_CLIENT_CERT": ("ssl_clientcert", "cert"),
+    "VAULT_CLIENT_KEY": ("ssl_clientkey", "key"),
+}
+"""Each of these settings names a Secret. Here are Ceph's option for it, and the Secret's key."""
+
+
+@dataclass(frozen=True, slots=True)
+class Vault:
+    """`field` is `kms` or `s3`."""
+
+    field: str
+    spec: KeyManagement
+
+    @property
+    def _details(self) -> dict[str, str]:
+        given = self.spec.connection_details.items()
+        return {name: value.strip() for name, value in given if value.strip()}
+
+    @property
+    def _prefix(self) -> str:
+        return "rgw_crypt_vault_" if self.field == "kms" else "rgw_crypt_sse_s3_vault_"
+
+    @property
+    def files(self) -> dict[str, SecretValue]:
+        """What the gateways read from files, by the option that names the file."""
+        named = [(self._details.get(name), *use) for name, use in _CERTIFICATES.items()]
+        named.append((self.spec.token_secret_name, "token_file", "token"))
+        return {
+            f"{self._prefix}{option}": SecretValue(name=secret, key=key)
+            for secret, option, key in named
+            if secret
+        }
+
+    @property
+    def options(self) -> dict[str, str]:
+        """Rook passes no namespace, and no path for transit. With them, its keys would be lost."""
+        details = self._details
+        engine = details.get(_ENGINE, "")
+        path = f"{details.get(_PATH, '')}/data" if engine == "kv" else engine
+        own = {
+            "addr": details.get("VAULT_ADDR", ""),
+            "auth": details.get(_METHOD, "token"),
+            "prefix": posixpath.normpath(f"/v1/{path}"),
+            "secret_engine": engine,
+        }
+        backend = "rgw_crypt_s3_kms_backend" if self.field == "kms" else "rgw_crypt_sse_s3_backend"
+        return {backend: "vault"} | {f"{self._prefix}{name}": own[name] for name in own}
+
+    def mistakes(self) -> Iterator[Finding]:
+        details, path = self._details, ("security", self.field, "connectionDetails")
+        for name, default, allowed in (
+            ("KMS_PROVIDER", "", ["vault"]),
+            (_ENGINE, "", ["transit", "kv"] if self.field == "kms" else ["transit"]),
+            (_METHOD, "token", ["token", "agent"]),
+            *([("VAULT_BACKEND", "v2", ["v2"])] if details.get(_ENGINE) == "kv" else []),
+        ):
+            if (value := details.get(name, default)) not in allowed:
+                problem = "is not possible for gateways" if value else "is required"
+                yield Finding((*path, name), problem, f"write {' or '.join(allowed)}", value)
+        shared = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
+        yield from key_store_rules.check_details("vault", shared, path)
+        if (details.get(_METHOD) == "agent") == bool(self.spec.token_secret_name):
+            remedy = f"either name a Secret with the key token, or set {_METHOD}: agent"
+            yield Finding((*path[:2], "tokenSecretName"), f"does not fit {_METHOD}", remedy)
+
+    def warnings(self) -> Iterator[Finding]:
+        instead = {"VAULT_NAMESPACE": "namespace", "VAULT_SKIP_VERIFY": "verify_ssl"}
+        if self._details.get(_ENGINE) == "transit" and self._details.get(_PATH) != "transit":
+            instead[_PATH] = "prefix"
+        for name in (name for name in instead if name in self._details):
+            path = ("security", self.field, "connectionDetails", name)
+            remedy = f"remove it, or set {self._prefix}{instead[name]} in gateway.rgwCommandFlags"
+            yield Finding(path, "has no effect on gateways, as in Rook", remedy)
+
+
+def of_store(spec: ObjectStoreSpec) -> list[Vault]:
+    uses = {"kms": spec.security.kms, "s3": spec.security.s3} if spec.security else {}
+    return [Vault(field, given) for field, given in uses.items() if given.connection_details]

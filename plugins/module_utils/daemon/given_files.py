@@ -1,0 +1,74 @@
+"""Files that a daemon on a host gets from secrets, such as a certificate or a token for Vault.
+
+They are in its data folder, so they go with the daemon. Only the daemon sees their other paths,
+so the gateways of two stores on one host can each have their own `/var/rgw/ldap`.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import ssl
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..common.managed_file import HostError, ManagedFile
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+MOUNTS = "/var/rgw"
+_PREFIX = "given-"
+
+
+def _path(entry: Mapping[str, Any], name: str) -> str:
+    flat = hashlib.sha256(name.encode()).hexdigest()[:16] if "/" in name else name
+    return f"{entry['data_dir']}/{_PREFIX}{flat}"
+
+
+def mounts(entry: Mapping[str, Any]) -> dict[str, str]:
+    """Return the host's path for each path that the daemon sees."""
+    own = {name: _path(entry, name) for name in entry.get("given_files") or () if "/" in name}
+    return {**own, **(entry.get("mounts") or {})}
+
+
+def files(entry: Mapping[str, Any], secrets: Mapping[str, Any]) -> list[ManagedFile]:
+    """Raise HostError if the daemon could not start with its files."""
+    texts = {
+        name: (secrets.get(source["name"]) or {}).get(source["key"])
+        for name, source in entry["given_files"].items()
+    }
+    for problem in _problems(entry, texts):
+        raise HostError(f"{entry['type']}.{entry['id']} was left as it is: {problem}")
+    return [
+        ManagedFile(_path(entry, name), str(text), 0o400, entry["owner"], secret=True)
+        for name, text in texts.items()
+    ]
+
+
+def _problems(entry: Mapping[str, Any], texts: Mapping[str, Any]) -> Iterator[str]:
+    yield from (f"ceph_secrets has no value for {name}" for name in texts if texts[name] is None)
+    for path in (path for path in entry["mounts"].values() if not Path("/", path).exists()):
+        yield f"this host lacks {path}. Create it, or correct additionalVolumeMounts"
+    if "certificate" in texts and not _is_pair(texts["certificate"], texts.get("key", "")):
+        secret = entry["given_files"]["certificate"]["name"]
+        yield f"{secret} of ceph_secrets needs a certificate and its key, as PEM without a password"
+    if "BEGIN CERTIFICATE" not in texts.get("cabundle", "BEGIN CERTIFICATE"):
+        yield f"{entry['given_files']['cabundle']['name']} of ceph_secrets has no certificate"
+
+
+def _is_pair(certificate: str, key: str) -> bool:
+    with os.fdopen(os.memfd_create("certificate"), "w") as file:
+        file.write(f"{certificate}\n{key}")
+        file.flush()
+        try:
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(f"/proc/self/fd/{file.fileno()}", password="")
+        except ssl.SSLError:
+            return False
+    return True
+
+
+def remove_others(data_dir: str, wanted: Sequence[ManagedFile]) -> None:
+    for path in set(Path(data_dir).glob(f"{_PREFIX}*")) - {Path(file.path) for file in wanted}:
+        path.unlink()

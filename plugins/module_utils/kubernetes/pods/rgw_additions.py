@@ -1,0 +1,86 @@
+"""Adds to a gateway's pod what only some stores ask for: files, volumes, the log of operations."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from . import pod as kubernetes_pod
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ..cluster import Cluster
+
+    Object = dict[str, Any]
+
+_FILES, _LOG = "/etc/vault/rgw", "/run/rgw"
+_SYSTEM_BUNDLES = (
+    "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+    "/etc/ssl/certs/ca-certificates.crt",
+)
+_COPY = f"""install -o ceph -g ceph -m 0400 -t {_FILES} /given/* || exit
+cat {" ".join(_SYSTEM_BUNDLES)} /given/cabundle > {_FILES}/authorities 2>/dev/null || true"""
+"""Ceph refuses a token that others can read, and the files of a Secret belong to root."""
+_MAKE_PIPE = f"rm -f {_LOG}/ops-log; mkfifo -m 0666 {_LOG}/ops-log"
+_PRINT = f"trap 'sleep 5; exit' TERM; cat <> {_LOG}/ops-log & wait"
+"""A file would fill the node's disk. The pause lets a gateway that stops write its last lines."""
+_SOURCES = {
+    "secret": ("Secret", "secretName"),
+    "configMap": ("ConfigMap", "name"),
+    "persistentVolumeClaim": ("PersistentVolumeClaim", "claimName"),
+}
+
+
+def add(cluster: Cluster, pod: Object, gateway: Mapping[str, Any]) -> None:
+    pod["containers"][0]["env"] += [
+        {"name": name, "value": value} for name, value in gateway.get("environment", {}).items()
+    ]
+    for number, (path, source) in enumerate(sorted(gateway.get("mounts", {}).items())):
+        _mount(pod, f"additional-{number}", path, source)
+    if files := gateway.get("given_files"):
+        _add_files(cluster, pod, files)
+    if log := gateway.get("ops_log"):
+        pipe = _mount(pod, "ops-log", _LOG, {"emptyDir": {}})
+        pod["initContainers"].append(_shell(cluster, "make-ops-log", _MAKE_PIPE, pipe))
+        pod["containers"].append({**_shell(cluster, "ops-log", _PRINT, pipe), **log})
+
+
+def _mount(pod: Object, name: str, path: str, source: Mapping[str, Any]) -> Object:
+    mount = {"name": name, "mountPath": path}
+    pod["volumes"].append({**source, "name": name})
+    pod["containers"][0]["volumeMounts"].append(mount)
+    return mount
+
+
+def _shell(cluster: Cluster, name: str, script: str, *mounts: Object) -> Object:
+    return {
+        **kubernetes_pod.container(cluster, name, mounts),
+        "command": ["bash", "-c", script],
+        "resources": kubernetes_pod.resources(cluster, "rgw"),
+    }
+
+
+def _add_files(cluster: Cluster, pod: Object, files: Mapping[str, Any]) -> None:
+    sources = [
+        {"secret": {"name": source["name"], "items": [{"key": source["key"], "path": name}]}}
+        for name, source in sorted(files.items())
+    ]
+    pod["volumes"].append({"name": "given", "projected": {"sources": sources}})
+    given = {"name": "given", "mountPath": "/given"}
+    copies = _mount(pod, "given-copies", _FILES, {"emptyDir": {"medium": "Memory"}})
+    pod["initContainers"].append(_shell(cluster, "copy-given-files", _COPY, given, copies))
+    if "cabundle" in files:  # Ceph 20 reads the variable, and older releases the system's bundle
+        main = pod["containers"][0]
+        main["env"].append({"name": "CURL_CA_BUNDLE", "value": f"{_FILES}/cabundle"})
+        main["volumeMounts"] += [
+            {**copies, "mountPath": path, "subPath": "authorities"} for path in _SYSTEM_BUNDLES
+        ]
+
+
+def needed_objects(daemon: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield kind and name of each object without which the additional volumes hold up a pod."""
+    for volume in (daemon.get("object") or {}).get("gateway", {}).get("mounts", {}).values():
+        for source in (volume, *(volume.get("projected") or {}).get("sources", ())):
+            for field, (kind, name) in _SOURCES.items():
+                if (given := source.get(field)) and not given.get("optional"):
+                    yield kind, str(given.get(name) or given.get("name"))
