@@ -61,8 +61,7 @@ spec:
                   items:
                     type: string
                   nullable: true
-                  description: Other namespaces that may have users of this store. This release does not
-                    act on it.
+                  description: Other namespaces that may have users of this store.
                 auth:
                   type: object
                   properties:
@@ -77,13 +76,11 @@ spec:
                           type: array
                           items:
                             type: string
-                          description: The Keystone roles that may use the store. This release does not
-                            act on it.
+                          description: The Keystone roles that may use the store.
                         implicitTenants:
                           type: string
                           nullable: true
-                          description: For which protocols new users get a tenant of their own. This release
-                            does not act on it.
+                          description: For which protocols new users get a tenant of their own.
                         revocationInterval:
                           type: integer
                           format: int64
@@ -92,22 +89,19 @@ spec:
                             does not act on it.
                         serviceUserSecretName:
                           type: string
-                          description: The Secret with which gateways log in to Keystone. This release
-                            does not act on it.
+                          description: The Secret with which gateways log in to Keystone.
                         tokenCacheSize:
                           type: integer
                           format: int64
                           nullable: true
-                          description: How many tokens a gateway caches. This release does not act on
-                            it.
+                          description: How many tokens a gateway caches.
                         url:
                           type: string
-                          description: The URL of Keystone. This release does not act on it.
+                          description: The URL of Keystone.
                       nullable: true
-                      description: Authentication by OpenStack Keystone. This release does not act on
-                        it.
+                      description: Authentication by OpenStack Keystone.
                   nullable: true
-                  description: Authentication by an external service. This release does not act on it.
+                  description: Authentication by an external service.
                 dataPool:
                   type: object
                   properties:
@@ -374,7 +368,7 @@ spec:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: More volumes for the pods. This release does not act on it.
+                      description: More volumes for the pods.
                     annotations:
                       type: object
                       additionalProperties:
@@ -386,7 +380,6 @@ spec:
                       type: string
                       nullable: true
                       description: The Secret with more certificate authorities for the gateways to trust.
-                        This release does not act on it.
                     dashboardEnabled:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true
@@ -469,10 +462,8 @@ spec:
                               nullable: true
                           nullable: true
                           description: Requests and limits for the container that prints the log of requests.
-                            This release does not act on it.
                       nullable: true
-                      description: A container that prints the log of requests. This release does not
-                        act on it.
+                      description: A container that prints the log of requests.
                     placement:
                       type: object
                       properties:
@@ -1095,8 +1086,7 @@ spec:
                             type: boolean
                             nullable: true
                       nullable: true
-                      description: Ceph options for the gateways, with values from Secrets. This release
-                        does not act on it.
+                      description: Ceph options for the gateways, with values from Secrets.
                     securePort:
                       type: integer
                       minimum: 0
@@ -1651,15 +1641,13 @@ spec:
                         authUseKeystone:
                           type: boolean
                           nullable: true
-                          description: Asks to check S3 credentials with Keystone. This release does not
-                            act on it.
+                          description: Asks to check S3 credentials with Keystone.
                         enabled:
                           type: boolean
                           nullable: true
-                          description: The older switch for S3. Use `enableAPIs` instead. This release
-                            does not act on it.
+                          description: The older switch for S3. Use `enableAPIs` instead.
                       nullable: true
-                      description: Settings of the S3 API. This release does not act on it.
+                      description: Settings of the S3 API.
                     swift:
                       type: object
                       properties:
@@ -1688,14 +1676,14 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The cipher suites for TLS 1.3. This release does not act on it.
+                      description: The cipher suites for TLS 1.3.
                     ciphers:
                       type: array
                       maxItems: 1000
                       items:
                         type: string
                       nullable: true
-                      description: The ciphers for TLS 1.2 and older. This release does not act on it.
+                      description: The ciphers for TLS 1.2 and older.
                     keyRotation:
                       type: object
                       properties:
@@ -1721,16 +1709,13 @@ spec:
                             type: string
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
-                          description: The type, address and options of the key management service. This
-                            release does not act on it.
+                          description: The type, address and options of the key management service.
                         tokenSecretName:
                           type: string
                           nullable: true
-                          description: The Secret with the token for the key management service. This
-                            release does not act on it.
+                          description: The Secret with the token for the key management service.
                       nullable: true
-                      description: The key management service for SSE-KMS. This release does not act on
-                        it.
+                      description: The key management service for SSE-KMS.
                     s3:
                       type: object
                       properties:
@@ -1740,76 +1725,69 @@ spec:
                             type: string
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
-                          description: The type, address and options of the key management service. This
-                            release does not act on it.
+                          description: The type, address and options of the key management service.
                         tokenSecretName:
                           type: string
                           nullable: true
-                          description: The Secret with the token for the key management service. This
-                            release does not act on it.
+                          description: The Secret with the token for the key management service.
                       nullable: true
-                      description: The key management service for SSE-S3. This release does not act on
-                        it.
+                      description: The key management service for SSE-S3.
                     sslOptions:
                       type: object
                       properties:
                         defaultWorkarounds:
                           type: boolean
                           nullable: true
-                          description: Whether OpenSSL works around known bugs of clients. This release
-                            does not act on it.
+                          description: Whether OpenSSL works around known bugs of clients.
                         noCompression:
                           type: boolean
                           nullable: true
-                          description: Whether TLS compression is off. This release does not act on it.
+                          description: Whether TLS compression is off.
                         singleDiffieHellmanUse:
                           type: boolean
                           nullable: true
-                          description: Whether each handshake gets a new Diffie-Hellman key. This release
-                            does not act on it.
+                          description: Whether each handshake gets a new Diffie-Hellman key.
                         sslv2:
                           type: boolean
                           nullable: true
-                          description: Whether SSL 2 is allowed. This release does not act on it.
+                          description: Whether SSL 2 is allowed.
                         sslv3:
                           type: boolean
                           nullable: true
-                          description: Whether SSL 3 is allowed. This release does not act on it.
+                          description: Whether SSL 3 is allowed.
                         tlsv1_0:
                           type: boolean
                           nullable: true
-                          description: Whether TLS 1.0 is allowed. This release does not act on it.
+                          description: Whether TLS 1.0 is allowed.
                         tlsv1_1:
                           type: boolean
                           nullable: true
-                          description: Whether TLS 1.1 is allowed. This release does not act on it.
+                          description: Whether TLS 1.1 is allowed.
                         tlsv1_2:
                           type: boolean
                           nullable: true
-                          description: Whether TLS 1.2 is allowed. This release does not act on it.
+                          description: Whether TLS 1.2 is allowed.
                       nullable: true
-                      description: Versions and options of TLS. This release does not act on it.
+                      description: Versions and options of TLS.
                     tlsGroups:
                       type: array
                       items:
                         type: string
                       nullable: true
-                      description: The groups for the key exchange of TLS. This release does not act on
-                        it.
+                      description: The groups for the key exchange of TLS.
                   nullable: true
-                  description: Server-side encryption and TLS settings. This release does not act on it.
+                  description: Server-side encryption and TLS settings.
                 sharedPools:
                   type: object
                   properties:
                     dataPoolName:
                       type: string
                       nullable: true
-                      description: The shared pool for the contents of objects. This release does not
-                        act on it.
+                      description: The shared pool for the contents of objects.
                     metadataPoolName:
                       type: string
                       nullable: true
-                      description: The shared pool for metadata. This release does not act on it.
+                      description: The shared pool for metadata.
                     poolPlacements:
                       type: array
                       items:
@@ -1822,28 +1800,24 @@ spec:
                           dataNonECPoolName:
                             type: string
                             nullable: true
-                            description: A replicated pool for the records of multipart uploads. This
-                              release does not act on it.
+                            description: A replicated pool for the records of multipart uploads.
                           dataPoolName:
                             type: string
                             minLength: 1
-                            description: The pool for the storage class STANDARD. This release does not
-                              act on it.
+                            description: The pool for the storage class STANDARD.
                           default:
                             type: boolean
                             nullable: true
-                            description: Marks the target for buckets that name none. This release does
-                              not act on it.
+                            description: Marks the target for buckets that name none.
                           metadataPoolName:
                             type: string
                             minLength: 1
-                            description: The pool for bucket indexes. This release does not act on it.
+                            description: The pool for bucket indexes.
                           name:
                             type: string
                             pattern: ^([a-zA-Z0-9._/-]+)$
                             minLength: 1
-                            description: The name of the placement target. This release does not act on
-                              it.
+                            description: The name of the placement target.
                           storageClasses:
                             type: array
                             maxItems: 10
@@ -1856,28 +1830,23 @@ spec:
                                 dataPoolName:
                                   type: string
                                   minLength: 1
-                                  description: The pool for objects of this storage class. This release
-                                    does not act on it.
+                                  description: The pool for objects of this storage class.
                                 name:
                                   type: string
                                   pattern: ^([a-zA-Z0-9._/-]+)$
                                   minLength: 1
-                                  description: The name of the S3 storage class. This release does not
-                                    act on it.
+                                  description: The name of the S3 storage class.
                             nullable: true
-                            description: More S3 storage classes of this target. This release does not
-                              act on it.
+                            description: More S3 storage classes of this target.
                       nullable: true
-                      description: The placement targets from which a new bucket can choose. This release
-                        does not act on it.
+                      description: The placement targets from which a new bucket can choose.
                     preserveRadosNamespaceDataOnDelete:
                       type: boolean
                       nullable: true
                       description: Asks to keep the store's data in the shared pools after its deletion.
                         This release does not act on it.
                   nullable: true
-                  description: Existing pools that several stores share. This release does not act on
-                    it.
+                  description: Existing pools that several stores share.
                 zone:
                   type: object
                   required:

@@ -231,8 +231,7 @@ spec:
                 clusterNamespace:
                   type: string
                   nullable: true
-                  description: The namespace of the store, if it is another one. This release does not
-                    act on it.
+                  description: The namespace of the store, if it is another one.
                 displayName:
                   type: string
                   nullable: true
@@ -256,8 +255,7 @@ spec:
                             type: boolean
                             nullable: true
                         nullable: true
-                        description: The Secret and its key that hold the access key. This release does
-                          not act on it.
+                        description: The Secret and its key that hold the access key.
                       secretKeyRef:
                         type: object
                         required:
@@ -272,11 +270,9 @@ spec:
                             type: boolean
                             nullable: true
                         nullable: true
-                        description: The Secret and its key that hold the secret key. This release does
-                          not act on it.
+                        description: The Secret and its key that hold the secret key.
                   nullable: true
-                  description: S3 keys from your own Secrets, in place of generated ones. This release
-                    does not act on it.
+                  description: S3 keys from your own Secrets, in place of generated ones.
                 opMask:
                   type: array
                   maxItems: 3

@@ -12,6 +12,7 @@ rules:
     resources:
       - cephbucketnotifications
       - cephbuckettopics
+      - cephobjectstoreusers
     verbs: [get, list, update, watch]
   # The operator makes what such objects describe, and sets their finalizers.
   - apiGroups: [objectbucket.io]
@@ -23,6 +24,7 @@ rules:
     resources:
       - cephbucketnotifications/status
       - cephbuckettopics/status
+      - cephobjectstoreusers/status
     verbs: [update]
   # It writes their status.
   - apiGroups: [objectbucket.io]
@@ -34,6 +36,7 @@ rules:
     resources:
       - cephbucketnotifications/finalizers
       - cephbuckettopics/finalizers
+      - cephobjectstoreusers/finalizers
     verbs: [update]
   # Some API servers ask for this right before such an object may own others.
   - apiGroups: [objectbucket.io]

@@ -118,6 +118,7 @@ OBJECT_STORE = FieldEffects(
         *_field_paths(
             "security.sslOptions", "singleDiffieHellmanUse", "tlsv1_0", "tlsv1_1", "tlsv1_2"
         ),
+        "allowUsersInNamespaces",
         "defaultRealm",
         "hosting.dnsNames",
         "preservePoolsOnDelete",
@@ -175,9 +176,10 @@ OBJECT_STORE_USER = FieldEffects(
         *_field_paths("quotas", "maxBuckets", "maxObjects", "maxSize"),
         "accountRef.name",
         "capabilities.zone",
+        "clusterNamespace",
         "displayName",
+        *_field_paths("keys[]", "accessKeyRef", "secretKeyRef"),
         "opMask",
         "store",
     ),
-    in_plan=("keys",),
 )

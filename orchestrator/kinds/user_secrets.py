@@ -65,14 +65,20 @@ def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
 
 
 def plan_secret(
-    child: Child[Any], wanted: Wanted, facts: Facts, *, renewed: bool = False
+    child: Child[Any],
+    wanted: Wanted,
+    facts: Facts,
+    *,
+    renewed: bool = False,
+    elsewhere: Iterable[UserSecret] = (),
 ) -> SecretChanges:
     """Plan to create or update one Secret of a resource. Once it is right, the others go.
 
     With `renewed=True`, the Secret is passed to the Ansible role even if it seems up to date.
-    Use this if the same run creates or changes the user.
+    Use this if the same run creates or changes the user. `elsewhere` has the resource's Secrets
+    outside the cluster's namespace.
     """
-    there = {one.name: one for one in owned_secrets(child, facts)}
+    there = {one.name: one for one in (*owned_secrets(child, facts), *elsewhere)}
     found = there.pop(wanted.name, None)
     right = found is not None and _is_up_to_date(found, wanted)
     if right and not renewed:

@@ -172,8 +172,7 @@ from ..module_utils.cluster.rgw import object_stores
 from ..module_utils.common.failure import Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.kubernetes import api as kubernetes_api
-from ..module_utils.kubernetes import identity as kubernetes_identity
-from ..module_utils.s3 import arguments, notifications, store_events, topics
+from ..module_utils.s3 import arguments, given_keys, notifications, store_events, topics
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -368,13 +367,7 @@ class NotificationWriter:
         return topics.with_login(topic["uri"], login.get("user"), login.get("password"))
 
     def _secret_value(self, namespace: str, source: Entry) -> str:
-        values = self._secrets.get(source["name"]) or {}
-        if self._namespace:
-            secret = kubernetes_api.Api(namespace).get("Secret", source["name"])
-            values = kubernetes_identity.secret_values(secret)
-        if values.get(source["key"]) in (None, ""):
-            raise HostError(f"the Secret {source['name']} has no value for {source['key']}")
-        return str(values[source["key"]])
+        return given_keys.value(source, self._namespace and namespace, self._secrets)
 
     def _pool(self, entry: Entry) -> int:
         """Return the id of the object store's metadata pool, or 0 if the pool does not exist."""

@@ -62,6 +62,10 @@ options:
         description: The namespace of the CephCluster, which Rook expects in the token for pools.
         type: str
         default: ""
+  by_store:
+    description: Whether the result also names each of O(object_users) as C(STORE/NAME).
+    type: bool
+    default: false
   lenient:
     description: If true, a user of an object store without a key is left out, and is no error.
     type: bool
@@ -143,7 +147,10 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
             if token := mirror_tokens.read_own(client, one["filesystem"], one["namespace"]):
                 found[one["name"]] = {"token": token}
     for one in module.params["object_users"]:
-        found.update(_s3_keys_by_user(one, lenient=module.params["lenient"]))
+        keys = _s3_keys_by_user(one, lenient=module.params["lenient"])
+        found.update(keys)
+        if module.params["by_store"]:
+            found.update({f"{one['store']}/{name}": pair for name, pair in keys.items()})
     return {"changed": False, "credentials": found}
 
 
@@ -173,6 +180,7 @@ def main() -> None:
                     "namespace": {"type": "str", "default": ""},
                 },
             },
+            "by_store": {"type": "bool", "default": False},
             "lenient": {"type": "bool", "default": False},
             "pipe": {"type": "str", "default": ""},
         },

@@ -28,6 +28,10 @@ options:
         description: The C(kind), C(name) and C(uid) of the object to which it belongs.
         type: dict
         required: true
+      namespace:
+        description: The namespace of that object, if it is not the cluster's.
+        type: str
+        default: ""
       texts:
         description: Values that everybody may see, such as the user's name.
         type: dict
@@ -82,6 +86,7 @@ removed:
 """
 
 
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -100,13 +105,15 @@ class Secrets:
 
     def __init__(self, cluster: kubernetes_cluster.Cluster, *, check: bool) -> None:
         self._cluster, self._check = cluster, check
-        self._api = kubernetes_api.Api(cluster.namespace)
+        self._api_of = cache(kubernetes_api.Api)
+        self._api = self._api_of(cluster.namespace)
         self.written: list[str] = []
         self.removed: list[str] = []
         self.failures: list[Failure] = []
 
     def keep(self, entry: Mapping[str, Any]) -> None:
         name, present = entry["name"], entry["state"] == "present"
+        self._api = self._api_of(entry["namespace"] or self._cluster.namespace)
         try:
             live = self._api.get("Secret", name)
             if live and kubernetes_user_secrets.owner_uid(live) != entry["owner"]["uid"]:
@@ -157,6 +164,7 @@ def main() -> None:
     entry = {
         "name": {"type": "str", "required": True},
         "owner": {"type": "dict", "required": True},
+        "namespace": {"type": "str", "default": ""},
         "texts": {"type": "dict", "default": {}},
         "keys": {"type": "dict", "default": {}, "no_log": True},
         "labels": {"type": "dict", "default": {}},

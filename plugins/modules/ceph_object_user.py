@@ -7,7 +7,7 @@ module: ceph_object_user
 short_description: Keep the users of object stores
 version_added: 0.2.0
 description:
-  - Creates users and changes what differs. Ceph makes their keys, and existing keys stay.
+  - Creates users and changes what differs. Without I(keys_from), Ceph makes their keys.
   - In a zone that is not the master of its realm, the master zone makes the changes.
   - The result has no keys. Only users in O(removed) are deleted.
   - If one user fails, the others are still made. The module then fails and names that user.
@@ -75,6 +75,29 @@ options:
             settings differ. This is checked only if I(record) is given.
         type: bool
         default: false
+      keys_from:
+        description:
+          - The user's only S3 keys. Each has C(access) and C(secret), with the C(name) and the
+            C(key) of a secret.
+        type: list
+        elements: dict
+        default: []
+      namespace:
+        description: In Kubernetes, the namespace of the Secrets in I(keys_from).
+        type: str
+        default: ""
+      tenant:
+        description: The namespace to which the user belongs, if it is not the cluster's.
+        type: str
+        default: ""
+      proof:
+        description: A Secret of I(tenant). A user is taken over only if this has its keys.
+        type: str
+        default: ""
+  secrets:
+    description: On hosts, the values for O(users[].keys_from), by name and key.
+    type: dict
+    default: {}
   removed:
     description: Users that are deleted. A user who has buckets stays, and the module fails.
     type: list
@@ -177,7 +200,8 @@ from ..module_utils.cluster.pool import pool_removal
 from ..module_utils.cluster.rgw import object_stores, object_users
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.s3 import arguments
+from ..module_utils.kubernetes.api import KubernetesError
+from ..module_utils.s3 import arguments, given_keys, tenant_users
 from ..module_utils.sites import accounts, user_commands
 
 if TYPE_CHECKING:
@@ -199,6 +223,8 @@ _USER: dict[str, dict[str, Any]] = {
     "max_objects": {"type": "int", "default": -1},
     "record": {"type": "str", "default": "", "no_log": False},
     "take_over": {"type": "bool", "default": False},
+    "keys_from": {"type": "list", "elements": "dict", "default": [], "no_log": False},
+    **{name: {"type": "str", "default": ""} for name in ("namespace", "tenant", "proof")},
 }
 _REMOVED = {name: _USER[name] for name in ("name", *arguments.STORE)}
 _REMOVED_ACCOUNT = {**_REMOVED, "id": _USER["name"], "root_user": _USER["name"]}
@@ -231,8 +257,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 foreign.append({"name": account["root_user"], "store": account["store"]})
         for user in wanted:
             try:
-                failures += _ensure_user(client, user, pools, done, check=module.check_mode)
-            except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+                keyed = {**user, "keys": given_keys.read(user, module.params["secrets"])}
+                failures += _ensure_user(client, keyed, pools, done, check=module.check_mode)
+            except (CephError, HostError, KubernetesError) as error:  # noqa: PERF203 - the others go on
                 failures.append(
                     Failure(f"user {user['name']} of object store {user['store']}", error)
                 )
@@ -303,17 +330,47 @@ def _ensure_user(
         )
     record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
-        differing = object_users.differences(user, found) if found and not user["take_over"] else []
-        record.claim(exists=found is not None, differences=differing)
+        _claim(client, record, user, found, check=check)
     due = list(object_users.commands(user, found))
     if user["record"] and found:
-        due += () if record.taken else object_users.key_commands(name, found)
+        due += () if record.taken or user["keys"] else object_users.key_commands(name, found)
         if due:  # if one of them fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
+    elif user["proof"]:  # only now is it sure that nobody else has made this user
+        _run(user, [due.pop(0)], command_log, check=check)
+        record.write(UNFINISHED)
     _run(user, due, command_log, check=check)
+    if _lacks_keys(user, found):
+        if not check:
+            given_keys.write(user, user["keys"])
+        command_log.append(_format_command(user, ("metadata", "put", f"user:{name}")))
     if user["record"]:
         record.write(user["record"])
         _note_sync(client, user, check=check)
+
+
+def _lacks_keys(user: Mapping[str, Any], present: Mapping[str, Any] | None) -> bool:
+    return bool(user["keys"]) and user["keys"] != given_keys.of_user(present or {})
+
+
+def _claim(
+    client: CephClient,
+    record: made_objects.OwnerMark,
+    user: Mapping[str, Any],
+    present: Mapping[str, Any] | None,
+    *,
+    check: bool,
+) -> None:
+    """Raise ForeignError if the user is somebody else's."""
+    if present and user["proof"] and record.read().rpartition("-")[0] in ("", made_objects.NEW):
+        tenant_users.check(user, present)
+    if not check:  # it counts only beside the user's own record
+        tenant_users.note(client, user)
+    differing = []
+    if present and not user["take_over"]:
+        differing = object_users.differences(user, present)
+        differing += ["other keys"] if _lacks_keys(user, present) else []
+    record.claim(exists=present is not None, differences=differing)
 
 
 def _note_sync(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
@@ -347,6 +404,7 @@ def _remove_user(
             _run(user, [("user", "rm", f"--uid={name}")], command_log, check=check)
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
+            tenant_users.note(client, user)
     except (CephError, HostError) as error:
         yield Failure(f"user {name} of object store {store}", error)
 
@@ -394,6 +452,7 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "users": {"type": "list", "elements": "dict", "default": [], "options": _USER},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
             "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
             "accounts": {"type": "list", "elements": "dict", "default": [], "options": _ACCOUNT},
             "removed_accounts": {

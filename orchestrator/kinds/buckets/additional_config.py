@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 
 from orchestrator.kinds.buckets import lifecycle
+from orchestrator.kinds.object_stores.user_namespaces import RESERVED
 from orchestrator.model.formats import quantities
 from orchestrator.planning.options.records import config_hash
 
@@ -15,7 +16,6 @@ OF_BUCKET = ("bucketMaxObjects", "bucketMaxSize", "bucketPolicy", "bucketLifecyc
 
 _AMOUNT = re.compile(r"-1|[0-9]{1,19}(\.[0-9]{1,9})?([KMGTPE]i|[kMGTPE]|[eE][0-9]{1,2})?")
 _USER = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@+=-]*")
-_RESERVED = frozenset({"rgw-admin-ops-user", "dashboard", "dashboard-admin", "cosi"})
 _LARGEST = 2**63 - 1
 
 
@@ -39,7 +39,7 @@ def _lifecycle(text: str) -> str:
 def _owner(text: str) -> str:
     if not _USER.fullmatch(text):
         raise ValueError("it must be the id of a user, without a tenant")
-    if text in _RESERVED or text.startswith("obc-"):
+    if text in RESERVED or text.startswith("obc-"):
         raise ValueError("this user belongs to the cluster or to a claim")
     return text
 

@@ -14,6 +14,7 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.context import BucketClass, Context, ObjectBucket
 from orchestrator.kinds.buckets.spec import ClaimSpec
+from orchestrator.kinds.object_stores.user_namespaces import USERS_OF_CLAIMS
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
@@ -21,12 +22,6 @@ RETAINED = "RetainedBucket"
 """The key prefix for retained buckets in the records that we store in the mons.
 
 A retained bucket still exists, although its claim was deleted.
-"""
-
-USERS_OF_CLAIMS = ("obc-", "ceph-user-")
-"""The name prefixes of the users that Rook creates for claims.
-
-Old releases of Rook use the second prefix.
 """
 
 Claim = Child[ClaimSpec]

@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.kinds.buckets import additional_config, bindings, names
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.object_stores import contents
+from orchestrator.kinds.object_stores.user_namespaces import USERS_OF_CLAIMS
 from orchestrator.model.applications.store_contents import Bucket, User
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
@@ -84,7 +85,7 @@ def _is_same_policy(present: str, wanted: str, guests: Sequence[str]) -> bool:
     """The statements that let other claims in do not count."""
 
     def is_grant(name: str) -> bool:
-        return name.startswith(bindings.USERS_OF_CLAIMS) or name in guests
+        return name.startswith(USERS_OF_CLAIMS) or name in guests
 
     own, every = _statements(wanted), _statements(present)
     return own == [rule for rule in every if rule in own or not is_grant(str(rule.get("Sid")))]

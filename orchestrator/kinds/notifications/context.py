@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from orchestrator.kinds.notifications import logins, topic_names
+from orchestrator.kinds.object_stores import given_secrets
 from orchestrator.model.formats.raw import Raw, text_at, texts_at
 from orchestrator.model.manifest.surroundings import Surroundings
 
@@ -12,7 +13,7 @@ from orchestrator.model.manifest.surroundings import Surroundings
 class Context:
     """`relaxed_names` is the store's value of `rgw_relaxed_topic_names`, if it sets one."""
 
-    secrets: Mapping[str, logins.Seen]
+    secrets: Mapping[str, given_secrets.Seen]
     relaxed_names: str
 
 

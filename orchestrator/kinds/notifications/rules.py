@@ -11,6 +11,7 @@ from urllib.parse import SplitResult, urlsplit
 from orchestrator.kinds.notifications import logins
 from orchestrator.kinds.notifications.spec import NotificationSpec
 from orchestrator.kinds.notifications.topic_spec import TopicSpec
+from orchestrator.kinds.object_stores import given_secrets
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 
@@ -55,7 +56,7 @@ def _check_exchange(spec: TopicSpec) -> Iterator[Finding]:
 
 def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
     for part, source in logins.references(spec).items():
-        if not logins.is_secret_name(source.name):
+        if not given_secrets.is_secret_name(source.name):
             path = ("endpoint", "kafka", f"{part}SecretRef", "name")
             yield Finding(path, "must be the name of a Secret", "write that name", source.name)
 

@@ -13,6 +13,8 @@ from orchestrator.kinds.object_stores import (
     reported,
     rules,
     secrets,
+    user_context,
+    user_keys,
     user_removal,
     users,
 )
@@ -98,6 +100,12 @@ OBJECT_STORE_USER = Kind(
     status=ObjectStoreUserStatus,
     effects=field_effects.OBJECT_STORE_USER,
     phases=RECONCILE_PHASES,
+    refusals=user_keys.REFUSALS,
+    cluster_namespace=user_context.cluster_namespace,
+    context=user_context.read,
+    poll_seconds=lambda user: (
+        _SECRET_SECONDS if user.spec.keys or user_context.of(user).tenant else None
+    ),
     plan=users.plan,
     remove=user_removal.plan,
     made=user_removal.created_users,

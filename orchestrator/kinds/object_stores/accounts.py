@@ -199,7 +199,7 @@ def _plan_secret(
     secret = Wanted(
         name=_secret_name(account),
         texts=secrets.public_values(store),
-        keys={"AccessKey": f"{user}/access_key", "SecretKey": f"{user}/secret_key"},
+        keys=secrets.key_names(store.key.name, user),
         digests=secrets.key_digests(account, user, facts),
         labels={
             "cephObjectStoreAccountName": kube_names.label_value(account.key.name),

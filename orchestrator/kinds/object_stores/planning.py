@@ -73,7 +73,8 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
 
     The keys are the names of the stores in the manifest.
     """
-    return {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
+    unusable = {store.key.name: False for store in wanted.of(KIND) if not store.deleting}
+    return unusable | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
 
 
 def endpoints_by_zone(wanted: Objects, facts: Facts) -> Mapping[str, list[str]]:

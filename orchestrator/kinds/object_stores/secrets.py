@@ -1,20 +1,36 @@
 """Plans the Secret of a CephObjectStoreUser. It has the same name and content as in Rook."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import user_secrets
-from orchestrator.kinds.object_stores import contents, options, reported
+from orchestrator.kinds.object_stores import (
+    contents,
+    given_secrets,
+    options,
+    reported,
+    user_context,
+)
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, UserSecret
 from orchestrator.model.formats import kube_names
 from orchestrator.model.objects import Child
 
 
 def secret_name(user: Child[ObjectStoreUserSpec]) -> str:
-    return f"rook-ceph-object-user-{user.spec.store}-{user.key.name}"
+    return user_context.secret_name(user.spec.store, user.key.name)
+
+
+def _present(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
+    return user_secrets.owned_secrets(owner, facts) or user_context.of(owner).delivered
+
+
+def key_names(store: str, user: str) -> dict[str, str]:
+    """Two stores may each have a user of this name."""
+    return {"AccessKey": f"{store}/{user}/access_key", "SecretKey": f"{store}/{user}/secret_key"}
 
 
 def plan_secret(
@@ -30,7 +46,7 @@ def plan_secret(
     secret = Wanted(
         name=secret_name(user),
         texts=public_values(store),
-        keys={"AccessKey": f"{name}/access_key", "SecretKey": f"{name}/secret_key"},
+        keys=key_names(user.spec.store, name),
         digests=key_digests(user, name, facts),
         labels={
             "app": "rook-ceph-rgw",
@@ -38,15 +54,20 @@ def plan_secret(
             "rook_object_store": kube_names.label_value(store.key.name),
         },
     )
-    return user_secrets.plan_secret(user, secret, facts, renewed=renewed)
+    context = user_context.of(user)
+    planned = user_secrets.plan_secret(
+        user, secret, facts, renewed=renewed, elsewhere=context.delivered
+    )
+    place = {"namespace": context.tenant} if context.tenant else {}
+    return replace(planned, entries=tuple(entry | place for entry in planned.entries))
 
 
 def key_digests(owner: Child[Any], user: str, facts: Facts) -> dict[str, str]:
     """Return the digest of the key that a Secret must have. Any valid key may stay there."""
     present = contents.of_store(owner.spec.store, facts).users.get(user)
-    given = {secret.values.get("SecretKey") for secret in user_secrets.owned_secrets(owner, facts)}
+    given = {secret.values.get("SecretKey") for secret in _present(owner, facts)}
     if present and present.keys and given.isdisjoint(present.keys):
-        return {f"{user}/secret_key": present.keys[0]}
+        return {key_names(owner.spec.store, user)["SecretKey"]: present.keys[0]}
     return {}
 
 
@@ -73,5 +94,6 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
 def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
-    there = any(one.name == name for one in user_secrets.owned_secrets(user, facts))
-    return {"info": {"secretName": name} if there else {}}
+    there = any(one.name == name for one in _present(user, facts))
+    keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
+    return {"info": {"secretName": name} if there else {}, "keys": keys}

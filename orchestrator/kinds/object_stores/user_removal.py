@@ -4,7 +4,7 @@ import shlex
 from collections.abc import Iterator
 
 from orchestrator.kinds import takeover
-from orchestrator.kinds.object_stores import found_gateways, users
+from orchestrator.kinds.object_stores import found_gateways, user_context, user_namespaces, users
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
@@ -24,7 +24,7 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(users.UNKNOWN,))
     name, store = child.key.name, child.spec.store
     subject = Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store))
-    if users.record_key(child) not in users.stored_records(cluster):
+    if not user_namespaces.is_owner(child, cluster):
         zone = found_gateways.realm_input(store, facts).get("zone", store)
         revoke = f"radosgw-admin user suspend --uid {name} --rgw-zone {shlex.quote(zone)}"
         return takeover.leave_in_ceph(subject, revoke=revoke)
@@ -38,8 +38,9 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
 
 
 def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
-    """Return `<store>/<user>`. A user's name is unique only within its object store."""
-    return users.record_key(child).removeprefix(f"{users.KIND}/")
+    """Return `<store>/<user>`. A tenant's differs, or its object would keep another's user."""
+    name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
+    return f"{tenant}:{name}" if tenant else name
 
 
 def created_users(facts: Facts) -> Iterator[Child[ObjectStoreUserSpec]]:

@@ -7,8 +7,18 @@ from functools import partial
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
-from orchestrator.kinds.object_stores import accounts, contents, found_gateways, planning, secrets
+from orchestrator.kinds.object_stores import (
+    accounts,
+    contents,
+    found_gateways,
+    planning,
+    secrets,
+    user_context,
+    user_keys,
+    user_namespaces,
+)
 from orchestrator.kinds.object_stores.account_spec import IAM_NAME
+from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import SecretChanges
@@ -22,8 +32,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
 
-KIND = "CephObjectStoreUser"
-ANY_NAMESPACE = "*"
+KIND = user_namespaces.KIND
 MOST_BUCKETS = 1000
 """How many buckets a user may have by default, in Ceph and in Rook."""
 NO_LIMIT = -1
@@ -46,11 +55,11 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     known = stored_records(facts.cluster) if facts.cluster else {}
     usable = planning.usability_by_store(wanted, facts)
-    stores = {one.key.name: one for one in wanted.of(planning.KIND) if one.key.name in usable}
+    stores = {one.key.name: one for one in wanted.of(planning.KIND) if not one.deleting}
     blocked = {
         one.key: about(
             one.key,
-            _blocking_reasons(one, stores.get(one.spec.store), usable, facts),
+            _blocking_reasons(one, stores.get(one.spec.store), usable, wanted, facts),
             _account_obstacles(one, wanted, usable, facts),
         )
         for one in children
@@ -62,6 +71,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     work = [
         (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one.key in renewed))
         for one in free
+        # A tenant gets keys only after the mons have recorded that the user is the tenant's.
+        if not (user_context.of(one).tenant and one.key in renewed)
     ]
     variables = _variables(due, work, wanted, facts)
     return ObjectPlan(
@@ -94,7 +105,7 @@ def _variables(
     ]
     wanted = [
         _entry(one, objects, facts)
-        | takeover.module_option(one)
+        | _rights(one, objects, facts)
         | found_gateways.realm_input(one.spec.store, facts, objects)
         for one in changed_users
     ]
@@ -102,6 +113,19 @@ def _variables(
         **({"object_users_wanted": wanted} if wanted else {}),
         **({"object_users_secrets": entries, "object_users_shown": shown} if entries else {}),
     }
+
+
+def _rights(user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts) -> dict[str, Any]:
+    """Tell the module whose Secrets it reads, and what it may do with a user that exists."""
+    store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
+    given = {
+        "namespace": facts.platform.has_secrets and user.spec.keys and user.key.namespace,
+        "keys_from": user_keys.as_input(user),
+        "tenant": tenant,
+    }
+    restricted = user_namespaces.is_restricted(user, store)
+    consent = {"proof": secrets.secret_name(user)} if restricted else takeover.module_option(user)
+    return {**{name: value for name, value in given.items() if value}, **consent}
 
 
 @derived
@@ -138,6 +162,9 @@ def _change(
         return losses.mark(again, contents.NEW_KEYS)
     user = present.users.get(name)
     differs = contents.user_differences(entry, user) if user else ()
+    given = sorted(user_keys.digests(child, facts).values())
+    if user and given and given != sorted(user.keys):
+        differs += (deltas.Delta("keys", "those of spec.keys, and no others", None),)
     if record != entry["record"]:
         reason = deltas.text(differs) or contents.NOT_APPLIED
         return change(action=Action.UPDATE, reason=reason, differs=differs)
@@ -163,12 +190,16 @@ def _blocking_reasons(
     child: Child[ObjectStoreUserSpec],
     store: Child[ObjectStoreSpec] | None,
     usable: Mapping[str, bool],
+    wanted: Objects,
     facts: Facts,
 ) -> Iterator[Reason]:
     spec, user = child.spec, f"user {child.key.name}"
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
+    elif is_external(store.spec):
+        text = f"{user}: the gateways of object store {spec.store} are external; make it there"
+        yield Reason(code="ObjectUserNotBuilt", message=text)
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "
         text += "unknown; bring the gateway's host back, or set its rgw_zone"
@@ -176,18 +207,14 @@ def _blocking_reasons(
     elif not usable[spec.store]:
         text = f"{user} waits for its object store {spec.store}"
         yield Reason(code="ObjectUserWaits", message=text, transient=True)
-    elif not _is_namespace_allowed(child, store):
-        text = f"{user}: object store {spec.store} takes no users from the namespace "
-        text += f"{child.key.namespace}; add it to allowUsersInNamespaces of the store"
-        yield Reason(code="ObjectUserImpossible", message=text)
-    for field, given, without in (
-        ("keys", spec.keys, "gets new keys, and applications with the old ones cannot log in"),
-        ("opMask: []", spec.op_mask == (), "may read, write and delete"),
-    ):
-        if given:
-            text = f"{user}: spec.{field} is not built yet, so the user is not made. "
-            text += f"Without this field, a new user {without}"
-            yield Reason(code="ObjectUserNotBuilt", message=text)
+    else:
+        for text in user_namespaces.obstacles(child, store, wanted, facts):
+            yield Reason(code="ObjectUserImpossible", message=f"{user}: {text}")
+    yield from user_keys.missing(child, facts)
+    if spec.op_mask == ():
+        text = f"{user}: spec.opMask: [] is not built yet, so the user is not made. "
+        text += "Without this field, a new user may read, write and delete"
+        yield Reason(code="ObjectUserNotBuilt", message=text)
 
 
 def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.Account | None:
@@ -214,13 +241,9 @@ def _account_obstacles(
 
 def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> dict[str, Any]:
     account = _account_of(child, wanted)
-    return module_input(child, accounts.ids(account, facts)[0] if account else "")
-
-
-def _is_namespace_allowed(child: Child[ObjectStoreUserSpec], store: Child[ObjectStoreSpec]) -> bool:
-    allowed = store.spec.allow_users_in_namespaces
-    own = child.key.namespace
-    return own == store.key.namespace or own in allowed or ANY_NAMESPACE in allowed
+    entry = module_input(child, accounts.ids(account, facts)[0] if account else "")
+    keys = user_keys.digests(child, facts)
+    return entry | {"record": config_hash(**entry, keys=keys)} if keys else entry
 
 
 def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dict[str, Any]:

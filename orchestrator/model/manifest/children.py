@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from orchestrator.model import names
-from orchestrator.model.formats.raw import Raw, mapping_at, text_at
+from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.manifest import frame, metadata, support, validation
 from orchestrator.model.manifest.checks import limits, rule
 from orchestrator.model.manifest.documents import Document
@@ -23,9 +23,6 @@ from orchestrator.model.objects import Child, Children
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.spec.base import Section
-
-_CLUSTER_NAMESPACE = ("spec", "clusterNamespace")
-"""With this field, Rook lets an S3 user be in the namespace of its application."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,8 +137,6 @@ def _all_warnings(
     yield from resource.place.problems(warnings)
     found = resource.kind.effects.unsupported(child.spec, resource.platform)
     told = [warning.path[1:] for warning in warnings if warning.path[1:]]
-    if text_at(resource.raw, *_CLUSTER_NAMESPACE) == child.key.namespace:
-        told.append(_CLUSTER_NAMESPACE[1:])  # it says what is true anyway
     paths = tuple(path for path in found if not any(path[: len(at)] == at for at in told))
     if paths:
         line, column = min(resource.place.locate(("spec", *path)) for path in paths)
@@ -168,12 +163,6 @@ def wrong_namespace_warnings(
 
 def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
     ignored = f"this {document.kind} is ignored"
-    if text_at(document.raw, *_CLUSTER_NAMESPACE) == right:
-        remedy = (
-            f"write namespace: {right}. In Kubernetes its Secret is then in {right} too, "
-            f"so copy that to {expected}"
-        )
-        return Finding(_CLUSTER_NAMESPACE, f"is not supported yet: {ignored}", remedy, right)
     if expected == document.key.namespace:
         message = f"is not the namespace of a CephCluster: {ignored}"
         return Finding(("metadata", "namespace"), message, f"write namespace: {right}", expected)

@@ -65,16 +65,20 @@ class OwnerMark:
         if not exists:
             self.write(NEW)
             return
-        client, kind, name = self._place
-        text = str(config_keys.get(client, f"{PREFIX}{kind}/{name}") or "").strip('"')
-        known = text.rpartition("-")[2] == self._parent
-        if differences and not known:
+        text = self.read()
+        if differences and not text:
             raise ForeignError(
                 "it exists already and was not created here, and the manifest would change it "
                 f"({', '.join(differences)}). Make the manifest agree, or add the annotation "
                 "`ceph-orchestrator/take-over: yes-change-its-settings`"
             )
-        self.taken = not known or text.startswith(TAKEN)
+        self.taken = not text or text.startswith(TAKEN)
+
+    def read(self) -> str:
+        """Return the entry, or "" if there is none that is valid."""
+        client, kind, name = self._place
+        text = str(config_keys.get(client, f"{PREFIX}{kind}/{name}") or "").strip('"')
+        return text if text.rpartition("-")[2] == self._parent else ""
 
     def write(self, settings_hash: str = "") -> None:
         """Write the resource's entry to the config-key store. Do nothing in check mode."""

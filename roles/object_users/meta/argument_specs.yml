@@ -11,6 +11,9 @@ argument_specs:
       ceph_admin_host:
         description: The inventory host on which cluster commands run. By default it is that of the first mon.
         type: str
+      ceph_secrets:
+        description: The values for the I(keys_from) of users, by name and key.
+        type: dict
       object_users_wanted:
         description:
           - Users that object stores must have. Each has a I(name) and a I(store), and any option of the module

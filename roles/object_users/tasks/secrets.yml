@@ -6,6 +6,7 @@
     object_users: >-
       {{ object_users_shown
          | rejectattr('name', 'in', _object_users_made.foreign | default([]) | map(attribute='name') | list) | list }}
+    by_store: true
     lenient: true
   register: _object_users_keys
   delegate_to: "{{ _cluster_admin_host }}"

@@ -85,9 +85,9 @@ def test_an_edited_namespace_still_needs_its_pool():
 
 
 def test_the_ready_condition_names_fields_without_effect():
-    store, _ = holding("CephObjectStore", allowUsersInNamespaces=["*"])
+    store, _ = holding("CephObjectStore", security={"keyRotation": {"enabled": True}})
     put(store)
-    assert "does not act on: spec.allowUsersInNamespaces" in found(store).message
+    assert "does not act on: spec.security.keyRotation" in found(store).message
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,7 @@ def secret(cluster: Cluster, entry: Mapping[str, Any]) -> Object:
     built = kubernetes_identity.secret(cluster, entry["name"], values)
     built["metadata"] = {
         "name": entry["name"],
-        "namespace": cluster.namespace,
+        "namespace": entry.get("namespace") or cluster.namespace,
         "labels": {"rook_cluster": cluster.namespace, **entry["labels"]},
         "annotations": {kubernetes_cluster.RECORD: _digest(values), "cephx-keyring": ""},
         "ownerReferences": [{"apiVersion": _VERSION, "controller": True, **entry["owner"]}],

@@ -65,7 +65,7 @@ def test_the_plan_says_that_a_store_could_not_be_read():
 
 
 @pytest.mark.parametrize(
-    ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"alice/secret_key": "sha256:1"})]
+    ("given", "wanted"), [("sha256:2", {}), ("sha256:3", {"objects/alice/secret_key": "sha256:1"})]
 )
 def test_a_secret_keeps_its_key_while_ceph_knows_it(given, wanted):
     facts = holding(room(), users={"alice": replace(ALICE, keys=("sha256:1", "sha256:2"))})

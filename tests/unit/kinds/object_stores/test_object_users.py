@@ -65,7 +65,6 @@ def test_users_are_made_again_for_a_store_that_was_made_again():
         (alice(store="other"), "ObjectUserImpossible"),
         (alice(namespace="apps"), "ObjectUserImpossible"),
         (alice(opMask=()), "ObjectUserNotBuilt"),
-        (alice(keys=({"accessKeyRef": {"key": "id"}},)), "ObjectUserNotBuilt"),
     ],
 )
 def test_a_user_that_would_be_made_wrong_is_refused(user, code):
@@ -73,9 +72,13 @@ def test_a_user_that_would_be_made_wrong_is_refused(user, code):
     assert ([one.code for one in plan.blocked], plan.changes) == ([code], ())
 
 
-def test_a_user_with_own_keys_is_told_what_removing_them_costs():
-    (reason,) = planned(alice(keys=({"accessKeyRef": {"key": "id"}},))).blocked
-    assert "gets new keys, and applications with the old ones cannot log in" in reason.message
+def test_a_user_is_not_made_with_other_keys_than_its_own():
+    pair = {f"{part}KeyRef": {"name": "own", "key": part} for part in ("access", "secret")}
+    plan = planned(alice(keys=(pair,)))
+    assert (plan.changes, plan.blocked[0].message) == (
+        (),
+        "user alice needs the Secret own with the key access in ceph_secrets of the inventory",
+    )
 
 
 def test_a_store_may_allow_users_of_other_namespaces():

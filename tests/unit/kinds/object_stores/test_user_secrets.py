@@ -41,7 +41,10 @@ def test_a_new_user_gets_a_secret_with_rook_s_content():
     assert changes == ["create user alice of object store objects", f"create Secret {NAME}"]
     (entry,) = variables["object_users_secrets"]
     assert entry["texts"] == {"Endpoint": URL}
-    assert entry["keys"] == {"AccessKey": "alice/access_key", "SecretKey": "alice/secret_key"}
+    assert entry["keys"] == {
+        "AccessKey": "objects/alice/access_key",
+        "SecretKey": "objects/alice/secret_key",
+    }
     assert variables["object_users_shown"] == [{"name": "alice", "store": "objects"}]
 
 
@@ -60,5 +63,5 @@ def test_the_keys_of_a_user_that_is_made_again_are_compared_with_the_secret():
 
 
 def test_the_status_names_the_secret_once_it_is_there():
-    assert OBJECT_STORE_USER.reported(ALICE, nodes()) == {"info": {}}
-    assert OBJECT_STORE_USER.reported(ALICE, nodes(secret())) == {"info": {"secretName": NAME}}
+    assert OBJECT_STORE_USER.reported(ALICE, nodes()) == {"info": {}, "keys": []}
+    assert OBJECT_STORE_USER.reported(ALICE, nodes(secret()))["info"] == {"secretName": NAME}

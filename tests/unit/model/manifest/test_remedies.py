@@ -118,12 +118,14 @@ def test_an_object_in_two_files_names_both():
     )
 
 
-def test_only_a_user_in_another_namespace_is_warned_of_cluster_namespace():
-    spec = "store: a, clusterNamespace: ceph"
-    own, other = (document("CephObjectStoreUser", spec, namespace=one) for one in ("ceph", "app"))
+def test_a_user_may_be_in_another_namespace_and_must_name_that_of_its_cluster():
+    right, wrong = (
+        document("CephObjectStoreUser", f"store: a, clusterNamespace: {one}", namespace="app")
+        for one in ("ceph", "rook")
+    )
 
-    assert warning(a=cluster(), b=own, c=other).startswith(
-        'c.yaml:4: spec.clusterNamespace: "ceph": is not supported yet'
+    assert warning(a=cluster(), b=right, c=wrong).startswith(
+        "c.yaml:4: spec: leads to the namespace rook, which has no CephCluster"
     )
 
 

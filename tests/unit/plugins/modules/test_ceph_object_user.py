@@ -167,3 +167,23 @@ def test_a_refused_edit_takes_nothing_away_and_voids_the_record(run, ceph, there
 def test_only_a_user_of_ours_gets_a_new_key(run, ceph, there, record, made):
     ceph.answers["config-key get"], there["alice"] = record, {**FOUND, "keys": [], "caps": []}
     assert str(run(ceph_object_user, users=[ALICE])["commands"]).count("key create") == made
+
+
+@pytest.mark.parametrize(
+    ("secret_key", "present", "record", "taken"),
+    [
+        ("SECRET", {}, "", True),
+        ("GUESS", {}, "", False),
+        ("GUESS", {}, "new-3", False),
+        ("SECRET", {"system": True}, "", False),
+        ("SECRET", {"account_id": "RGW1"}, "", False),
+    ],
+)
+def test_a_tenant_takes_over_only_an_ordinary_user_whose_keys_it_has(
+    run, ceph, there, monkeypatch, *, secret_key, present, record, taken
+):
+    held = {"AccessKey": "ACCESS", "SecretKey": secret_key}
+    monkeypatch.setattr(ceph_object_user.given_keys, "in_secret", lambda *_: held)
+    there["alice"], ceph.answers["config-key get"] = FOUND | {"caps": []} | present, record
+    result = run(ceph_object_user, users=[ALICE | {"tenant": "shop", "proof": "keys"}])
+    assert (not result.get("failed"), bool(ceph.changes())) == (taken, taken)

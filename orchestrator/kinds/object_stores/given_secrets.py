@@ -1,0 +1,50 @@
+"""Reads the values that a resource takes from Secrets of its own namespace, as digests."""
+
+import hashlib
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from orchestrator.kinds.object_stores import contents
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.manifest.surroundings import Surroundings
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seen:
+    """A value in a Secret of Kubernetes. `digest` is for our record, `in_ceph` for a look."""
+
+    secret: str
+    digest: str
+    uid: str
+    version: str
+    in_ceph: str = ""
+
+
+def is_secret_name(name: str) -> bool:
+    """Return whether the name is safe as a part of a URL of the API server."""
+    return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
+
+
+def beside(resource: Raw, name: str, around: Surroundings) -> Raw | None:
+    namespace = text_at(resource, "metadata", "namespace")
+    readable = around.platform.has_secrets and is_secret_name(name)
+    return around.get("Secret", namespace, name) if readable else None
+
+
+def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
+    """`reference` has a `name` and a `key`. On hosts the values are in the inventory instead."""
+    name = text_at(reference, "name")
+    secret = beside(resource, name, around)
+    if not (value := text_at(secret, "data", text_at(reference, "key"))):
+        return None
+    uid, version = (text_at(secret, "metadata", field) for field in ("uid", "resourceVersion"))
+    digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
+    in_ceph = contents.digest_of_data(value)
+    return Seen(secret=name, digest=digest, uid=uid, version=version, in_ceph=in_ceph)
+
+
+def for_status(values: Iterable[Seen], namespace: str) -> list[dict[str, str]]:
+    return [
+        {"name": name, "namespace": namespace, "resourceVersion": seen.version, "uid": seen.uid}
+        for name, seen in sorted({seen.secret: seen for seen in values}.items())
+    ]

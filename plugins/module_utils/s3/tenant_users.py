@@ -1,0 +1,36 @@
+"""Records which namespace an S3 user belongs to, and keeps tenants from the users of others."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import config_keys
+from ..cluster import made_objects
+from ..cluster.rgw import object_users
+from . import given_keys
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ..ceph.ceph_client import CephClient
+
+KIND = "UserNamespace"
+
+
+def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
+    """A tenant may take over only an ordinary user whose keys it has, as Rook leaves them."""
+    secret = given_keys.in_secret(user["tenant"], user["proof"])
+    pair = secret.get("AccessKey"), secret.get("SecretKey")
+    own = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
+    special = present.get("account_id") or present["op_mask"] != object_users.EVERY
+    special = special or any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
+    if special or pair not in given_keys.of_user({"keys": own}).items():
+        raise made_objects.ForeignError("it exists and is somebody else's. Choose another name")
+
+
+def note(client: CephClient, user: Mapping[str, Any]) -> None:
+    name = f"{user['store']}/{user['name']}"
+    if user.get("tenant"):
+        made_objects.write_record(client, KIND, name, user["tenant"])
+    elif config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") not in (None, ""):
+        made_objects.delete_record(client, KIND, name)
