@@ -1,6 +1,10 @@
 """Tells an upgrade what it must know from the manifests of the cluster's resources."""
 
+from functools import partial
+
+from orchestrator.kinds.filesystems import planning as filesystems
 from orchestrator.kinds.object_stores import options
+from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.planning.upgrades import multisite, turns
@@ -9,8 +13,19 @@ from orchestrator.planning.upgrades import multisite, turns
 def mark_daemons(wanted: Objects, facts: Facts) -> Facts:
     """Return the facts with the daemons marked that are upgraded now, or must wait."""
     cluster = wanted.cluster
-    return turns.mark_daemons_for_upgrade(
-        cluster.spec, facts, cluster.annotations, _lenient_zones(wanted)
+    mark = partial(
+        turns.mark_daemons_for_upgrade,
+        cluster.spec,
+        facts,
+        cluster.annotations,
+        _lenient_zones(wanted),
+    )
+    marked = mark()
+    if marked.upgrade is None or marked.upgrade.current in turns.CORE:
+        return marked
+    # MDS, gateways, NFS servers and mirror daemons work with older ones of the other types.
+    return mark(
+        {*filesystems.stalled_daemons(wanted, facts), *stores.stalled_daemons(wanted, facts)}
     )
 
 

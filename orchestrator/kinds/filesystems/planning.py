@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds import known, takeover
-from orchestrator.kinds.daemon_sets.wanted import host_variables
+from orchestrator.kinds.daemon_sets.wanted import by_resource, host_variables
 from orchestrator.kinds.filesystems import mirroring, outages
 from orchestrator.kinds.filesystems.mds import Daemons
 from orchestrator.kinds.filesystems.mds_pods import PodDaemons
@@ -18,7 +18,7 @@ from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
-from orchestrator.model.facts import Cluster, Facts, Filesystem
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
@@ -76,6 +76,16 @@ def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
     found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
     new = (one.name for one in found if not one.held)
     return frozenset((*(one.name for one in there), *new))
+
+
+def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:
+    """Yield the MDS that no run touches, because the takeover of their filesystem is refused."""
+    for judged in (_Judged(child, wanted, facts) for child in wanted.of(KIND)):
+        reasons = (*judged.blocked, *judged.stored.blocked)
+        if not judged.is_ours and not all(reason.transient for reason in reasons):
+            yield from (f"mds.{name}" for name in judged.mds.wanted)
+            named = by_resource(DaemonType.MDS, "-", facts).get(judged.name, ())
+            yield from (daemon.name for _, daemon in named)
 
 
 def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:

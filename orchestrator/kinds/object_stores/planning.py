@@ -62,7 +62,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         blocked=tuple(
             reason
             for store in found
-            for reason in about(store.key, store.blocked, store.gateways.plan.blocked)
+            for reason in about(
+                store.key, store.refused_pools, store.blocked, store.gateways.plan.blocked
+            )
         ),
         notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
@@ -75,6 +77,14 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
     """
     unusable = {store.key.name: False for store in wanted.of(KIND) if not store.deleting}
     return unusable | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
+
+
+def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:
+    """Yield the running gateways that no run touches, because their store is blocked."""
+    for store in (store for store in _compare_stores(wanted, facts) if store.blocked):
+        yield from (
+            daemon.name for _, daemon in store.gateways.present if daemon.running_seconds >= 0
+        )
 
 
 def endpoints_by_zone(wanted: Objects, facts: Facts) -> Mapping[str, list[str]]:
@@ -148,6 +158,10 @@ class _Store:
         )
         self._platform = facts.platform
         self.gateways = self._gateways(self.spec)
+        self.refused_pools: tuple[Reason, ...] = ()
+        whole = all(pool.name in known.pools(facts.cluster) for pool in self.wanted_pools)
+        if self.stored.blocked and self.gateways.present and whole:  # its clients need no change
+            self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
         self._withheld = self._withhold_later_fields()
         self._secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
 

@@ -24,11 +24,13 @@ def mark_daemons_for_upgrade(
     facts: Facts,
     annotations: Mapping[str, str] = MappingProxyType({}),
     lenient_zones: Collection[str] = (),
+    passed: Collection[str] = (),
 ) -> Facts:
     """Return the facts with `upgrade` and `turns` filled in.
 
     Facts that need no upgrade are returned unchanged. `lenient_zones` are the zones whose
-    manifests accept the signatures of older gateways.
+    manifests accept the signatures of older gateways. Later types of daemons do not wait for
+    the daemons in `passed`.
     """
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.platform.has_one_image:
@@ -42,7 +44,9 @@ def mark_daemons_for_upgrade(
         return facts
     if spec.skip_upgrade_checks:
         found = [replace(part, absent=0) for part in found]
-    current = next(part for part in found if part.left or part.absent)
+    unfinished = [part for part in found if part.left or part.absent]
+    due = (part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed})
+    current = next(due, unfinished[0])
     of_gateways = multisite.obstacles(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
