@@ -17,7 +17,7 @@ PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-
 VOLUME_PACKAGES := cryptsetup-bin e2fsprogs
 TEST_PACKAGES := $(VOLUME_PACKAGES) chromium
 # A KMIP server for the long tests.
-LONG_TEST_PACKAGES := python3-pykmip
+LONG_TEST_PACKAGES := python3-pykmip python3-keystone
 # More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
 KUBERNETES_PACKAGES := ca-certificates etcd-server gcc libc6-dev
 

@@ -39,7 +39,7 @@ database_path={folder}/keys.db
 
 @dataclass(frozen=True, slots=True)
 class Vault:
-    """An in-memory Vault server. Its certificate is for `localhost` and signed by `authority`."""
+    """An in-memory Vault server. Its certificate is signed by `authority`."""
 
     url: str
     authority: str
@@ -71,26 +71,24 @@ class Kmip:
 
 
 @contextlib.contextmanager
-def vault(folder: Path, host: str) -> Iterator[Vault]:
-    port = _free_port(host)
+def vault(folder: Path, host: str, name: str = "localhost") -> Iterator[Vault]:
+    port = free_port(host)
     options = (f"-dev-listen-address={host}:{port}", f"-dev-root-token-id={ROOT_TOKEN}")
-    tls = ("-dev-tls", f"-dev-tls-cert-dir={folder}", "-dev-no-store-token")
-    with _running(
-        Daemon(folder, "vault"), [_vault_program(), "server", *tls, *options], "started!"
-    ):
+    tls = ("-dev-tls", f"-dev-tls-cert-dir={folder}", f"-dev-tls-san={name}", "-dev-no-store-token")
+    with running(Daemon(folder, "vault"), [_vault_program(), "server", *tls, *options], "started!"):
         yield Vault(f"https://{host}:{port}", (folder / "vault-ca.pem").read_text())
 
 
 @contextlib.contextmanager
 def kmip(folder: Path, host: str) -> Iterator[Kmip]:
     (folder / "policies").mkdir(parents=True, exist_ok=True)
-    authority, port = certificates.ensure_authority(folder), _free_port(host)
+    authority, port = certificates.ensure_authority(folder), free_port(host)
     server = certificates.ensure(authority, "server", "kmip", (), (host,))
     places = {"host": host, "port": port, "folder": folder}
     settings, daemon = folder / "server.conf", Daemon(folder, "kmip")
     settings.write_text(_KMIP_SETTINGS.format(server=server, authority=authority, **places))
     command = ["pykmip-server", f"--config_path={settings}", f"--log_path={daemon.log}"]
-    with _running(daemon, command, "Starting connection service"):
+    with running(daemon, command, "Starting connection service"):
         client = certificates.ensure(authority, "client", "ceph")
         yield Kmip(f"{host}:{port}", _client_secret(authority, client))
 
@@ -103,7 +101,7 @@ def _client_secret(authority: Pair, client: Pair) -> dict[str, str]:
 
 
 @contextlib.contextmanager
-def _running(daemon: Daemon, command: Sequence[str | Path], when_ready: str) -> Iterator[None]:
+def running(daemon: Daemon, command: Sequence[str | Path], when_ready: str) -> Iterator[None]:
     daemon.start(command, bound=True)
     group = daemon.pid()
     try:
@@ -120,7 +118,7 @@ def _running(daemon: Daemon, command: Sequence[str | Path], when_ready: str) -> 
         daemon.stop()
 
 
-def _free_port(host: str) -> int:
+def free_port(host: str) -> int:
     with socket.create_server((host, 0)) as probe:
         return int(probe.getsockname()[1])
 

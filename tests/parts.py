@@ -36,6 +36,7 @@ FILES = {
     "mirroring": _files("e2e/small", "mirror_daemons mirroring mirroring_faults"),
     "nfs": _files("e2e/small", "nfs"),
     "sites": _files("e2e/small", "sites"),
+    "stores": _files("e2e/small", "stores"),
     "without-ceph": [
         *_files("integration", "key_stores"),
         *_files("kubernetes", "control_plane deploy objects pruner rights service_monitors"),
@@ -54,6 +55,7 @@ FILES = {
     "k8s-namespaces": _files("kubernetes", "other_namespace"),
     "k8s-plugin": _files("kubernetes", "plugin"),
     "k8s-rook": _files("kubernetes", "rook_made"),
+    "k8s-stores": _files("kubernetes", "stores"),
     "k8s-stretch": _files("kubernetes", "stretch"),
     "k8s-deletion": _files("kubernetes", "second_cluster teardown"),
     "k8s-upgrades": _files("kubernetes", "upgrade"),

@@ -23,6 +23,7 @@ class Hosts:
         self._cluster = cluster
         self._manifests: Sequence[Document] = ()
         self._credentials: dict[str, dict[str, str]] = {}
+        self._secrets: dict[str, dict[str, str]] = {}
 
     def sh(self, script: str) -> str:
         return self._cluster.ssh("timeout 120 bash -ec", shlex.quote(script))
@@ -38,6 +39,10 @@ class Hosts:
             printed = checked(self._command("credentials", name, "--output", "env"))
             self._credentials[name] = variables(printed)
         return self._credentials[name]
+
+    def secret(self, name: str, values: dict[str, str], _namespace: str = "") -> None:
+        self._secrets[name] = values
+        self._cluster.write_inventory(ceph_secrets=self._secrets)
 
     def apply(self, manifests: Sequence[Document]) -> None:
         self._manifests = manifests

@@ -57,6 +57,14 @@ class Kubernetes:
             values |= configmap["data"]
         return values
 
+    def secret(self, name: str, values: dict[str, str], namespace: str = "rook-ceph") -> None:
+        named = {
+            "apiVersion": "v1",
+            "kind": "Secret",
+            "metadata": {"name": name, "namespace": namespace},
+        }
+        self._kubectl([{**named, "stringData": values}], "apply")
+
     def apply(self, manifests: Sequence[Document]) -> None:
         self._write(manifests)
         eventually(self.status, PASS_SECONDS, good=lambda said: said[0], pause=2)

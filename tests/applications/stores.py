@@ -1,0 +1,273 @@
+"""An object store as people have them, with boto3, Vault and Keystone. The cases run in order.
+
+A subclass gives the fixtures `platform` (see tests/laws) and `own_address`, and the methods
+`file_of_gateway`, `operations` and `traces`.
+"""
+
+import base64
+import json
+import ssl
+import urllib.request
+from functools import partial
+
+import pytest
+
+from lab import key_stores, keystone
+from lab.kubernetes import certificates
+from tests.laws.cases import document, patched
+from tests.laws.rows.object_stores import ADMIN, POOL, PORT, PRELUDE
+from tests.waiting import eventually
+
+SECURE_PORT = 8443
+KEYS, NEW_KEYS = ("FIRSTACCESS", "first-secret-key"), ("SECONDACCESS", "second-secret-key")
+HIDDEN = "cn=hidden-bind-name"
+POOLS = [document("CephBlockPool", name, application="rgw", **POOL) for name in ("hot", "cold")]
+SHARED = {"metadataPoolName": "hot", "dataPoolName": "hot"}
+STORE = document(
+    "CephObjectStore",
+    "laws",
+    sharedPools=SHARED,
+    gateway={"port": PORT},
+    allowUsersInNamespaces=["default"],
+)
+ARCHIVE = {
+    "name": "archive",
+    **SHARED,
+    "storageClasses": [{"name": "GLACIER", "dataPoolName": "cold"}],
+}
+READ = "print(s3.get_object(Bucket='photos', Key='kept')['Body'].read().decode())"
+
+
+def user(name):
+    pair = {f"{part}KeyRef": {"name": "own-keys", "key": part} for part in ("access", "secret")}
+    own = document(
+        "CephObjectStoreUser", name, store="laws", clusterNamespace="rook-ceph", keys=[pair]
+    )
+    return patched(own, {"metadata": {"namespace": "default"}})
+
+
+def manifests(*edits):
+    store = STORE
+    for edit in edits:
+        store = patched(store, {"spec": edit})
+    return [*POOLS, store, user("gallery")]
+
+
+def s3(platform, program, keys=NEW_KEYS):
+    """Return what the program prints, or the end of its error."""
+    url = f"http://{platform.address('rook-ceph-rgw-laws')}:{PORT}"
+    try:
+        return platform.python(PRELUDE.format(url=url, keys=keys) + program).strip()
+    except AssertionError as error:
+        return str(error)
+
+
+def sees(platform, program, expected, keys=NEW_KEYS):
+    ask, seconds = partial(s3, platform, program, keys), 20 + platform.repair_seconds
+    eventually(ask, seconds, good=lambda said: said == expected, pause=3)
+
+
+def keystone_keys(url, authority):
+    context = ssl.create_default_context(cafile=authority.certificate)
+    direct = urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)
+
+    def post(path, body, token=""):
+        headers = {"Content-Type": "application/json", "X-Auth-Token": token}
+        asked = urllib.request.Request(f"{url}/v3/{path}", json.dumps(body).encode(), headers)  # noqa: S310
+        with urllib.request.build_opener(*direct).open(asked, timeout=60) as answer:
+            return answer.headers["X-Subject-Token"], next(iter(json.load(answer).values()))
+
+    admin = {"name": "admin", "domain": {"id": "default"}}
+    login = {"methods": ["password"], "password": {"user": admin | {"password": keystone.PASSWORD}}}
+    token, who = post("auth/tokens", {"auth": {"identity": login, "scope": {"project": admin}}})
+    path = f"users/{who['user']['id']}/credentials/OS-EC2"
+    _, keys = post(path, {"tenant_id": who["project"]["id"]}, token)
+    return keys["access"], keys["secret"]
+
+
+class StoreCases:
+    @pytest.fixture(scope="class")
+    def authority(self, tmp_path_factory):
+        return certificates.ensure_authority(tmp_path_factory.mktemp("authority"))
+
+    @pytest.fixture(scope="class")
+    def with_vault(self, platform, own_address, tmp_path_factory):
+        with key_stores.vault(tmp_path_factory.mktemp("vault"), own_address, own_address) as vault:
+            platform.secret("vault-token", {"token": key_stores.ROOT_TOKEN})
+            platform.secret("vault-authority", {"cert": vault.authority})
+            vault.ask("sys/mounts/transit", {"type": "transit"})
+            vault.ask("secret/data/photos", {"data": {"key": base64.b64encode(b"k" * 32).decode()}})
+            place = {
+                "KMS_PROVIDER": "vault",
+                "VAULT_ADDR": vault.url,
+                "VAULT_CACERT": "vault-authority",
+            }
+            engines = {
+                "kms": {"VAULT_SECRET_ENGINE": "kv", "VAULT_BACKEND_PATH": "secret"},
+                "s3": {"VAULT_SECRET_ENGINE": "transit"},
+            }
+            yield {
+                field: {"tokenSecretName": "vault-token", "connectionDetails": place | engine}
+                for field, engine in engines.items()
+            }
+
+    @pytest.fixture(scope="class")
+    def with_keystone(self, platform, own_address, authority, tmp_path_factory):
+        login = {
+            "OS_USERNAME": "admin",
+            "OS_PROJECT_NAME": "admin",
+            "OS_PASSWORD": keystone.PASSWORD,
+        }
+        platform.secret("keystone", login | {"OS_PROJECT_DOMAIN_NAME": "Default"})
+        with keystone.serve(tmp_path_factory.mktemp("keystone"), own_address, authority) as url:
+            yield {"url": url, "acceptedRoles": ["admin"], "serviceUserSecretName": "keystone"}
+
+    @pytest.fixture(scope="class")
+    def everything(self, platform, authority, with_vault, with_keystone):
+        address = platform.address("rook-ceph-rgw-laws")
+        pair = certificates.ensure(authority, "gateway", "gateway", (), (address,))
+        platform.secret(
+            "tls", {"tls.crt": pair.certificate.read_text(), "tls.key": pair.key.read_text()}
+        )
+        platform.secret("authorities", {"cabundle": authority.certificate.read_text()})
+        platform.secret("more", {"name": HIDDEN})
+        edit = {
+            "auth": {"keystone": with_keystone},
+            "protocols": {"s3": {"authUseKeystone": True}},
+            "security": with_vault
+            | {"sslOptions": {"tlsv1_2": False}, "cipherSuites": ["TLS_AES_128_GCM_SHA256"]},
+            "gateway": {
+                "securePort": SECURE_PORT,
+                "sslCertificateRef": "tls",
+                "caBundleRef": "authorities",
+                "opsLogSidecar": {},
+                "additionalVolumeMounts": [
+                    {"subPath": "more", "volumeSource": {"secret": {"secretName": "more"}}}
+                ],
+                "rgwConfigFromSecret": {
+                    "rgw_service_provider_name": {"name": "more", "key": "name"}
+                },
+                "rgwCommandFlags": {"rgw_crypt_require_ssl": "false"},
+            },
+        }
+        platform.apply(manifests(edit))
+        sees(platform, READ, "kept")
+        return edit
+
+    def test_a_user_of_another_namespace_writes_to_shared_pools_with_its_own_keys(self, platform):
+        platform.secret("own-keys", {"access": KEYS[0], "secret": KEYS[1]}, "default")
+        platform.apply(manifests())
+        sees(
+            platform,
+            "s3.create_bucket(Bucket='photos'); print(put('photos', 'kept', b'kept'))",
+            "stored",
+            KEYS,
+        )
+        assert "_kept" in platform.sh("rados -p hot -N laws.buckets.data ls")
+        assert "laws.rgw" not in platform.sh("ceph osd pool ls")
+        given = platform.credentials(
+            "CephObjectStoreUser/gallery", "rook-ceph-object-user-laws-gallery"
+        )
+        assert set(KEYS) < set(given.values())
+
+    def test_new_keys_replace_the_old(self, platform):
+        platform.secret("own-keys", {"access": NEW_KEYS[0], "secret": NEW_KEYS[1]}, "default")
+        platform.apply(manifests())
+        sees(platform, READ, "kept")
+        assert "(InvalidAccessKeyId)" in s3(platform, READ, KEYS)
+
+    def test_no_user_gets_the_access_key_of_another(self, platform):
+        platform.refusal([*manifests(), user("thief")], "another user has one of its access keys")
+        platform.delete([user("thief")])
+        sees(platform, READ, "kept")
+
+    def test_data_is_never_hidden_by_other_pools(self, platform):
+        for shared in ({"dataPoolName": "cold"}, None):
+            platform.refusal(manifests({"sharedPools": shared}), "Undo the change of spec.shared")
+        sees(platform, READ, "kept")
+
+    def test_a_placement_is_added_and_a_lost_zone_comes_back_with_it(self, platform):
+        platform.apply(manifests({"sharedPools": {"poolPlacements": [ARCHIVE]}}))
+        program = (
+            "where = {'LocationConstraint': 'laws:archive'}\n"
+            "s3.create_bucket(Bucket='old', CreateBucketConfiguration=where)\n"
+            "s3.put_object(Bucket='old', Key='a', Body=b'a', StorageClass='GLACIER')"
+        )
+        sees(platform, program, "")
+        assert platform.sh("rados -p cold -N laws.GLACIER ls").strip()
+        platform.sh(f"{ADMIN} zone delete")
+        platform.repair(thorough=False)
+        assert "cold:laws.GLACIER" in platform.sh(f"{ADMIN} zone get")
+        sees(platform, READ, "kept")
+
+    @pytest.mark.usefixtures("everything")
+    @pytest.mark.parametrize(
+        "how", ["'AES256'", "'aws:kms', SSEKMSKeyId='photos'"], ids=["s3", "kms"]
+    )
+    def test_objects_are_encrypted_with_keys_from_vault(self, platform, how):
+        write = (
+            f"s3.put_object(Bucket='photos', Key='safe', Body=b'plain', ServerSideEncryption={how})"
+        )
+        assert s3(platform, f"{write}; {READ.replace('kept', 'safe')}") == "plain"
+        rados = "rados -p hot -N laws.buckets.data"
+        stored = base64.b64decode(platform.sh(f"{rados} get $({rados} ls | grep _safe) - | base64"))
+        assert (len(stored), stored == b"plain") == (5, False)
+
+    def test_a_user_of_keystone_is_served(self, platform, everything, authority):
+        keys = keystone_keys(everything["auth"]["keystone"]["url"], authority)
+        assert s3(platform, "print(s3.list_buckets()['Owner']['DisplayName'])", keys) == "admin"
+
+    @pytest.mark.usefixtures("everything")
+    def test_https_has_the_options_of_the_manifest(self, platform, authority):
+        address = platform.address("rook-ceph-rgw-laws")
+        program = f"""import socket, ssl
+context = ssl.create_default_context(cafile="{authority.certificate}")
+context.maximum_version = ssl.TLSVersion.TLSv1_3
+plain = socket.create_connection(("{address}", {SECURE_PORT}))
+print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
+        assert s3(platform, program) == "TLS_AES_128_GCM_SHA256"
+        assert "PROTOCOL_VERSION" in s3(platform, program.replace("v1_3", "v1_2"))
+
+    @pytest.mark.usefixtures("everything")
+    def test_secrets_reach_the_gateway_and_nothing_else(self, platform):
+        program = "print(s3.list_buckets()['ResponseMetadata']['HTTPHeaders']['server'])"
+        assert s3(platform, program) == HIDDEN
+        assert self.file_of_gateway(platform, "/var/rgw/more/name").strip() == HIDDEN
+        traces = self.traces(platform)
+        secrets = (HIDDEN, keystone.PASSWORD, key_stores.ROOT_TOKEN, NEW_KEYS[1], "PRIVATE KEY")
+        assert [secret for secret in secrets if secret in traces] == []
+        assert '"operation":"get_obj"' in self.operations(platform)
+        platform.secret("more", {"name": "another-name"})
+        platform.repair(thorough=False)
+        sees(platform, program, "another-name")
+
+    def test_a_secret_with_a_wrong_name_stops_no_gateway(self, platform, everything):
+        mount = {"subPath": "more", "volumeSource": {"secret": {"secretName": "less"}}}
+        for gateway, words in (
+            ({"caBundleRef": "nobody"}, "Secret nobody"),
+            ({"additionalVolumeMounts": [mount]}, "Secret less"),
+        ):
+            platform.refusal(manifests(everything, {"gateway": gateway}), words)
+            assert s3(platform, READ) == "kept"
+
+    def test_fields_leave_with_the_manifest_and_s3_can_be_turned_off(self, platform):
+        platform.apply(manifests({"protocols": {"s3": {"enabled": False}}}))
+        eventually(
+            partial(s3, platform, READ),
+            30,
+            good=lambda said: "Allowed)" in said or "(405)" in said,
+            pause=3,
+        )
+        options = platform.sh("ceph config dump; cat /etc/ceph/ceph.conf")
+        assert [word for word in ("keystone", "vault", "provider") if word in options] == []
+
+    def test_a_deleted_store_leaves_the_shared_pools(self, platform):
+        platform.sh(f"for b in photos old; do {ADMIN} bucket rm --bucket=$b --purge-objects; done")
+        platform.delete([user("gallery"), STORE])
+        assert {"hot", "cold"} < set(platform.sh("ceph osd pool ls").split())
+        assert "laws" not in platform.sh(
+            "radosgw-admin realm list; ceph config-key ls | sed -n /made/p"
+        )
+        for name in ("hot", "cold"):
+            platform.sh(f"rados purge {name} --yes-i-really-really-mean-it")
+        platform.delete(POOLS)

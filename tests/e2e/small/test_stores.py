@@ -1,0 +1,31 @@
+"""Shared pools, own keys, Vault, Keystone and TLS options on hosts."""
+
+import pytest
+
+from tests.applications.stores import StoreCases
+from tests.laws.hosts import Hosts
+
+pytestmark = pytest.mark.long
+
+
+class TestStores(StoreCases):
+    @pytest.fixture(scope="class")
+    def platform(self, east):
+        type(self).state = east.state
+        yield Hosts(east)
+        east.write_inventory()
+
+    @pytest.fixture(scope="class")
+    def own_address(self, east):
+        return east.ssh("echo $SSH_CLIENT").split()[0]
+
+    def file_of_gateway(self, platform, path):
+        return platform.sh(f"nsenter --mount --target $(pidof radosgw) cat {path}")
+
+    def operations(self, platform):
+        return platform.sh("cat /var/log/ceph/ops-log-client.rgw.laws.a.log")
+
+    def traces(self, platform):
+        files = (path for path in self.state.rglob("*") if path.is_file())
+        on_host = "journalctl; cat /etc/ceph/ceph.conf /var/lib/ceph-orchestrator/rgw.*"
+        return platform.sh(on_host) + "".join(path.read_text(errors="replace") for path in files)
