@@ -342,7 +342,7 @@ def _ensure_user(
     _run(user, due, command_log, check=check)
     if _lacks_keys(user, found):
         if not check:
-            given_keys.write(user, user["keys"])
+            user_commands.set_keys(user, user["keys"])
         command_log.append(_format_command(user, ("metadata", "put", f"user:{name}")))
     if user["record"]:
         record.write(user["record"])

@@ -76,6 +76,26 @@ def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     return query(user, words)
 
 
+def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
+    """Replace all S3 keys at once: the old ones stay if Ceph refuses. No key is an argument."""
+    if goes_to_master(user):
+        raise HostError("only the master zone can set keys; describe the user in its cluster")
+    zone = user["zone"] or user["store"]
+    realm, group = (zone if user[part] is None else user[part] for part in ("realm", "zonegroup"))
+    admin, name = Admin(realm, group, zone), user["name"]
+    stored = admin.query("metadata", "get", f"user:{name}")
+    stored["data"]["keys"] = [
+        {"user": name, "access_key": access, "secret_key": secret, "active": True}
+        for access, secret in keys.items()
+    ]
+    try:
+        admin.change("metadata", "put", f"user:{name}", document=stored)
+    except HostError as error:
+        if ": rc 17: " not in str(error):
+            raise
+        raise HostError("another user has one of its access keys; choose another key") from None
+
+
 def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
     """Convert a `radosgw-admin` command into an admin API request (method, resource, query).
 
