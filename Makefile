@@ -46,7 +46,7 @@ QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 
 .PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
   reliability test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes \
-  image test-packaging test-without-hosts $(LINTERS:%=lint-%)
+  image chart test-packaging test-without-hosts $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
@@ -81,6 +81,9 @@ image: ## build the operator's image (IMAGE=registry.example/ceph-orchestrator:T
 	rm dist/image/wheels/ceph_orchestrator-*.whl
 	$(BUILD) --file deploy/Containerfile --tag $(IMAGE) --build-arg WHEELS="$$(ls dist/image/wheels | cksum)" \
 	  --build-arg OWN="$$(cksum dist/image/own/*.whl)" dist/image
+
+chart: ## fetch the operator of the CSI drivers into the Helm chart; needs kubectl and git
+	kubectl kustomize deploy/csi/operator --output deploy/helm/ceph-orchestrator/csi.yaml
 
 test: ## run all checks except test-long: linters, unit tests and real clusters
 	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'

@@ -8,6 +8,7 @@ There is at most one condition of each type, with the time of its last change.
 - NewAndEmpty: only there if Ceph has lately lost something that the manifest names
 - Replicating: whether pools, directories and zones are copied between sites
 - UpToDate: whether the hosts match the manifest
+- VolumesServed: in Kubernetes, whether CSI drivers run and know the cluster
 """
 
 from collections.abc import Mapping, Sequence
@@ -25,12 +26,14 @@ from orchestrator.model.plan import Loss
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"
+VOLUMES_SERVED = "VolumesServed"
 SURVIVING_TYPES = frozenset(
     {
         "Deleting",
         DELETION_IS_BLOCKED,
         "Healthy",
         "UpToDate",
+        VOLUMES_SERVED,
         redundancy.CONDITION,
         replication.CONDITION,
         losses.CODE,

@@ -40,7 +40,7 @@ FILES = {
     "without-ceph": [
         *_files("integration", "key_stores"),
         *_files("kubernetes", "control_plane deploy objects pruner rights service_monitors"),
-        *_files("kubernetes", "services_play spare_osds"),
+        *_files("kubernetes", "chart_drivers services_play spare_osds"),
         *_files("packaging", "collection sanity"),
     ],
     "k8s-cluster": _files("kubernetes", "beside birth cluster docs hotplug"),
@@ -50,6 +50,7 @@ FILES = {
     "k8s-buckets": _files("kubernetes", "buckets notifications sites"),
     "k8s-mirroring": _files("kubernetes", "mirror_daemons mirroring peers"),
     "k8s-claims": _files("kubernetes", "claim_examples claims"),
+    "k8s-csi": _files("kubernetes", "csi"),
     "k8s-encryption": _files("kubernetes", "encryption"),
     "k8s-molecule": _files("kubernetes", "molecule"),
     "k8s-namespaces": _files("kubernetes", "other_namespace"),

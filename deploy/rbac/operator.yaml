@@ -157,6 +157,14 @@ rules:
   - apiGroups: [csi.ceph.io]
     resources: [cephconnections, clientprofiles]
     verbs: [get, list, create, update, delete]
+  # It asks that operator for the drivers, if the installation says so.
+  - apiGroups: [csi.ceph.io]
+    resources: [drivers]
+    verbs: [list, create]
+  # The condition VolumesServed says whether the drivers run on the nodes.
+  - apiGroups: [apps]
+    resources: [daemonsets]
+    verbs: [get]
   # Prometheus finds the metrics here, if its operator is installed.
   - apiGroups: [monitoring.coreos.com]
     resources: [servicemonitors]

@@ -1,4 +1,4 @@
-"""An extra node with its own kernel, for pods that need the device-mapper.
+"""An extra node with its own kernel, for pods that need the device-mapper, RBD or CephFS.
 
 The node is slow, so a taint keeps other pods away. Its disks are local
 PersistentVolumes.
@@ -18,11 +18,11 @@ LETTERS = "bcdefgh"  # disk a has the guest's system
 READY_SECONDS = 600
 
 
-def add(cluster: Cluster, storage_class: str, disks: int) -> None:
+def add(cluster: Cluster, storage_class: str, disks: int, *more_images: str) -> None:
     """Start the node with `disks` blank volumes, and wait until it is ready."""
     lab, net = cluster.lab, cluster.subnet()
     image = guests.ensure()
-    _make_system(_system(cluster))
+    _make_system(_system(cluster), *more_images)
     nodes.write(lab, [*cluster.nodes, NAME], net, cluster.plane(net))
     _add_routes(cluster)
     lab.disks.mkdir(exist_ok=True)
@@ -65,10 +65,10 @@ def _system(cluster: Cluster) -> Path:
     return cluster.lab.dir / "state" / NAME
 
 
-def _make_system(folder: Path) -> None:
+def _make_system(folder: Path, *more_images: str) -> None:
     (folder / "containerd").mkdir(parents=True)
     save = ("save", "--quiet", "--multi-image-archive", "--output", str(folder / "images.tar"))
-    podman.run(*save, pods.ensure_pause(), operator_image.CEPH)
+    podman.run(*save, pods.ensure_pause(), operator_image.CEPH, *more_images)
     podman.run(
         *("run", "--rm", "--network", "host", "--privileged", "--systemd=false", *podman.limits()),
         *("--volume", f"{folder}:/out", "--volume", f"{folder}/containerd:/var/lib/containerd"),

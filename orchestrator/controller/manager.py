@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from orchestrator.controller import new_kinds, object_changes
+from orchestrator.controller import csi_drivers, object_changes
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
@@ -45,6 +45,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
 )
+from orchestrator.stores.kubernetes.drivers import Drivers
 
 DISCOVERED = "app=rook-discover"
 SETTINGS = "rook-ceph-operator-config"
@@ -148,8 +149,13 @@ class Manager:
         self.worker.start()
         for informer in self.informers:
             informer.start()
-        given = (self.inputs.connection, self._on_drivers, self._stopped)
-        threading.Thread(target=new_kinds.watch, args=given, name="new-kinds", daemon=True).start()
+        drivers = csi_drivers.DriverWatch(
+            drivers=Drivers(self.inputs.connection, self.inputs.operator_namespace),
+            creates=self.inputs.environment.get(csi_drivers.CREATE, "").lower() == "true",
+            clusters=lambda: tuple(self.managed_clusters.values()),
+            on_installed=self._on_drivers,
+        )
+        threading.Thread(target=drivers.run, args=(self._stopped,), name="csi", daemon=True).start()
 
     def stop(self, reason: str) -> bool:
         """Cancel all reconcile passes and stop all threads.

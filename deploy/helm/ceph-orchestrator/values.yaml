@@ -19,6 +19,10 @@ config:
   ROOK_ENFORCE_HOST_NETWORK: "false"
   ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
 
+csi:
+  # Ceph's CSI drivers, after `make chart`. auto: a new release brings them, unless the cluster has some.
+  installCsiOperator: auto
+
 # Look after the clusters of all namespaces. The operator can then read all Secrets.
 allNamespaces: false
 # Rights in all namespaces, for bucket claims and other objects of tenants. They include all Secrets.

@@ -7,7 +7,8 @@ metadata:
   namespace: {{ .Release.Namespace }}
 data:
   {{- $scope := ternary (dict "ROOK_CURRENT_NAMESPACE_ONLY" "false") (dict) (eq (toString .Values.allNamespaces) "true") }}
-  {{- toYaml (merge $scope .Values.config) | nindent 2 }}
+  {{- $drivers := ternary (dict) (dict "CEPH_ORCHESTRATOR_CREATE_DRIVERS" "true") (empty (include "bringsDrivers" .)) }}
+  {{- toYaml (merge $scope .Values.config $drivers) | nindent 2 }}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -1,0 +1,75 @@
+"""Follows the CSI drivers, which may be installed at any time: the condition VolumesServed."""
+
+import threading
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator import condition_times
+from orchestrator.condition_times import VOLUMES_SERVED
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import ForbiddenError
+from orchestrator.stores.kubernetes.drivers import Drivers
+
+CREATE = "CEPH_ORCHESTRATOR_CREATE_DRIVERS"
+PAUSE_SECONDS = 5.0
+Verdict = tuple[str, str, str]
+
+
+@dataclass(slots=True, kw_only=True)
+class DriverWatch:
+    """Calls `on_installed` each time that the drivers' kinds appear."""
+
+    drivers: Drivers
+    creates: bool
+    clusters: Callable[[], Iterable[ManagedCluster]]
+    on_installed: Callable[[], None]
+    _installed: bool = field(default=True, init=False)  # the first pass sees what is there
+
+    def run(self, end: threading.Event) -> None:
+        while not end.is_set():
+            with suppress(StoreError):
+                self.look()
+            end.wait(PAUSE_SECONDS)
+
+    def look(self) -> None:
+        before, self._installed = self._installed, self.drivers.are_kinds_served()
+        if self._installed and not before:
+            self.on_installed()
+        try:
+            verdict = self._judge()
+        except ForbiddenError as error:
+            verdict = "Unknown", "DriversUnread", str(error)
+        for managed in self.clusters():
+            lost = verdict[0] == "True" and not self.drivers.know(managed.key.namespace)
+            text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
+            _write(managed, ("False", "DriversNotReady", text) if lost else verdict)
+
+    def _judge(self) -> Verdict:
+        home = self.drivers.home
+        if self._installed and self.creates:
+            self.drivers.create_missing()
+        if not (names := self.drivers.names() if self._installed else []):
+            text = f"{home} has no Driver of ceph-csi-operator; see docs/volumes.md"
+            return "False", "NoDrivers", text
+        if problems := "; ".join(text for name in names for text in self.drivers.problems(name)):
+            return "False", "DriversNotReady", f"{problems}: `kubectl -n {home} get pods`"
+        return "True", "DriversReady", f"by {', '.join(names)}"
+
+
+def _write(managed: ManagedCluster, verdict: Verdict) -> None:
+    entry = condition_times.condition_entry(VOLUMES_SERVED, *verdict)
+
+    def with_condition(status: dict[str, Any]) -> dict[str, Any]:
+        before = status.get("conditions") or []
+        own = condition_times.add_or_keep_timestamps(entry, before, managed.world.now())
+        if own in before or status.get("phase") not in {"Ready", "Connected", "Progressing"}:
+            return status
+        others = (condition for condition in before if condition.get("type") != VOLUMES_SERVED)
+        return {**status, "conditions": [own, *others]}
+
+    if not cluster_view(managed.source.latest).skipped:
+        managed.statuses.change(managed.key, with_condition)

@@ -1,0 +1,59 @@
+"""Asks the operator of the CSI drivers for drivers, and reads whether they serve volumes."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.stores.kubernetes.client_profiles import CEPH_CONNECTION, CLIENT_PROFILE
+from orchestrator.stores.kubernetes.connection import DEPLOYMENT, Connection, Kind
+
+DRIVER = Kind(CLIENT_PROFILE.api_version, "Driver")
+DAEMON_SET = Kind("apps/v1", "DaemonSet")
+_SPEC = {
+    "enableMetadata": True,
+    "fsGroupPolicy": "File",
+    "cephFsClientType": "kernel",
+    "nodePlugin": {"priorityClassName": "system-node-critical"},
+    "controllerPlugin": {"priorityClassName": "system-cluster-critical"},
+}
+"""The settings that Rook's installation gives its drivers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Drivers:
+    """The drivers in `home`, the operator's namespace. The methods raise StoreError."""
+
+    connection: Connection
+    home: str
+
+    def are_kinds_served(self) -> bool:
+        """A watch of CustomResourceDefinitions would need more rights than this question."""
+        return {CEPH_CONNECTION, CLIENT_PROFILE} <= set(self.connection.served(DRIVER.api_version))
+
+    def names(self) -> list[str]:
+        listed = self.connection.list(DRIVER, self.home)
+        return sorted(text_at(driver, "metadata", "name") for driver in listed)
+
+    def create_missing(self) -> None:
+        """No installer can apply a Driver together with its CRD. One that exists is the user's."""
+        present = self.names()
+        for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):
+            if not any(name.endswith(ending) for name in present):
+                head = {"apiVersion": DRIVER.api_version, "kind": DRIVER.name}
+                place = {"name": f"{self.home}.{ending}", "namespace": self.home}
+                self.connection.create(DRIVER, {**head, "metadata": place, "spec": _SPEC})
+
+    def problems(self, name: str) -> Iterator[str]:
+        for kind, part, ready in (
+            (DEPLOYMENT, "ctrlplugin", "availableReplicas"),
+            (DAEMON_SET, "nodeplugin", "numberAvailable"),
+        ):
+            workload = self.connection.get(kind, self.home, f"{name}-{part}")
+            if not mapping_at(workload, "status").get(ready):
+                state = "has no ready pod" if workload else "is missing"
+                yield f"{kind.name} {name}-{part} {state}"
+
+    def know(self, cluster_namespace: str) -> bool:
+        """Return whether the drivers can find the mons of a cluster."""
+        kinds = (CEPH_CONNECTION, CLIENT_PROFILE)
+        return all(self.connection.get(kind, self.home, cluster_namespace) for kind in kinds)

@@ -1,0 +1,140 @@
+"""From the documented install to pods with volumes, which a node's own kernel mounts.
+
+The drivers' manifests and images are taken by their published names. An image that podman has
+already is not pulled, and git's `url.*.insteadOf` can lead to copies of the repositories.
+"""
+
+import json
+import os
+
+import pytest
+import yaml
+
+from lab import hosts, podman
+from lab.kubernetes import cluster, demo, guest_node, kubectl, pods, volumes
+from lab.proc import LabError
+from lab.settings import Options
+from orchestrator.condition_times import VOLUMES_SERVED, find_condition
+from tests import guides
+from tests.contract.paths import ROOT
+from tests.kubernetes.deletion import apply, manifest
+from tests.kubernetes.site import MANIFESTS, Site, until
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+MADE = cluster.Cluster(ROOT / ".lab-csi")
+SIDECARS = "registry.k8s.io/sig-storage"
+ON_NODES = ("quay.io/cephcsi/cephcsi:v3.17.0", f"{SIDECARS}/csi-node-driver-registrar:v2.17.0")
+IMAGES = (
+    *ON_NODES,
+    "quay.io/cephcsi/ceph-csi-operator:v1.0.4",
+    *(f"{SIDECARS}/csi-{name}" for name in ("provisioner:v6.2.0", "attacher:v4.12.0")),
+    *(f"{SIDECARS}/csi-{name}" for name in ("resizer:v2.1.0", "snapshotter:v8.5.0")),
+    f"{SIDECARS}/snapshot-controller:v8.4.0",
+)
+SNAPSHOTTER = "https://github.com/kubernetes-csi/external-snapshotter//{}?ref=v8.5.0&timeout=300"
+GUEST = {"key": "kubernetes.io/hostname", "operator": "In", "values": [guest_node.NAME]}
+TERMS = {"nodeSelectorTerms": [{"matchExpressions": [GUEST]}]}
+ON_GUEST = {
+    "tolerations": [guest_node.TOLERATION],
+    "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": TERMS}},
+}
+
+
+@pytest.fixture(scope="module")
+def own():
+    present = podman.run("images", "--format={{.Repository}}:{{.Tag}}").split()
+    for image in (image for image in IMAGES if image not in present):
+        try:
+            podman.run("pull", "--quiet", image, timeout=600)
+        except LabError as error:
+            pytest.skip(f"the image {image} of the CSI drivers cannot be pulled here: {error}")
+    try:
+        MADE.lab.remember(Options(disks=1))
+        site = Site(demo.prepare(MADE, nodes=1), MADE)
+        apply(site, manifest(small_spec()))
+        pods.load(MADE.lab, MADE.nodes[:1], *IMAGES)
+        if guest_node.NAME not in hosts.states(MADE.lab):
+            guest_node.add(MADE, volumes.CLASS, 0, *ON_NODES)
+        site.kubectl("wait", "--for=condition=Ready", demo.NAME, "--timeout=600s", timeout=660)
+        site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
+        yield site
+    finally:
+        if not os.environ.get("LAB_KEEP"):
+            cluster.down(MADE)
+
+
+def small_spec():
+    spec = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
+    spec["cephConfig"]["global"] |= {"osd_pool_default_size": "1", "mon_max_pg_per_osd": "1000"}
+    del spec["storage"]["devices"][1:]
+    return spec | {"mon": {"count": 1}, "mgr": {"count": 1}, "crashCollector": {"disable": True}}
+
+
+def run(site, *words, documents=()):
+    given = ["--filename=-"] if documents else []
+    return kubectl.run(
+        site.kubeconfig, *words, *given, stdin=yaml.safe_dump_all(documents), timeout=660
+    )
+
+
+def start(site, example, pod):
+    documents = list(
+        yaml.safe_load_all((ROOT / "examples/storage" / f"{example}.yaml").read_text())
+    )
+    documents[-1]["spec"] |= ON_GUEST
+    run(site, "apply", documents=guides.with_single_copies(documents))
+    run(site, "wait", "--for=condition=Ready", f"pod/{pod}", "--timeout=600s")
+
+
+def shell(site, pod, script):
+    return run(site, "exec", pod, "--", "sh", "-ec", script).strip()
+
+
+def test_the_drivers_come_with_one_command_and_the_condition_follows(own):
+    def reason():
+        return find_condition(own.status(), VOLUMES_SERVED).get("reason")
+
+    until(lambda: reason() == "NoDrivers", 10, "the condition says that there are no drivers")
+    install = run(own, "kustomize", str(ROOT / "examples/install"))
+    install = install.replace('LOOP_DEVICES: "false"', 'LOOP_DEVICES: "true"')
+    run(own, "apply", documents=list(yaml.safe_load_all(install)))
+    until(lambda: reason() == "DriversNotReady", 60, "the operator has asked for drivers")
+    for driver in own.names("drivers"):  # the kernel of the other node has neither RBD nor CephFS
+        patch = json.dumps({"spec": {"nodePlugin": ON_GUEST}})
+        own.kubectl("patch", "driver", driver, "--type=merge", "--patch", patch)
+    until(lambda: reason() == "DriversReady", 120, "the drivers run")
+
+
+@pytest.mark.parametrize(("name", "filesystem"), [("block", "ext4"), ("files", "ceph")])
+def test_a_volume_is_mounted_written_and_grown(own, name, filesystem):
+    start(own, name, name)
+    assert shell(own, name, "echo kept > /data/file; sync /data/file; cat /data/file") == "kept"
+    assert shell(own, name, "df --output=fstype /data").split()[-1] == filesystem
+    larger = {"spec": {"resources": {"requests": {"storage": "2Gi"}}}}
+    run(own, "patch", "pvc", name, "--patch", json.dumps(larger))
+    size = "df --block-size=1M --output=size /data"
+    until(lambda: int(shell(own, name, size).split()[-1]) > 1900, 100, "the pod sees the new size")
+
+
+def test_a_snapshot_gives_a_volume_with_the_file(own):
+    for part in ("client/config/crd", "deploy/kubernetes/snapshot-controller"):
+        run(own, "apply", "--kustomize", SNAPSHOTTER.format(part))
+    start(own, "snapshots", "restored")
+    assert shell(own, "restored", "cat /data/file") == "kept"
+
+
+def test_a_pod_gets_a_bucket(own):
+    start(own, "buckets", "bucket")
+    name = shell(own, "bucket", 'test -n "$AWS_SECRET_ACCESS_KEY"; echo "$BUCKET_NAME"')
+    assert name in own.toolbox("rados", "--pool=s3.rgw.meta", "--namespace=root", "ls").split()
+
+
+def test_deleted_claims_leave_nothing_in_ceph(own):
+    def left():
+        subvolumes = own.ceph("fs", "subvolume", "ls", "shared", "csi")
+        return own.toolbox("rbd", "ls", "volumes").split() + subvolumes
+
+    assert len(left()) == 4
+    run(own, "delete", "pods,volumesnapshots,pvc", "--all")
+    until(lambda: not left(), 60, "the images and the subvolume are gone")

@@ -1,0 +1,69 @@
+from datetime import UTC, datetime
+from unittest.mock import Mock
+
+import pytest
+
+from orchestrator.controller.csi_drivers import DriverWatch
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.drivers import CEPH_CONNECTION, CLIENT_PROFILE, Drivers
+
+BOTH = (CEPH_CONNECTION, CLIENT_PROFILE)
+READY = {"status": {"availableReplicas": 1, "numberAvailable": 1}}
+OWN = [{"metadata": {"name": "own.rbd.csi.ceph.com"}}]
+
+
+def watch(*clusters, creates=False, listed=OWN, lacking=""):
+    connection = Mock(
+        served=Mock(return_value=BOTH),
+        list=lambda *_: listed,
+        get=lambda kind, *_: None if kind.name == lacking else READY,
+    )
+    drivers = Drivers(connection, "storage")
+    return DriverWatch(
+        drivers=drivers, creates=creates, clusters=lambda: clusters, on_installed=Mock()
+    )
+
+
+@pytest.mark.parametrize(
+    ("answers", "calls"),
+    [
+        ([BOTH, StoreError("no answer"), BOTH], 0),
+        ([(), BOTH[:1]], 0),
+        ([(), StoreError("no answer"), BOTH, BOTH], 1),
+        ([(), BOTH, (), BOTH], 2),
+    ],
+)
+def test_each_installation_is_told_once(answers, calls):
+    drivers = watch()
+    drivers.drivers.connection.served.side_effect = answers
+    drivers.run(Mock(is_set=Mock(side_effect=[False] * len(answers) + [True])))
+    assert drivers.on_installed.call_count == calls
+
+
+@pytest.mark.parametrize(
+    ("creates", "made"), [(False, []), (True, ["storage.cephfs.csi.ceph.com"])]
+)
+def test_only_missing_drivers_are_made_and_only_on_request(creates, made):
+    drivers = watch(creates=creates)
+    drivers.look()
+    calls = drivers.drivers.connection.create.call_args_list
+    assert [call.args[1]["metadata"]["name"] for call in calls] == made
+
+
+@pytest.mark.parametrize(
+    ("state", "status", "words"),
+    [
+        ({}, "True", "by own.rbd.csi.ceph.com"),
+        ({"listed": []}, "False", "storage has no Driver"),
+        ({"lacking": "DaemonSet"}, "False", "own.rbd.csi.ceph.com-nodeplugin is missing"),
+        ({"lacking": "CephConnection"}, "False", "no CephConnection"),
+    ],
+)
+def test_the_condition_says_what_volumes_lack(state, status, words):
+    managed = Mock(source=Mock(latest={}), world=Mock(now=lambda: datetime.now(UTC)))
+    watch(managed, **state).look()
+    change = managed.statuses.change.call_args.args[1]
+    after = change({"phase": "Ready"})
+    (condition,) = after["conditions"]
+    assert (condition["status"], words in condition["message"]) == (status, True)
+    assert change(after) is after
