@@ -66,7 +66,9 @@ nav:
       - Safety of pools: pools.md
       - Filesystems: filesystems.md
       - NFS: nfs.md
+      - Volumes in Kubernetes: volumes.md
       - Object stores: object-stores.md
+      - Settings of gateways: gateways.md
       - Buckets on request: buckets.md
       - Bucket notifications: notifications.md
       - Users and credentials: applications.md
