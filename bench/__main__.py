@@ -55,8 +55,8 @@ def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT0
             turns, in_pods = [], []
             for number in range(1, rounds + 1):
                 turns.append(_round(hosts, number))
-                in_pods.append(nodes.measure())
-            keep_and_show(pairs.medians(in_pods) | replacement.measure(hosts))
+                in_pods.append(nodes.measure(with_objects=number == rounds))
+            keep_and_show(in_pods[-1] | pairs.medians(in_pods) | replacement.measure(hosts))
             keep_and_show(objects.measure(hosts))
         with _lab(folder, int(ceph), keep=keep) as hosts:  # a wipe would leave the gateways
             keep_and_show(objects.measure_users_and_exports(hosts))

@@ -17,7 +17,7 @@ from typing import Any
 
 import yaml
 
-from bench import waiting
+from bench import small_objects, waiting
 from lab.kubernetes import cluster, demo, kubectl, operator_image
 from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
@@ -33,7 +33,7 @@ KEYRING = "/etc/ceph/keyring-store/keyring"
 _BOOT = re.compile(r"(osd\.\d+) .* boot$")
 
 
-def measure() -> dict[str, float]:
+def measure(*, with_objects: bool = False) -> dict[str, float]:
     """Return the measured seconds. Raise LabError if KUBECONFIG names another Kubernetes."""
     if demo.given():
         raise LabError("the bench needs the lab's own nodes: unset KUBECONFIG")
@@ -44,6 +44,7 @@ def measure() -> dict[str, float]:
             "k8s_image_start_seconds": _image_start(kubeconfig),
             **_create(kubeconfig),
             "k8s_noop_seconds": _noop(kubeconfig),
+            **(small_objects.measure(kubeconfig) if with_objects else {}),
         }
     finally:
         cluster.down(made)

@@ -30,6 +30,11 @@ LIMITS = {
     "k8s_operator_mb": 200.0,
     "k8s_create_ratio": 3.0,
     "k8s_noop_seconds": 2.0,
+    **{
+        f"k8s{crowd}_{kind}_ratio": 2.0
+        for crowd in ("", "_crowded")
+        for kind in ("client", "user", "claim")
+    },
 }
 
 RATIOS = ("create", "noop", "plan")

@@ -17,6 +17,8 @@ OTHERS = {
     "k8s_create_seconds": 25.0,
     "upgrade_ratio": 1.5,
     "k8s_noop_seconds": 1.2,
+    **{f"k8s_{kind}_ratio": 1.9 for kind in ("client", "user", "claim")},
+    **{f"k8s_crowded_{kind}_ratio": 1.9 for kind in ("client", "user", "claim")},
     "mon_failover_seconds": 40.0,
     "help_ratio": 0.5,
     "unchanged_ratio": 1.2,
