@@ -92,6 +92,7 @@ def told_in_conditions_and_events():
     yield from re.findall(
         r'"(ReplicationWorks)"', (SOURCES / "model/applications/replication.py").read_text()
     )
+    yield from re.findall(r'"(\w*Drivers\w*)"', (SOURCES / "controller/csi_drivers.py").read_text())
     yield from Cause
 
 
