@@ -201,6 +201,7 @@ spec:
                     - .rgw.root
                     - .nfs
                     - .mgr
+                    - .nvmeof
                   nullable: true
                   description: The name of one of Ceph's own pools, which `metadata.name` cannot hold.
                 parameters:

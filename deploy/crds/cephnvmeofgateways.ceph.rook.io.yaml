@@ -46,7 +46,6 @@ spec:
               required:
                 - group
                 - instances
-                - pool
               properties:
                 annotations:
                   type: object
@@ -732,7 +731,9 @@ spec:
                 pool:
                   type: string
                   minLength: 1
-                  description: The pool in which the gateways keep their state. It must exist.
+                  nullable: true
+                  description: The pool in which the gateways keep their state. It must exist. The default
+                    is .nvmeof.
                 ports:
                   type: object
                   properties:

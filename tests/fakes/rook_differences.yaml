@@ -1,6 +1,4 @@
 # Where our CRDs refuse or drop something that Rook's take. This list should only get shorter.
-CephBlockPool:
-- 'spec.name: enum'
 CephBlockPoolRadosNamespace:
 - 'spec.blockPoolName: minLength'
 CephFilesystem:
@@ -32,5 +30,3 @@ CephNFS:
 - 'spec.server.active: maximum'
 - 'spec.server.logLevel: pattern'
 - 'spec.server.port: minimum'
-CephNVMeOFGateway:
-- 'spec: required'

@@ -24,7 +24,7 @@ class Ports(Section):
 class NvmeofGatewaySpec(Section):
     group: Name
     instances: Annotated[int, Field(ge=1)]
-    pool: Name
+    pool: Name = ".nvmeof"
     annotations: StringMap = Field(default_factory=dict)
     config_map_ref: str = ""
     host_network: bool | None = None

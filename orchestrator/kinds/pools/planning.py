@@ -93,7 +93,9 @@ def pool_name(child: Child[BlockPoolSpec]) -> str:
 
 def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
     name = pool_name(child)
-    own = {".mgr": "mgr", ".nfs": "nfs", ".rgw.root": "rgw"}.get(name, "rbd")
+    own = {".mgr": "mgr", ".nfs": "nfs", ".nvmeof": "nvmeof-meta", ".rgw.root": "rgw"}.get(
+        name, "rbd"
+    )
     return WantedPool(
         name=name,
         application=child.spec.application or own,

@@ -193,4 +193,4 @@ class BlockPoolSpec(PoolSpec):
     Kubernetes does not allow a leading dot in `metadata.name`.
     """
 
-    name: Literal[".rgw.root", ".nfs", ".mgr"] | None = None
+    name: Literal[".rgw.root", ".nfs", ".mgr", ".nvmeof"] | None = None

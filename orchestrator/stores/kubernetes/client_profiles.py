@@ -107,12 +107,12 @@ class ClientProfiles:
             head = {"apiVersion": kind.api_version, "kind": kind.name}
             meta = {"name": name, "namespace": home}
             return self.connection.create(
-                kind, {**head, "metadata": meta, "spec": _deep_merge({}, spec)}
+                kind, {**head, "metadata": meta, "spec": _with_node_secret(_deep_merge({}, spec))}
             )
         whole = _deep_merge(live.get("spec") or {}, spec)
         if whole == live.get("spec"):
             return live
-        return self.connection.replace(kind, {**live, "spec": whole})
+        return self.connection.replace(kind, {**live, "spec": _with_node_secret(whole)})
 
     def drop(self, namespace: str, cluster_id: str) -> None:
         """Delete the ClientProfile of a deleted RADOS namespace or subvolume group.
@@ -180,6 +180,13 @@ def secrets(namespace: str, section: str) -> dict[str, Any]:
     """Return the field `cephCsiSecrets` for the `rbd` or `cephFs` section of a ClientProfile."""
     secret = {"name": SECRETS[section], "namespace": namespace}
     return {"cephCsiSecrets": {"controllerPublishSecret": secret}}
+
+
+def _with_node_secret(spec: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Older CRDs drop this field, so its lack alone is no reason to write."""
+    secret = {"name": "rook-csi-rbd-node", "namespace": _cluster_of({"spec": spec})}
+    added = {"rbd": {"cephCsiSecrets": {"nodePublishSecret": secret}}}
+    return dict(_deep_merge(added, spec)) if "rbd" in spec else spec
 
 
 def _cluster_id_taken_error(wanted: ClientProfile) -> StoreError:

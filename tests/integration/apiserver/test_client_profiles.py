@@ -101,7 +101,10 @@ def test_a_part_of_a_pool_gets_the_same_profile_as_from_rook(
     assert made["spec"] == {
         "cephConnectionRef": {"name": site.namespace},
         "rbd": {
-            "cephCsiSecrets": {"controllerPublishSecret": secret},
+            "cephCsiSecrets": {
+                "controllerPublishSecret": secret,
+                "nodePublishSecret": secret | {"name": "rook-csi-rbd-node"},
+            },
             "radosNamespace": "namespace-a",
         },
     }

@@ -92,8 +92,14 @@ def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> li
         live = next((one for one in listed if one["metadata"]["name"] == name), None)
         body = _merge_spec(live, wanted) if live else wanted
         if live is None or body["spec"] != live.get("spec"):
-            found.append(body)
+            found.append(_with_node_secret(cluster, body) if body["kind"] == PROFILE else body)
     return found
+
+
+def _with_node_secret(cluster: Cluster, profile: Object) -> Object:
+    """Older CRDs drop this field, so its lack alone is no reason to write."""
+    secret = {"nodePublishSecret": {"name": "rook-csi-rbd-node", "namespace": cluster.namespace}}
+    return dict(_deep_merge({"spec": {"rbd": {"cephCsiSecrets": secret}}}, profile))
 
 
 def drift_messages(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:

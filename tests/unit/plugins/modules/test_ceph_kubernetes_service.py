@@ -50,7 +50,9 @@ def kept(run):
 def test_drivers_get_the_same_objects_as_from_rook(kept, server):
     actions = kept()
     assert {"create CephConnection rook-ceph", "create ClientProfile rook-ceph"} <= set(actions)
-    assert server.find("ClientProfile", "rook-ceph")["spec"] == ROOKS["ClientProfile"]
+    profile = server.find("ClientProfile", "rook-ceph")["spec"]
+    of_newer_rook = profile["rbd"]["cephCsiSecrets"].pop("nodePublishSecret")
+    assert (profile, of_newer_rook["name"]) == (ROOKS["ClientProfile"], "rook-csi-rbd-node")
     assert server.find("CephConnection", "rook-ceph")["spec"] == {"monitors": MONS}
     assert kept() == []
 
