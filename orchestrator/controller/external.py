@@ -33,6 +33,7 @@ IMPORTED: tuple[tuple[Kind, str], ...] = (
     (SECRET, "rook-csi-cephfs-provisioner"),
     (SECRET, "rook-csi-cephfs-node"),
     (SECRET, "rook-ceph-config"),
+    (SECRET, "ceph-orchestrator-records"),
 )
 """The Secrets and ConfigMaps that are imported for an external cluster.
 

@@ -18,6 +18,7 @@ from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
+from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
@@ -38,7 +39,7 @@ from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
-from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Object
+from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, SECRET, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.objects import Found
 
@@ -78,7 +79,9 @@ Profiles = Mapping[str, Object] | None
 WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready yet")
 BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 NOT_EXTERNAL = State(
-    phase=Phase.FAILURE, message="this kind is not supported in an external cluster"
+    phase=Phase.FAILURE,
+    message="an external cluster serves only users and bucket claims, and these need a store with "
+    "externalRgwEndpoints and the Secret rgw-admin-ops-user",
 )
 
 
@@ -111,25 +114,35 @@ class ObjectPasses:
         except SpecError:  # the pass over the CephCluster reports this error
             return WAITING_SECONDS
         if cluster.spec.external.enable:
-            return self._reconcile_external(cluster)
+            return self._reconcile_external(managed, cluster)
         return self._reconcile_children(
-            managed, cluster, usable=is_ceph_usable(raw.get("status") or {})
+            managed,
+            cluster,
+            self.objects.found(cluster),
+            usable=is_ceph_usable(raw.get("status") or {}),
         )
 
-    def _reconcile_external(self, cluster: CephCluster) -> float:
-        """Reconcile the child resources of an external cluster, without changing Ceph.
-
-        We write only to Kubernetes:
+    def _reconcile_external(self, managed: ManagedCluster, cluster: CephCluster) -> float | None:
+        """Reconcile the child resources of an external cluster. Its mons are never changed.
 
         - A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
-        - An object store gets its endpoints in its status.
+        - An object store gets its endpoints in its status. With the keys of its admin API, its
+          users and claims are served like any others.
 
         The namespace, group or store must already exist in Ceph. Returns the seconds until the
         next reconcile pass.
         """
         unknown, found = Facts(hosts={}), self.objects.found(cluster)
         profiles = self._profiles(found)
-        for one in found:
+        stores = [one for one in found if one.kind.is_external(one.child.spec)]
+        login = stores and self.objects.connection.get(
+            SECRET, cluster.key.namespace, external.LOGIN
+        )
+        served = (
+            [*stores, *(one for one in found if one.kind.name in external.SERVED)] if login else []
+        )
+        keys = {one.child.key for one in served}
+        for one in (one for one in found if one.child.key not in keys):
             told = one.kind.profile is not None or one.kind.is_external(one.child.spec)
             if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
                 continue
@@ -142,17 +155,20 @@ class ObjectPasses:
                 self._write_profile_and_status(
                     one, profiles, State(phase=Phase.READY, fields=fields)
                 )
-        return RESYNC_SECONDS
+        return (
+            self._reconcile_children(managed, cluster, served, usable=True)
+            if served
+            else RESYNC_SECONDS
+        )
 
     def _reconcile_children(
-        self, managed: ManagedCluster, cluster: CephCluster, *, usable: bool
+        self, managed: ManagedCluster, cluster: CephCluster, every: Sequence[Found], *, usable: bool
     ) -> float | None:
-        """List the cluster's child resources, such as pools, and reconcile them.
+        """Reconcile the cluster's child resources, such as pools.
 
         During cluster deletion, only removals are done. If Ceph is not ready (`usable=False`), the
         resources wait. Returns the seconds until the next pass, or None after a failure.
         """
-        every = self.objects.found(cluster)
         found = [one for one in every if not cluster_view(one.raw).skipped]
         staying = [one for one in found if not one.deleting and not cluster.deleting]
         leaving = [one for one in found if one.deleting and one.held and one.kind.remove]

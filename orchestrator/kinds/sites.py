@@ -11,7 +11,7 @@ from typing import Any
 
 from orchestrator.kinds import known, takeover
 from orchestrator.model.derived import derived
-from orchestrator.model.facts import Cluster
+from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Child, Objects
 
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
@@ -19,6 +19,8 @@ STORE = "ZoneStore"
 """A type of record in the mons. Each such record maps an object store to its zone."""
 LAYOUT = "StoreLayout"
 """The record of a store with `sharedPools`: their hash, and the shared pool for metadata."""
+EXTERNAL = "ExternalStore"
+"""The record of a store whose gateways run elsewhere: a hash of their addresses and our keys."""
 ROOT = ".rgw.root"
 """The pool that holds the realms and zones. All object stores share this pool."""
 
@@ -88,9 +90,15 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
     """
     pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
-        text = known.valid_text(stored, pools.get(pool_of(name.partition("/")[0])))
+        store = name.partition("/")[0]
+        pool = Pool(id=0, name="") if is_external(store, cluster) else pools.get(pool_of(store))
+        text = known.valid_text(stored, pool)
         if text is not None:
             yield name, text.removeprefix(takeover.TAKEN), text.startswith(takeover.TAKEN)
+
+
+def is_external(store: str, cluster: Cluster | None) -> bool:
+    return store in known.records(EXTERNAL, cluster)
 
 
 def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:

@@ -123,12 +123,13 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.buckets import reclaiming
 from ..module_utils.buckets.provisioning import Provisioning
 from ..module_utils.buckets.records import Records
-from ..module_utils.buckets.store import Store
+from ..module_utils.buckets.store import ExternalStore, Store
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands
 from ..module_utils.common.failure import Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.kubernetes.api import KubernetesError
+from ..module_utils.sites import external
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -201,7 +202,8 @@ class Claims:
             raise HostError("its ObjectBucket names no object store: create its StorageClass again")
         if name not in self._stores:
             location = {**entry["location"], "store": name}
-            self._stores[name] = Store(self._ceph, location, self._namespace, self.done)
+            kind = ExternalStore if location.get("external") else Store
+            self._stores[name] = kind(self._ceph, location, self._namespace, self.done)
         return self._stores[name]
 
 
@@ -213,7 +215,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         new = [f"serve bucket claim {one['claim']}" for one in module.params["claims"]]
         return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
-    with cluster.connect(module.params) as ceph:
+    with external.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)
         # A guest comes after the claim that makes its bucket.
         for entry in sorted(module.params["claims"], key=_is_guest):

@@ -36,6 +36,10 @@ options:
       zonegroup:
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
         type: str
+      external:
+        description: Whether the store is one of I(external) of the module C(ceph_object_store).
+        type: bool
+        default: false
       zone:
         description: The zone, if the store serves a zone of a realm with several sites.
         type: str
@@ -106,7 +110,7 @@ from ..module_utils.cluster import cluster
 from ..module_utils.cluster.mirroring import mirror_tokens
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.s3 import arguments
-from ..module_utils.sites import realm_keys, user_commands
+from ..module_utils.sites import external, realm_keys, user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -140,7 +144,7 @@ def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dic
 
 
 def _read(module: AnsibleModule) -> dict[str, Any]:
-    with cluster.connect(module.params) as client:
+    with external.connect(module.params) as client:
         found = read_cephx_keys(client, module.params["users"])
         found.update(realm_keys.by_realm(client, module.params["realms"]))
         for one in module.params["peer_tokens"]:
@@ -165,7 +169,7 @@ def main() -> None:
                 "default": [],
                 "options": {
                     "name": {"type": "str", "required": True},
-                    **arguments.STORE,
+                    **arguments.ANY_STORE,
                 },
             },
             "realms": {"type": "list", "elements": "str", "default": []},

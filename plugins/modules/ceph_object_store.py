@@ -98,8 +98,20 @@ options:
         description: The zone group of I(zone).
         type: str
         default: ""
+  external:
+    description:
+      - Stores whose gateways run elsewhere. Each has C(name), C(urls), a C(record) and a C(login).
+      - The login has C(access), C(secret) and perhaps the certificates C(trusted), each as C(name)
+        and C(key) of O(secrets). The module tries it, and stores it for users and claims.
+    type: list
+    elements: dict
+    default: []
+  secrets:
+    description: The values for O(external), by name and key.
+    type: dict
+    default: {}
   forgotten:
-    description: Stores that no longer serve a zone. Their records are removed.
+    description: External stores, or those that no longer serve a zone. Their records are removed.
     type: list
     elements: str
     default: []
@@ -139,7 +151,7 @@ from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.sites import store_layouts, zone_stores
+from ..module_utils.sites import external, store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
 from ..module_utils.sites.records import LAYOUT, Records
 
@@ -169,7 +181,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         return commands.result([line for store in wanted for line in _creation_commands(store)])
     done: list[str] = []
-    with cluster.connect(module.params) as client:
+    with external.connect(module.params) as client:
         there = {
             pool["pool_name"]: pool.get("pool") for pool in client.command("osd dump")["pools"]
         }
@@ -184,6 +196,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not store["zone"]
             for failure in _remove_store(client, store, done, check=module.check_mode)
         ]
+        failures += _keep_external(module, client, done)
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
         for store in module.params["stores"]:
             for option, kind in _RECORDS.items():
@@ -192,6 +205,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                         client, store["name"], names, check=module.check_mode, kind=kind
                     )
     return commands.result_or_fail(module, done, failures)
+
+
+def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -> Iterator[Failure]:
+    for name in () if module.check_mode else module.params["forgotten"]:
+        external.forget(client, name)
+    for store in module.params["external"]:
+        try:
+            external.keep(client, store, module.params["secrets"], check=module.check_mode)
+        except (CephError, HostError) as error:
+            yield Failure(f"object store {store['name']}", error)
+            continue
+        done.append(_format_command(store, ("use", *store["urls"])))
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
@@ -276,6 +301,8 @@ def main() -> None:
             **cluster.ARGUMENTS,
             "stores": {"type": "list", "elements": "dict", "default": [], "options": _STORE},
             "removed": {"type": "list", "elements": "dict", "default": [], "options": _REMOVED},
+            "external": {"type": "list", "elements": "dict", "default": []},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
             "forgotten": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,

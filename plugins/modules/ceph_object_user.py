@@ -34,6 +34,10 @@ options:
       zonegroup: &zonegroup
         description: The zone group, if it is not named after the store. Empty for Ceph's default.
         type: str
+      external: &external
+        description: Whether the store is one of I(external) of the module C(ceph_object_store).
+        type: bool
+        default: false
       zone: &zone
         description: The zone, if the store serves a zone of a realm with several sites.
         type: str
@@ -109,6 +113,7 @@ options:
       realm: *realm
       zonegroup: *zonegroup
       zone: *zone
+      external: *external
   accounts:
     description: The accounts that the object stores must have. They need Ceph 19 or newer.
     type: list
@@ -123,6 +128,7 @@ options:
       realm: *realm
       zonegroup: *zonegroup
       zone: *zone
+      external: *external
       id: &id
         description: The account's id, which is C(RGW) and 17 digits.
         type: str
@@ -155,6 +161,7 @@ options:
       realm: *realm
       zonegroup: *zonegroup
       zone: *zone
+      external: *external
       id: *id
       root_user: *root_user
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -202,7 +209,7 @@ from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.kubernetes.api import KubernetesError
 from ..module_utils.s3 import arguments, given_keys, tenant_users
-from ..module_utils.sites import accounts, user_commands
+from ..module_utils.sites import accounts, external, user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -213,7 +220,7 @@ KIND = "CephObjectStoreUser"
 UNFINISHED = "unfinished"
 _USER: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
-    **arguments.STORE,
+    **arguments.ANY_STORE,
     "display_name": {"type": "str", "default": ""},
     "account_id": {"type": "str", "default": ""},
     "caps": {"type": "dict", "default": {}},
@@ -226,7 +233,7 @@ _USER: dict[str, dict[str, Any]] = {
     "keys_from": {"type": "list", "elements": "dict", "default": [], "no_log": False},
     **{name: {"type": "str", "default": ""} for name in ("namespace", "tenant", "proof")},
 }
-_REMOVED = {name: _USER[name] for name in ("name", *arguments.STORE)}
+_REMOVED = {name: _USER[name] for name in ("name", *arguments.ANY_STORE)}
 _REMOVED_ACCOUNT = {**_REMOVED, "id": _USER["name"], "root_user": _USER["name"]}
 _ACCOUNT = {
     **_REMOVED_ACCOUNT,
@@ -247,10 +254,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     failures: list[Failure] = []
     foreign: list[dict[str, str]] = []
-    with cluster.connect(module.params) as client:
+    with external.connect(module.params) as client:
         pools = {
             str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
         }
+        pools[""] = 0  # for the records of an external store
         for account in module.params["accounts"]:
             if problems := list(_keep_account(module, client, account, pools, done)):
                 failures += problems

@@ -1,7 +1,7 @@
 """An object store as people have them, with boto3, Vault and Keystone. The cases run in order.
 
-A subclass gives the fixtures `platform` (see tests/laws) and `own_address`, and the methods
-`file_of_gateway`, `operations` and `traces`.
+A subclass gives the fixtures `platform` (see tests/laws), `own_address` and `consumer`, and the
+methods `file_of_gateway`, `operations` and `traces`.
 """
 
 import base64
@@ -14,8 +14,9 @@ import pytest
 
 from lab import key_stores, keystone
 from lab.kubernetes import certificates
+from tests.applications.buckets import claim
 from tests.laws.cases import document, patched
-from tests.laws.rows.object_stores import ADMIN, POOL, PORT, PRELUDE
+from tests.laws.rows.object_stores import ADMIN, POOL, PORT, PRELUDE, Application, admin
 from tests.waiting import eventually
 
 SECURE_PORT = 8443
@@ -77,9 +78,9 @@ def keystone_keys(url, authority):
         with urllib.request.build_opener(*direct).open(asked, timeout=60) as answer:
             return answer.headers["X-Subject-Token"], next(iter(json.load(answer).values()))
 
-    admin = {"name": "admin", "domain": {"id": "default"}}
-    login = {"methods": ["password"], "password": {"user": admin | {"password": keystone.PASSWORD}}}
-    token, who = post("auth/tokens", {"auth": {"identity": login, "scope": {"project": admin}}})
+    named = {"name": "admin", "domain": {"id": "default"}}
+    login = {"methods": ["password"], "password": {"user": named | {"password": keystone.PASSWORD}}}
+    token, who = post("auth/tokens", {"auth": {"identity": login, "scope": {"project": named}}})
     path = f"users/{who['user']['id']}/credentials/OS-EC2"
     _, keys = post(path, {"tenant_id": who["project"]["id"]}, token)
     return keys["access"], keys["secret"]
@@ -199,6 +200,43 @@ class StoreCases:
         platform.repair(thorough=False)
         assert "cold:laws.GLACIER" in platform.sh(f"{ADMIN} zone get")
         sees(platform, READ, "kept")
+
+    def test_a_store_with_external_gateways_serves_users_and_claims(self, platform, consumer):
+        made = "user create --uid=ops --display-name=ops --caps='users=*;buckets=*'"
+        key = admin(platform, made)["keys"][0]
+        login = {"accessKey": key["access_key"], "secretKey": key["secret_key"]}
+        platform.secret("rgw-admin-ops-user", login, consumer)
+        there = [{"ip": platform.address("rook-ceph-rgw-laws")}]
+        store, guest = (
+            patched(manifest, {"metadata": {"namespace": consumer}})
+            for manifest in (
+                document(
+                    "CephObjectStore", "far", gateway={"port": PORT, "externalRgwEndpoints": there}
+                ),
+                document("CephObjectStoreUser", "guest", store="far", quotas={"maxBuckets": 7}),
+            )
+        )
+        of_store = {
+            "apiVersion": "storage.k8s.io/v1",
+            "kind": "StorageClass",
+            "metadata": {"name": "far"},
+            "provisioner": f"{consumer}.ceph.rook.io/bucket",
+            "parameters": {"objectStoreName": "far", "objectStoreNamespace": consumer},
+        }
+        bucket = claim("far", "far", bucketName="far", additionalConfig={"maxSize": "100Ki"})
+        platform.apply([store, guest, of_store, bucket])
+        writes = "print(put(bucket, 'small', b'a'), put(bucket, 'large', bytes(200_000)))"
+        assert (
+            Application("far", "ObjectBucketClaim/far", "far").does(writes)(platform)
+            == "stored QuotaExceeded"
+        )
+        visitor = Application("", "CephObjectStoreUser/guest", "rook-ceph-object-user-far-guest")
+        assert visitor.does("print(s3.list_buckets()['Owner']['ID'])")(platform) == "guest"
+        platform.refusal(
+            [patched(store, {"spec": {"gateway": {"port": 81}}})], "no external gateway serves"
+        )
+        platform.delete([bucket, of_store, guest, store])
+        assert sorted(admin(platform, "user list")) == ["gallery", "ops"]
 
     @pytest.mark.usefixtures("everything")
     @pytest.mark.parametrize(

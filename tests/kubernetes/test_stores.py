@@ -1,9 +1,13 @@
 """Shared pools, own keys, Vault, Keystone and TLS options under the operator."""
 
+from dataclasses import replace
+
 import pytest
 
 from lab.kubernetes import demo
 from tests.applications.stores import StoreCases
+from tests.kubernetes.deletion import apply, manifest
+from tests.kubernetes.test_other_namespace import RIGHTS, watch_only_own_namespace
 from tests.laws.kubernetes import Kubernetes
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -18,6 +22,28 @@ class TestStores(StoreCases):
     @pytest.fixture(scope="class")
     def own_address(self, lab):
         return str(lab.subnet()[1])
+
+    @pytest.fixture
+    def consumer(self, built, platform):
+        """An external CephCluster, with a key that may only read."""
+        other = replace(built, namespace="consumer")
+        built.kubectl("create", "namespace", other.namespace)
+        built.kubectl("apply", "--filename", RIGHTS)
+        watch_only_own_namespace(built, "false")
+        user, caps = "client.healthchecker", ("mon", "allow r", "mgr", "allow command config")
+        key = built.ceph("auth", "get-or-create", user, *caps)[0]["key"]
+        login = {"ceph-username": user, "ceph-secret": key, **built.ceph("fsid")}
+        platform.secret("rook-ceph-mon", login, other.namespace)
+        mons = built.get("configmap/rook-ceph-mon-endpoints")["data"]["data"]
+        other.kubectl(
+            "create", "configmap", "rook-ceph-mon-endpoints", f"--from-literal=data={mons}"
+        )
+        apply(other, manifest({"external": {"enable": True}}) | {"metadata": {"name": "far"}})
+        yield other.namespace
+        other.kubectl("delete", "cephcluster/far")
+        built.kubectl("delete", "namespace", other.namespace, "--wait=false")
+        watch_only_own_namespace(built, "true")
+        built.kubectl("delete", "--filename", RIGHTS)
 
     def file_of_gateway(self, platform, path):
         return platform.kubectl("exec", GATEWAY, "--container=rgw", "--", "cat", path)

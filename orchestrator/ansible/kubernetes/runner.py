@@ -46,7 +46,7 @@ from orchestrator.ansible.run import (
     silent_callbacks,
 )
 from orchestrator.model.facts import NO_RESTARTS, Restarts
-from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.formats.raw import Raw, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
@@ -125,6 +125,10 @@ class ClusterRunner:
         }
         if operator_namespace:
             environment["POD_NAMESPACE"] = operator_namespace
+        if value_at(cluster(), "spec", "external", "enable"):
+            environment["CEPH_ORCHESTRATOR_RECORDS_IN"] = text_at(
+                cluster(), "metadata", "namespace"
+            )
         if kubeconfig:
             environment["K8S_AUTH_KUBECONFIG"] = str(kubeconfig.resolve())
         self._looker = Looker(home, environment)

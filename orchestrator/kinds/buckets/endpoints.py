@@ -34,9 +34,12 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
     spec = store.spec
     if spec.hosting and (told := spec.hosting.advertise_endpoint):
         yield told.dns_name, str(told.port)
-    elif facts.platform.has_services:
-        ports = filter(None, (spec.gateway.secure_port, spec.gateway.port))
-        yield from ((options.service_dns_name(store.key), str(port)) for port in ports)
+    elif spec.gateway.external_rgw_endpoints or facts.platform.has_services:
+        names = [other.hostname or other.ip for other in spec.gateway.external_rgw_endpoints]
+        for port in filter(None, (spec.gateway.secure_port, spec.gateway.port)):
+            yield from (
+                (name, str(port)) for name in names or [options.service_dns_name(store.key)]
+            )
     else:
         yield from _on_hosts(store, facts)
 

@@ -16,7 +16,6 @@ from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
 from orchestrator.kinds.buckets.delivery import Delivery
 from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
-from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
@@ -244,8 +243,6 @@ def _store_obstacles(
 ) -> Iterator[Reason]:
     if store is None:
         yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
-    elif is_external(store.spec):
-        yield _impossible(claim, f"its object store {name} is external, which is not supported")
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
         yield _impossible(claim, text)

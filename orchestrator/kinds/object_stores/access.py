@@ -6,6 +6,7 @@ from orchestrator.kinds.object_stores import (
     found_gateways,
     gateways,
     planning,
+    secrets,
     users,
 )
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -34,8 +35,8 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
 
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
-    found = (one.spec for one in wanted.of(planning.KIND) if one.key.name == store)
-    endpoint = next((_endpoint(store, spec, facts) for spec in found), "")
+    found = (one for one in wanted.of(planning.KIND) if one.key.name == store)
+    endpoint = next((_endpoint(child, facts) for child in found), "")
     if not endpoint:
         text = f"no gateway of object store {store} runs; `orchestrator run` starts them"
         return Access(problem=text)
@@ -46,8 +47,11 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     )
 
 
-def _endpoint(store: str, spec: ObjectStoreSpec, facts: Facts) -> str:
+def _endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
     """Return the store's URL: its `advertiseEndpoint`, or else the address of a running gateway."""
+    store, spec = child.key.name, child.spec
+    if spec.gateway.external_rgw_endpoints:
+        return secrets.endpoint(child)
     if told := addresses.advertised(spec):
         return told
     for found in found_gateways.find_gateways(facts):

@@ -68,6 +68,7 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
 
     - For a store with `spec.zone` or on shared pools, it has `realm`, `zonegroup` and `zone`.
     - For an adopted store, the result has `realm` and `zonegroup`.
+    - For a store with external gateways, it has `external`.
     - For any other store, the result is empty. The modules then use the store's name for all three.
 
     If the store might not exist yet, pass the manifests as `wanted`.
@@ -75,6 +76,10 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
     if site := sites.of_store(store, facts.cluster, wanted):
         return site.as_input
     child = sites.find("CephObjectStore", store, wanted) if wanted else None
+    if sites.is_external(store, facts.cluster) or (
+        child and child.spec.gateway.external_rgw_endpoints
+    ):
+        return {"external": "true"}
     will_share = child and shared_pools.metadata_pool(child.spec.shared_pools)
     if sites.shared_pool(store, facts.cluster) or (
         will_share and f"{store}{_META}" not in known.pools(facts.cluster)

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from orchestrator.kinds import known, takeover
-from orchestrator.kinds.object_stores import options, vault
+from orchestrator.kinds.object_stores import external, options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
@@ -21,6 +21,8 @@ _MOUNTS = "/var/rgw"
 
 def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
     """Return the Secrets that the operator must read. The kubelet reads the others."""
+    if store.spec.gateway.external_rgw_endpoints:
+        return external.secret_names(store)
     sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
     return tuple(sorted({source.name for source in sources.values()}))
 

@@ -88,7 +88,8 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
     layouts = sites.records(sites.LAYOUT, facts.cluster)
     sharing = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
-    for name in (name for name in sharing if not layouts[name].taken):
+    made = (name for name in sharing if not layouts[name].taken)
+    for name in (*made, *known.records(sites.EXTERNAL, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):

@@ -10,6 +10,7 @@ from orchestrator.kinds.daemon_sets.wanted import host_variables
 from orchestrator.kinds.object_stores import (
     addresses,
     contents,
+    external,
     found_gateways,
     options,
     secrets,
@@ -45,7 +46,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectStores."""
     found = list(_compare_stores(wanted, facts))
     due = [one for one in found if one.changes and not one.blocked]
-    return ObjectPlan(
+    own = ObjectPlan(
         changes=tuple(change for one in due for change in about(one.key, one.changes)),
         roles=_roles(due),
         hosts=host_variables(
@@ -68,6 +69,9 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
+    local = {store.key for store in found}
+    others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
+    return external.added_to(own, others, facts)
 
 
 def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
@@ -75,8 +79,12 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
 
     The keys are the names of the stores in the manifest.
     """
-    unusable = {store.key.name: False for store in wanted.of(KIND) if not store.deleting}
-    return unusable | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
+    elsewhere = {
+        store.key.name: external.is_usable(store, facts)
+        for store in wanted.of(KIND)
+        if is_external(store.spec) and not store.deleting
+    }
+    return elsewhere | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
 
 
 def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:
@@ -116,7 +124,7 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator["_Store"]:
     for child in children:
         store = _Store(child, wanted, facts, root=ROOT not in named)
         if is_external(child.spec) and not store.gateways.present:
-            continue  # it only tells applications an address
+            continue
         yield store
         if not store.blocked:
             named.add(ROOT)
@@ -202,9 +210,9 @@ class _Store:
         return tuple(self._blocking_reasons())
 
     def _blocking_reasons(self) -> Iterator[Reason]:
-        if is_external(self.spec):
-            text = f"object store {self.name} has gateways of its own, so it cannot get "
-            text += "spec.gateway.externalRgwEndpoints. Remove that field, or use another name"
+        if is_external(self.spec) or sites.is_external(self.name, self._facts.cluster):
+            text = f"object store {self.name}: its clients would lose their buckets. Undo the "
+            text += "change of spec.gateway.externalRgwEndpoints, or use another name"
             yield Reason(code="ObjectStoreImpossible", message=text)
             return
         if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):

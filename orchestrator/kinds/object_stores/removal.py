@@ -6,7 +6,7 @@ The plan removes the store's gateways, its realm and zone, and its pools.
 from typing import Any
 
 from orchestrator.kinds import sites, takeover
-from orchestrator.kinds.object_stores import host_removal, planning
+from orchestrator.kinds.object_stores import external, host_removal, planning
 from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
 from orchestrator.kinds.object_stores.shared_pools import metadata_pool
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -27,8 +27,16 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.pools is None or (child.spec.zone.name and cluster.made is None):
         return ObjectPlan(blocked=(UNKNOWN,))
+    if sites.is_external(child.key.name, cluster):
+        return external.plan_removal(child)
+    if child.spec.gateway.external_rgw_endpoints and not _has_gateways(child.key.name, facts):
+        return ObjectPlan()
     if not facts.platform.deletes_like_rook:
         return host_removal.plan(child, facts, cluster)
+    return _like_rook(child, cluster)
+
+
+def _like_rook(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
     if site := host_removal.served_site(child, cluster):
         left = _has_leftovers(child.key.name, [], cluster) or sites.of_store(
             child.key.name, cluster
@@ -39,6 +47,12 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts) -> ObjectPlan:
         serves = _has_leftovers(child.key.name, [], cluster)
         return _leave_in_ceph(child, cluster) if serves else ObjectPlan()
     return _with_own_zone(child, cluster)
+
+
+def _has_gateways(store: str, facts: Facts) -> bool:
+    return any(
+        daemon.id.startswith((daemon_id(store), f"{store}.")) for _, daemon in facts.daemons(RGW)
+    )
 
 
 def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:

@@ -197,8 +197,8 @@ def _blocking_reasons(
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
-    elif is_external(store.spec):
-        text = f"{user}: the gateways of object store {spec.store} are external; make it there"
+    elif is_external(store.spec) and spec.keys:
+        text = f"{user}: external gateways would log its spec.keys; set them in their own cluster"
         yield Reason(code="ObjectUserNotBuilt", message=text)
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "

@@ -103,7 +103,8 @@ class Provisioning:
     def _with_key(self, user: User) -> User:
         if self._binding["own_user"]:
             for words in object_users.key_commands(self._user, user):
-                user = object_stores.parse_json(self._store.change(*words))
+                self._store.change(*words)
+                user = self._store.user(self._user) or user
         return user
 
     def _grant(self, owner: str) -> None:

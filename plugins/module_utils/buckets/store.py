@@ -9,6 +9,7 @@ from ..ceph.ceph_client import CephError
 from ..cluster.rgw import object_stores, object_users
 from ..common.managed_file import HostError
 from ..s3 import access, client, zone_reader
+from ..sites import external, user_commands
 from ..sites.admin import Admin
 from ..sites.periods import Period
 
@@ -94,7 +95,7 @@ class Store:
         """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
         if not self._is_master:
             raise HostError(f"{self.name} is in a secondary zone, where claims are not supported")
-        output = object_stores.run_for_user(self._location, words)
+        output = self._run(words)
         self.note(" ".join(word for word in words if not word.startswith("--access-key")))
         return output
 
@@ -116,4 +117,34 @@ class Store:
         return client.Client(self.endpoint(), access.keys_in(user))
 
     def _query(self, *words: str) -> Any:  # noqa: ANN401 - JSON
-        return object_stores.query_for_user(self._location, words)
+        return object_stores.parse_json(self._run(words))
+
+    def _run(self, words: tuple[str, ...]) -> str:
+        return object_stores.run_for_user(self._location, words)
+
+
+class ExternalStore(Store):
+    """A store of which we have only the admin API of its gateways."""
+
+    def exists(self) -> bool:
+        return True
+
+    def endpoint(self) -> client.Endpoint:
+        return external.gateway(self.name).endpoint
+
+    def owner(self, bucket: str) -> str | None:
+        try:
+            return str(self._query("bucket", "stats", f"--bucket={bucket}")["owner"])
+        except HostError as error:
+            if object_users.UNKNOWN in str(error):
+                return None
+            raise
+
+    def lifecycle_digest(self, bucket: str) -> str:
+        del bucket
+        return ""
+
+    def _run(self, words: tuple[str, ...]) -> str:
+        if "--quota-scope=bucket" in words:  # the API also wants the owner
+            words += (f"--uid={self.owner(words[2].removeprefix('--bucket='))}",)
+        return user_commands.run(self._location, words)

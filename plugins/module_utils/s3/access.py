@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 _WAIT, _PAUSE, _PROBE = 30.0, 0.5, 3.0
 _LISTENS = re.compile(r"(?<!\S)(ssl_)?(?:port=(\d+)|endpoint=(\[\S+\]|[^\s:]+)(?::(\d+))?)")
 _ADDRESS = re.compile(r"(?:[a-z]\w+:)?(\[\S+\]|[\d.]+):\d+/")
-_CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
+CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----")
 _EVERY_ADDRESS = ("", "0.0.0.0", "[::]")  # noqa: S104 - compared, not bound
 
 
@@ -153,7 +153,7 @@ def _certificate(api: kubernetes_api.Api, service: str) -> str:
             secret = api.get("Secret", volume["secret"]["secretName"])
             values = kubernetes_identity.secret_values(secret)
             text = values.get("tls.crt") or values.get(kubernetes_rgw.CERTIFICATE_AND_KEY, "")
-            return "".join(_CERTIFICATE.findall(text)[:1])
+            return "".join(CERTIFICATE.findall(text)[:1])
     return ""
 
 

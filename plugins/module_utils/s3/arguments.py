@@ -10,3 +10,4 @@ STORE: dict[str, dict[str, Any]] = {
     "zonegroup": {"type": "str"},
     "zone": {"type": "str"},
 }
+ANY_STORE = {**STORE, "external": {"type": "bool", "default": False}}

@@ -2,7 +2,7 @@
 
 Only the master zone of a realm may change users. So in another zone, each command is
 sent as a request to the admin API of the master zone. The next sync then copies the
-user to the local zone.
+user to the local zone. A store with external gateways gets the same requests.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from ..cluster.rgw import object_stores, object_users
 from ..common.managed_file import HostError
 from ..s3.client import S3Error
-from . import master_zone, realm_keys
+from . import external, master_zone, realm_keys
 from .admin import Admin
 from .periods import Period
 
@@ -33,6 +33,9 @@ _REQUESTS: Mapping[tuple[str, ...], tuple[str, str, Mapping[str, str]]] = {
     ("quota", "enable"): ("PUT", "user", {"quota": "", "enabled": "true"}),
     ("quota", "disable"): ("PUT", "user", {"quota": "", "enabled": "false"}),
     ("bucket", "list"): ("GET", "bucket", {}),
+    ("bucket", "stats"): ("GET", "bucket", {}),
+    ("bucket", "rm"): ("DELETE", "bucket", {}),
+    ("key", "rm"): ("DELETE", "user", {"key": ""}),
     ("account", "get"): ("GET", "account", {}),
     ("account", "create"): ("POST", "account", {}),
     ("account", "modify"): ("PUT", "account", {}),
@@ -44,16 +47,26 @@ _PARAMETERS = {"caps": "user-caps", "quota-scope": "quota-type"}
 
 def run(user: Mapping[str, Any], words: Sequence[str]) -> str:
     """Run a `radosgw-admin` command for the user. The output may contain keys."""
-    asked = as_request(words) if user.get("zone") else None
-    master = asked and _other_master(user["realm"], user["zonegroup"], user["zone"])
-    if not asked or not master:
-        return object_stores.run_for_user(user, words)
+    asked = as_request(words)
     try:
-        return master.request(*asked).decode()
+        if asked and user.get("external"):
+            method, resource, parameters = asked
+            return (
+                external.gateway(user["store"])
+                .bucket(method, f"admin/{resource}", parameters)
+                .decode()
+            )
+        if (
+            asked
+            and user.get("zone")
+            and (master := _other_master(user["realm"], user["zonegroup"], user["zone"]))
+        ):
+            return master.request(*asked).decode()
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
-            raise HostError(f"the master zone has {object_users.UNKNOWN}") from None
+            raise HostError(f"the gateway has {object_users.UNKNOWN}") from None
         raise
+    return object_stores.run_for_user(user, words)
 
 
 def goes_to_master(user: Mapping[str, Any]) -> bool:
@@ -68,6 +81,8 @@ def query(user: Mapping[str, Any], words: Sequence[str]) -> Any:  # noqa: ANN401
 def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
     """Read a user from the local zone. If the user is not there yet, ask the master zone."""
     words = ("user", "info", f"--uid={user['name']}")
+    if user.get("external"):
+        return query(user, words)
     try:
         return object_stores.query_for_user(user, words)
     except HostError:
@@ -78,7 +93,7 @@ def read_user(user: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 
 def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
     """Replace all S3 keys at once: the old ones stay if Ceph refuses. No key is an argument."""
-    if goes_to_master(user):
+    if user["external"] or goes_to_master(user):  # its admin API would log the keys
         raise HostError("only the master zone can set keys; describe the user in its cluster")
     zone = user["zone"] or user["store"]
     realm, group = (zone if user[part] is None else user[part] for part in ("realm", "zonegroup"))
@@ -99,7 +114,7 @@ def set_keys(user: Mapping[str, Any], keys: Mapping[str, str]) -> None:
 def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
     """Convert a `radosgw-admin` command into an admin API request (method, resource, query).
 
-    Return None if the command is not about a user or an account.
+    Return None if the command is not about a user, a bucket or an account.
     """
     options = (word.removeprefix("--").partition("=") for word in words[2:])
     given = {_PARAMETERS.get(name, name): value if has else "true" for name, has, value in options}
@@ -107,8 +122,8 @@ def as_request(words: Sequence[str]) -> tuple[str, str, dict[str, str]] | None:
         given = {name.removeprefix("account-"): value for name, value in given.items()}
     known = _REQUESTS.get(tuple(words[:2]))
     return (
-        (known[0], known[1], {**known[2], **given})
-        if known and {"uid", "id"} & set(given)
+        (known[0], "bucket" if "bucket" in given else known[1], {**known[2], **given})
+        if known and {"uid", "id", "bucket"} & set(given)
         else None
     )
 

@@ -16,6 +16,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client
+from ..cluster import made_objects
 from ..common import daemon_types
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import budgets as kubernetes_budgets
@@ -30,6 +31,7 @@ from ..kubernetes.clients import csi as kubernetes_csi
 from ..kubernetes.clients import csi_objects as kubernetes_csi_objects
 from ..kubernetes.clients import slices as kubernetes_slices
 from ..kubernetes.clients import user_secrets as kubernetes_user_secrets
+from ..kubernetes.clients.record_secret import RecordSecret
 from ..kubernetes.pods import mon as kubernetes_mon
 from ..kubernetes.pods import pod as kubernetes_pod
 from ..kubernetes.pods import pruner as kubernetes_pruner
@@ -218,6 +220,9 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     claimed = bucket_claims.claimed(api, cluster.namespace)
     identity, found, asked = _query_cluster(api, {**parameters, "claimed": claimed})
     seen = asked.cluster
+    if seen and cluster.section("external").get("enable"):
+        seen = {**seen, "made": made_objects.parse_records(RecordSecret(api).records)}
+        seen.pop("object_stores", None)  # its zones need not have the names of our stores
     objects = Objects(cluster, api)
     has_claims = kubernetes_claim_report.are_used(cluster, objects.deployments, objects.pods)
     known = kubernetes_daemons.Known(

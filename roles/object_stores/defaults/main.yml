@@ -7,3 +7,7 @@ object_stores_removed: []
 
 # Options in the mons for gateways: `section`, `name` and `secret` of each.
 object_stores_secret_settings: []
+
+# Stores whose gateways run elsewhere, and the names of those that are no longer used.
+object_stores_external: []
+object_stores_forgotten: []

@@ -27,6 +27,16 @@ argument_specs:
         type: list
         elements: dict
         default: []
+      object_stores_external:
+        description: Stores whose gateways run elsewhere, as for M(ceph_orchestrator.ceph.ceph_object_store).
+        type: list
+        elements: dict
+        default: []
+      object_stores_forgotten:
+        description: External stores whose addresses and keys the cluster forgets.
+        type: list
+        elements: str
+        default: []
       object_stores_removed:
         description: Object stores to remove, with their gateways.
         type: list

@@ -3,9 +3,12 @@
   ceph_orchestrator.ceph.ceph_object_store:
     fsid: "{{ ceph_fsid | default('') }}"
     stores: "{{ object_stores_wanted }}"
+    external: "{{ object_stores_external }}"
+    secrets: "{{ object_stores_external | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    forgotten: "{{ object_stores_forgotten }}"
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
-  when: object_stores_wanted | length > 0
+  when: (object_stores_wanted + object_stores_external + object_stores_forgotten) | length > 0
   tags: object_stores_run
 
 - name: Set the options that gateways get from secrets

@@ -19,6 +19,10 @@ class TestStores(StoreCases):
     def own_address(self, east):
         return east.ssh("echo $SSH_CLIENT").split()[0]
 
+    @pytest.fixture
+    def consumer(self):
+        return "rook-ceph"
+
     def file_of_gateway(self, platform, path):
         return platform.sh(f"nsenter --mount --target $(pidof radosgw) cat {path}")
 

@@ -126,8 +126,10 @@ def meta_pool(user: Mapping[str, Any]) -> str:
     """Return the name of the pool that must exist before RGW users or buckets are created.
 
     Normally this is `<store>.rgw.meta`. For a multisite zone it is `.rgw.root`, because we cannot
-    predict the names of the zone's own pools.
+    predict the names of the zone's own pools. An external store needs none.
     """
+    if user.get("external"):
+        return ""
     return ".rgw.root" if user.get("zone") else f"{user['store']}.rgw.meta"
 
 

@@ -1,0 +1,74 @@
+"""Plans a store with `externalRgwEndpoints`. Its users and claims go through its admin API."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from orchestrator.kinds import known, sites
+from orchestrator.kinds.object_stores import reported
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.options.records import config_hash
+
+LOGIN = "rgw-admin-ops-user"
+"""The Secret that Rook's import script makes."""
+SERVED = ("CephObjectStoreUser", "ObjectBucketClaim")
+_ROLE, _VARIABLE = "object_stores", "object_stores_external"
+Store = Child[ObjectStoreSpec]
+
+
+def secret_names(store: Store) -> tuple[str, ...]:
+    return tuple(filter(None, (LOGIN, store.spec.gateway.ssl_certificate_ref)))
+
+
+def plan(store: Store, facts: Facts) -> ObjectPlan:
+    name, secrets = store.key.name, known.secrets(facts)
+    if facts.cluster and facts.cluster.made is None:
+        return ObjectPlan()
+    login = {"access": (LOGIN, "accessKey"), "secret": (LOGIN, "secretKey")}
+    if tls := store.spec.gateway.ssl_certificate_ref:
+        login["trusted"] = tls, "cert" if "cert" in secrets.get(tls, {}) else "tls.crt"
+    digests = {(secret, key): secrets.get(secret, {}).get(key) for secret, key in login.values()}
+    if missing := [
+        f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
+    ]:
+        text = f"object store {name}: its users and claims need {' and '.join(missing)} in "
+        text += facts.platform.place_of_secrets(facts.namespace)
+        return ObjectPlan(notices=(Reason(code="SecretMissing", message=text),))
+    plain, secure = reported.endpoints(store)
+    urls = secure or plain
+    record = config_hash(urls=urls, login=list(digests.values()))
+    if known.records(sites.EXTERNAL, facts.cluster).get(name) == record:
+        return ObjectPlan()
+    sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}
+    entry = {"name": name, "urls": urls, "login": sources, "record": record}
+    change = _change(Action.UPDATE, store, f"its users and claims are made at {' '.join(urls)}")
+    return ObjectPlan(changes=(change,), roles={_ROLE: {_VARIABLE: [entry]}})
+
+
+def added_to(local: ObjectPlan, stores: Iterable[Store], facts: Facts) -> ObjectPlan:
+    parts = [plan(store, facts).about(store.key) for store in stores]
+    entries = [entry for part in parts if part.roles for entry in part.roles[_ROLE][_VARIABLE]]
+    role = {_ROLE: {**local.roles.get(_ROLE, {}), _VARIABLE: entries}} if entries else {}
+    return replace(
+        local,
+        changes=tuple(change for part in (local, *parts) for change in part.changes),
+        notices=tuple(notice for part in (local, *parts) for notice in part.notices),
+        roles={**local.roles, **role},
+    )
+
+
+def is_usable(store: Store, facts: Facts) -> bool:
+    return sites.is_external(store.key.name, facts.cluster) or bool(plan(store, facts).changes)
+
+
+def plan_removal(store: Store) -> ObjectPlan:
+    change = _change(Action.REMOVE, store, "its external gateways keep all their data")
+    roles = {_ROLE: {"object_stores_forgotten": [store.key.name]}}
+    return ObjectPlan(changes=(change,), roles=roles)
+
+
+def _change(action: Action, store: Store, reason: str) -> Change:
+    return Change(action=action, subject=Subject(Noun.OBJECT_STORE, store.key.name), reason=reason)

@@ -1,0 +1,83 @@
+"""Reaches the admin API of an object store whose gateways run elsewhere.
+
+Its addresses and keys are stored beside our records, so a user or a claim can be removed when the
+manifest no longer has them.
+"""
+
+from __future__ import annotations
+
+import os
+from contextlib import nullcontext
+from dataclasses import replace
+from functools import cache
+from typing import TYPE_CHECKING, Any, cast
+
+from ..ceph import config_keys
+from ..cluster import cluster, made_objects
+from ..common.managed_file import HostError
+from ..kubernetes import api as kubernetes_api
+from ..kubernetes.clients.record_secret import RecordSecret
+from ..s3 import access, client, given_keys
+from ..s3.signing import Keys
+from . import master_zone
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+    from contextlib import AbstractContextManager
+
+    from ..ceph.ceph_client import CephClient
+
+KIND = "ExternalStore"
+_PREFIX = "ceph-orchestrator/external-stores/"
+_TRIAL_SECONDS = 10.0
+
+
+def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]:
+    """Connect to the place of our records: the mons, or a Secret if the cluster is external."""
+    if namespace := os.environ.get("CEPH_ORCHESTRATOR_RECORDS_IN"):
+        return nullcontext(cast("CephClient", RecordSecret(kubernetes_api.Api(namespace))))
+    return cluster.connect(parameters)
+
+
+def keep(
+    ceph: CephClient, store: Mapping[str, Any], secrets: Mapping[str, Any], *, check: bool
+) -> None:
+    """Try the new addresses and keys before they replace the old."""
+    given = {use: given_keys.value(source, "", secrets) for use, source in store["login"].items()}
+    trusted = "\n".join(access.CERTIFICATE.findall(given.get("trusted", "")))
+    way = {**given, "trusted": trusted, "urls": store["urls"]}
+    _reach(way)
+    if not check:
+        config_keys.put(ceph, f"{_PREFIX}{store['name']}", way)
+        made_objects.write_record(ceph, KIND, store["name"], store["record"])
+
+
+def forget(ceph: CephClient, store: str) -> None:
+    ceph.command("config-key rm", key=f"{_PREFIX}{store}")
+    made_objects.delete_record(ceph, KIND, store)
+
+
+@cache
+def gateway(store: str) -> client.Client:
+    with connect({"fsid": "", "timeout": cluster.ARGUMENTS["timeout"]["default"]}) as ceph:
+        way = config_keys.get(ceph, f"{_PREFIX}{store}")
+    if not way:
+        raise HostError(f"no external gateway of object store {store} has answered yet")
+    return _reach(way)
+
+
+def _reach(way: Mapping[str, Any]) -> client.Client:
+    problems, keys = [], Keys(way["access"], way["secret"])
+    for url in way["urls"]:
+        endpoint = replace(master_zone.parse_url(url), trusted=way["trusted"])
+        trial = client.Client(endpoint, keys, _TRIAL_SECONDS)
+        try:
+            trial.bucket("GET", "admin/user", {"list": "", "max-entries": "1"})
+        except client.S3Error as error:
+            problems.append(str(error))
+            continue
+        return client.Client(endpoint, keys)
+    raise HostError(
+        f"no external gateway serves its admin API ({'; '.join(problems)}). Check the endpoints "
+        "and the port, and that the keys of rgw-admin-ops-user have the caps users=* and buckets=*"
+    )
