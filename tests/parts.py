@@ -14,7 +14,8 @@ def _files(folder: str, names: str) -> list[str]:
 FILES = {
     "adoption": _files("e2e", "adoption"),
     "adopted-disks": _files("e2e", "adopted_replacement adoption_volumes"),
-    "applications": _files("e2e", "applications cluster passwords pool_safety"),
+    "applications": _files("e2e", "applications"),
+    "cluster": _files("e2e", "cluster passwords pool_safety"),
     "settings": _files("e2e", "config osd_updates services spare_osds"),
     "collection": _files("e2e", "by_hand inventory_order molecule"),
     "demo": _files("e2e", "demo docs"),
