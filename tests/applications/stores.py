@@ -88,11 +88,13 @@ def keystone_keys(url, authority):
 
 class StoreCases:
     @pytest.fixture(scope="class")
-    def authority(self, tmp_path_factory):
+    @classmethod
+    def authority(cls, tmp_path_factory):
         return certificates.ensure_authority(tmp_path_factory.mktemp("authority"))
 
     @pytest.fixture(scope="class")
-    def with_vault(self, platform, own_address, tmp_path_factory):
+    @classmethod
+    def with_vault(cls, platform, own_address, tmp_path_factory):
         with key_stores.vault(tmp_path_factory.mktemp("vault"), own_address, own_address) as vault:
             platform.secret("vault-token", {"token": key_stores.ROOT_TOKEN})
             platform.secret("vault-authority", {"cert": vault.authority})
@@ -113,7 +115,8 @@ class StoreCases:
             }
 
     @pytest.fixture(scope="class")
-    def with_keystone(self, platform, own_address, authority, tmp_path_factory):
+    @classmethod
+    def with_keystone(cls, platform, own_address, authority, tmp_path_factory):
         login = {
             "OS_USERNAME": "admin",
             "OS_PROJECT_NAME": "admin",
@@ -124,7 +127,8 @@ class StoreCases:
             yield {"url": url, "acceptedRoles": ["admin"], "serviceUserSecretName": "keystone"}
 
     @pytest.fixture(scope="class")
-    def everything(self, platform, authority, with_vault, with_keystone):
+    @classmethod
+    def everything(cls, platform, authority, with_vault, with_keystone):
         address = platform.address("rook-ceph-rgw-laws")
         pair = certificates.ensure(authority, "gateway", "gateway", (), (address,))
         platform.secret(

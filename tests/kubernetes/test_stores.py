@@ -16,11 +16,13 @@ GATEWAY = "deployment/rook-ceph-rgw-laws-a"
 
 class TestStores(StoreCases):
     @pytest.fixture(scope="class")
-    def platform(self, built, lab):
+    @classmethod
+    def platform(cls, built, lab):
         return Kubernetes(built, lab)
 
     @pytest.fixture(scope="class")
-    def own_address(self, lab):
+    @classmethod
+    def own_address(cls, lab):
         return str(lab.subnet()[1])
 
     @pytest.fixture

@@ -10,13 +10,15 @@ pytestmark = pytest.mark.long
 
 class TestStores(StoreCases):
     @pytest.fixture(scope="class")
-    def platform(self, east):
-        type(self).state = east.state
+    @classmethod
+    def platform(cls, east):
+        cls.state = east.state
         yield Hosts(east)
         east.write_inventory()
 
     @pytest.fixture(scope="class")
-    def own_address(self, east):
+    @classmethod
+    def own_address(cls, east):
         return east.ssh("echo $SSH_CLIENT").split()[0]
 
     @pytest.fixture
