@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 
 from lab.kubernetes import demo
-from tests.applications.stores import StoreCases
 from tests.kubernetes.deletion import apply, manifest
 from tests.kubernetes.test_other_namespace import RIGHTS, watch_only_own_namespace
 from tests.laws.kubernetes import Kubernetes
+from tests.laws.stores import StoreCases
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 GATEWAY = "deployment/rook-ceph-rgw-laws-a"

@@ -2,4 +2,4 @@
 
 import pytest
 
-pytest.register_assert_rewrite("tests.laws.trial", "tests.laws.rows", "tests.applications.stores")
+pytest.register_assert_rewrite("tests.laws.trial", "tests.laws.rows", "tests.laws.stores")

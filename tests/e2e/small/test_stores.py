@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.applications.stores import StoreCases
 from tests.laws.hosts import Hosts
+from tests.laws.stores import StoreCases
 
 pytestmark = pytest.mark.long
 
