@@ -65,7 +65,9 @@ def full_disk(site: Site, host: str) -> Iterator[None]:
     fill = f"""{stop}; {move.format("mount -t tmpfs -o size=400M full $data")}
         systemctl reset-failed; systemctl start $unit
         timeout 200 sh -c "until ceph tell mon.${{unit#*@}} version; do sleep 1; done"
-        head --bytes 400M /dev/zero > $data/filler || true"""
+        head --bytes 400M /dev/zero > $data/filler || true
+        # RocksDB has reserved room for its log, so only a new file fails.
+        timeout 20 ceph tell mon.${{unit#*@}} compact || true"""
     # If the mon has crashed, Ceph warns until an administrator has seen the report.
     free = f"""{stop}; rm $data/filler; {move.format("umount $data")}
         rm -rf /var/lib/ceph/crash/2*; ceph crash archive-all"""
