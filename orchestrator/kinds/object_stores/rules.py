@@ -79,6 +79,8 @@ def _check_ports(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding(path, f"must be from 0 to {_HIGHEST_PORT}", "use port: 80", gateway.port)
     elif not gateway.port and not gateway.secure_port and not gateway.external_rgw_endpoints:
         yield Finding(("gateway", "port"), "is required without securePort", "add port: 80")
+    elif gateway.ssl_certificate_ref and gateway.port == gateway.secure_port != 0:
+        yield Finding(("gateway", "securePort"), "is also the port", "use another", gateway.port)
 
 
 def _check_vault(spec: ObjectStoreSpec) -> Iterator[Finding]:

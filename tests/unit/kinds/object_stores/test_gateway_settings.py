@@ -1,0 +1,72 @@
+"""The ordinary mistakes in the settings of gateways, and in shared pools."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds.object_stores import options, rules
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model.facts import Pool
+from orchestrator.model.manifest.checks import rule
+from tests.laws.cases import patched
+from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, planned, room
+
+DETAILS = {
+    "KMS_PROVIDER": "vault",
+    "VAULT_ADDR": "https://v:8200",
+    "VAULT_SECRET_ENGINE": "transit",
+}
+KEYSTONE = {"url": "https://k", "acceptedRoles": ("a",), "serviceUserSecretName": "login"}
+SHARED = {"gateway": {"port": 80}, "sharedPools": {"metadataPoolName": "a", "dataPoolName": "a"}}
+POOL = Pool(id=20, name="a")
+
+
+def spec(edit):
+    return ObjectStoreSpec.model_validate(patched(SMALLEST, edit))
+
+
+def vault(**details):
+    return {"security": {"s3": {"tokenSecretName": "a", "connectionDetails": DETAILS | details}}}
+
+
+def mount(path, **secret):
+    volume = {"subPath": path, "volumeSource": {"secret": {"secretName": "a", **secret}}}
+    return {"gateway": {"additionalVolumeMounts": (volume,)}}
+
+
+@pytest.mark.parametrize(
+    ("edit", "field"),
+    [
+        (vault(VAULT_ADDR="v:8200"), "VAULT_ADDR"),
+        (vault(VAULT_SECRET_ENGINE="kv"), "VAULT_SECRET_ENGINE"),  # noqa: S106
+        (vault(VAULT_AUTH_METHOD="agent"), "tokenSecretName"),
+        (vault(VAULT_CLIENT_CERT="a"), "VAULT_CLIENT_KEY"),
+        ({"auth": {"keystone": KEYSTONE | {"url": "k:5000"}}}, "url"),
+        ({"security": {"ciphers": ("AES128-SHA port=81",)}}, 0),
+        ({"gateway": {"securePort": 80, "sslCertificateRef": "a"}}, "securePort"),
+        (mount("../etc"), "subPath"),
+        (mount("ldap", items=["password"]), "items"),
+    ],
+)
+def test_a_mistake_is_refused_with_its_field(edit, field):
+    assert [finding.path[-1] for finding in rule.apply(rules.REFUSALS, spec(edit), ())] == [field]
+
+
+def test_an_option_from_a_secret_is_not_overruled_by_ceph_conf():
+    secret = {"rgw ldap binddn": {"name": "a", "key": "b"}}
+    both = spec({"gateway": {"rgwConfig": {"rgw_ldap_binddn": "x"}, "rgwConfigFromSecret": secret}})
+    assert list(options.secret_options(both)) == ["rgw_ldap_binddn"]
+    assert "rgw_ldap_binddn" not in options.ceph_conf_options("objects", both)
+
+
+@pytest.mark.parametrize(
+    ("pools", "words"),
+    [
+        ((), "Add CephBlockPools"),
+        ((replace(POOL, erasure_coded=True),), "cannot hold metadata"),
+        ((POOL, *POOLS), "has the metadata in objects.rgw.meta:root"),
+    ],
+)
+def test_unfit_shared_pools_are_refused(pools, words):
+    plan = planned(room(*pools), SHARED)
+    assert (plan.changes, words in plan.blocked[0].message) == ((), True)
