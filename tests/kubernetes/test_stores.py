@@ -31,6 +31,11 @@ class TestStores(StoreCases):
         other = replace(built, namespace="consumer")
         built.kubectl("create", "namespace", other.namespace)
         built.kubectl("apply", "--filename", RIGHTS)
+        role = (
+            "--clusterrole=rook-ceph-cluster-mgmt",
+            "--serviceaccount=rook-ceph:rook-ceph-system",
+        )
+        other.kubectl("create", "rolebinding", "operator", *role)
         watch_only_own_namespace(built, "false")
         user, caps = "client.healthchecker", ("mon", "allow r", "mgr", "allow command config")
         key = built.ceph("auth", "get-or-create", user, *caps)[0]["key"]
