@@ -46,7 +46,8 @@ class DriverWatch:
         for managed in self.clusters():
             lost = verdict[0] == "True" and not self.drivers.know(managed.key.namespace)
             text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
-            _write(managed, ("False", "DriversNotReady", text) if lost else verdict)
+            with suppress(StoreError):  # one namespace without rights must not stop the others
+                _write(managed, ("False", "DriversNotReady", text) if lost else verdict)
 
     def _judge(self) -> Verdict:
         home = self.drivers.home
