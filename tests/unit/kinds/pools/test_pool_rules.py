@@ -115,7 +115,7 @@ REFUSED = [
     (f"{{name: .mgr, {CODED}}}", 'spec.name: ".mgr": is a pool of Ceph\'s own'),
     (
         "{name: images, replicated: {size: 3}}",
-        "spec.name: \"images\": must be one of '.rgw.root', '.nfs' or '.mgr'",
+        "spec.name: \"images\": must be one of '.rgw.root', '.nfs', '.mgr'",
     ),
     (
         "{replicated: {size: 3}, parameters: {compression_mode: much}}",
