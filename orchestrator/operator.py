@@ -283,6 +283,7 @@ class ManagedClusters:
             world=world,
             rights=rights,
             beside=Beside(
+                namespace=key.namespace,
                 inner=ansible,
                 sure=self._confirm_lease,
                 told=lambda outcome: self.listeners.ended(key, outcome),

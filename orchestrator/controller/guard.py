@@ -5,7 +5,7 @@ The operator stops if the reconcile pass was cancelled, or if it has lost the Le
 
 from collections.abc import Callable, Mapping
 from contextlib import AbstractContextManager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from orchestrator.ansible.arguments.variables import Variables
@@ -108,13 +108,14 @@ class Beside:
     inner: ClusterAnsible
     sure: Callable[[], None]
     told: Callable[[Outcome], None]
+    namespace: str
     rights: Rights = field(default_factory=Rights)
 
     def facts(self) -> Facts:
         """Return the current facts from the API server and from Ceph."""
         self.rights.check()
         seen = self.inner.glance(self.rights.canceled)
-        return answers.build_facts(self.inner.members(), seen)
+        return replace(answers.build_facts(self.inner.members(), seen), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""

@@ -86,7 +86,7 @@ def monitor(ceph, statuses, woken, clock):
         statuses=statuses,
         world=world(cluster(), room()),
         rights=Rights(),
-        beside=Beside(inner=ceph, sure=lambda: None, told=lambda _outcome: None),
+        beside=Beside(inner=ceph, namespace="a", sure=lambda: None, told=lambda _outcome: None),
         health=ceph.health,
     )
     return Monitor(
