@@ -61,7 +61,8 @@ def added_to(local: ObjectPlan, stores: Iterable[Store], facts: Facts) -> Object
 
 
 def is_usable(store: Store, facts: Facts) -> bool:
-    return sites.is_external(store.key.name, facts.cluster) or bool(plan(store, facts).changes)
+    """Applications keep their address until the gateways have answered at a new one."""
+    return sites.is_external(store.key.name, facts.cluster) != bool(plan(store, facts).changes)
 
 
 def plan_removal(store: Store) -> ObjectPlan:

@@ -88,3 +88,17 @@ def test_a_store_with_external_gateways_needs_nothing_and_replaces_none_of_ours(
     plan = planned(pods(), external)
     assert (plan.changes, plan.blocked) == ((), ())
     assert codes(planned(SERVED, external).blocked) == ["ObjectStoreImpossible"]
+
+
+def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untried():
+    login = {"rgw-admin-ops-user": {"accessKey": "sha256:1", "secretKey": "sha256:2"}}
+    seen = facts.changed(pods(), replace(pods().hosts["store-a"], secrets=login))
+    seen = replace(seen, cluster=replace(seen.cluster, made={}))
+    old, new = (with_gateway(port=port, externalRgwEndpoints=({"ip": "::1"},)) for port in (80, 81))
+    (entry,) = planned(seen, old).roles["object_stores"]["object_stores_external"]
+    seen = replace(
+        seen, cluster=replace(seen.cluster, made={"ExternalStore/my-store": entry["record"]})
+    )
+    for spec, usable in ((old, True), (new, False)):
+        wanted = Objects(cluster=cluster(), children=(child(spec),))
+        assert planning.usability_by_store(wanted, seen) == {"my-store": usable}
