@@ -1,5 +1,5 @@
 ---
-# The operator and the CSI drivers: docs/kubernetes.md.
+# The operator and the CSI drivers. Apply it with --server-side: docs/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 images:
