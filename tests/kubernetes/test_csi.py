@@ -98,7 +98,13 @@ def test_the_drivers_come_with_one_command_and_the_condition_follows(own):
     until(lambda: reason() == "NoDrivers", 10, "the condition says that there are no drivers")
     install = run(own, "kustomize", str(ROOT / "examples/install"))
     install = install.replace('LOOP_DEVICES: "false"', 'LOOP_DEVICES: "true"')
-    run(own, "apply", "--server-side", documents=list(yaml.safe_load_all(install)))
+    run(
+        own,
+        "apply",
+        "--server-side",
+        "--force-conflicts",
+        documents=list(yaml.safe_load_all(install)),
+    )
     until(lambda: reason() == "DriversNotReady", 60, "the operator has asked for drivers")
     for driver in own.names("drivers"):  # the kernel of the other node has neither RBD nor CephFS
         patch = json.dumps({"spec": {"nodePlugin": ON_GUEST}})
