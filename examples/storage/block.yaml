@@ -1,5 +1,5 @@
 ---
-# Volumes for one node at a time (RBD): a pool, its class, a claim and a pod.
+# Volumes for one node at a time (RBD): a pool and its class.
 apiVersion: ceph.rook.io/v1
 kind: CephBlockPool
 metadata: {name: volumes, namespace: rook-ceph}
@@ -23,23 +23,3 @@ parameters:
   csi.storage.k8s.io/controller-publish-secret-namespace: rook-ceph
   csi.storage.k8s.io/node-stage-secret-name: rook-csi-rbd-node
   csi.storage.k8s.io/node-stage-secret-namespace: rook-ceph
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: block, namespace: default}
-spec:
-  storageClassName: ceph-block
-  accessModes: [ReadWriteOnce]
-  resources: {requests: {storage: 1Gi}}
----
-apiVersion: v1
-kind: Pod
-metadata: {name: block, namespace: default}
-spec:
-  terminationGracePeriodSeconds: 1
-  containers:
-    - name: shell
-      image: quay.io/ceph/ceph:v20.2.4  # any image will do; the nodes have this one
-      command: [sleep, infinity]
-      volumeMounts: [{name: data, mountPath: /data}]
-  volumes: [{name: data, persistentVolumeClaim: {claimName: block}}]

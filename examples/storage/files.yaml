@@ -1,5 +1,5 @@
 ---
-# Volumes that pods on many nodes share (CephFS): a filesystem, its class, a claim and a pod.
+# Volumes that pods on many nodes share (CephFS): a filesystem and its class.
 apiVersion: ceph.rook.io/v1
 kind: CephFilesystem
 metadata: {name: shared, namespace: rook-ceph}
@@ -24,23 +24,3 @@ parameters:
   csi.storage.k8s.io/controller-publish-secret-namespace: rook-ceph
   csi.storage.k8s.io/node-stage-secret-name: rook-csi-cephfs-node
   csi.storage.k8s.io/node-stage-secret-namespace: rook-ceph
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: files, namespace: default}
-spec:
-  storageClassName: ceph-filesystem
-  accessModes: [ReadWriteMany]
-  resources: {requests: {storage: 1Gi}}
----
-apiVersion: v1
-kind: Pod
-metadata: {name: files, namespace: default}
-spec:
-  terminationGracePeriodSeconds: 1
-  containers:
-    - name: shell
-      image: quay.io/ceph/ceph:v20.2.4  # any image will do; the nodes have this one
-      command: [sleep, infinity]
-      volumeMounts: [{name: data, mountPath: /data}]
-  volumes: [{name: data, persistentVolumeClaim: {claimName: files}}]

@@ -79,11 +79,15 @@ def run(site, *words, documents=()):
 
 
 def start(site, example, pod):
-    documents = list(
-        yaml.safe_load_all((ROOT / "examples/storage" / f"{example}.yaml").read_text())
+    storage, use = (
+        list(yaml.safe_load_all((ROOT / "examples/storage" / f"{name}.yaml").read_text()))
+        for name in (example, f"{example}-pod")
     )
-    documents[-1]["spec"] |= ON_GUEST
-    run(site, "apply", documents=guides.with_single_copies(documents))
+    run(site, "apply", documents=guides.with_single_copies(storage))
+    if storage[0]["kind"].startswith("Ceph"):
+        run(site, "wait", "--for=condition=Ready", "--timeout=600s", documents=storage[:1])
+    use[-1]["spec"] |= ON_GUEST
+    run(site, "apply", documents=use)
     run(site, "wait", "--for=condition=Ready", f"pod/{pod}", "--timeout=600s")
 
 
