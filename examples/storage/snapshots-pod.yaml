@@ -13,7 +13,7 @@ metadata: {name: restored, namespace: default}
 spec:
   storageClassName: ceph-block
   accessModes: [ReadWriteOnce]
-  resources: {requests: {storage: 1Gi}}
+  resources: {requests: {storage: 2Gi}}  # not less than the first volume
   dataSource: {apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: block}
 ---
 apiVersion: v1
