@@ -1,0 +1,243 @@
+"""Compares one CephObjectStore with the cluster: its pools, its zone and its gateways."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from orchestrator.kinds import known, sites, takeover
+from orchestrator.kinds.object_stores import (
+    addresses,
+    contents,
+    found_gateways,
+    options,
+    secrets,
+    shared_pools,
+    unbuilt,
+    vault,
+    zone_obstacles,
+    zone_pools,
+)
+from orchestrator.kinds.object_stores.adopted_gateways import AdoptedGateways
+from orchestrator.kinds.object_stores.gateway_secrets import GatewaySecrets
+from orchestrator.kinds.object_stores.gateways import Gateways
+from orchestrator.kinds.object_stores.layouts import StoreLayout
+from orchestrator.kinds.object_stores.pod_gateways import PodGateways
+from orchestrator.kinds.object_stores.reported import is_external
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.kinds.object_stores.zone_pools import DATA
+from orchestrator.kinds.pools import crush_roots, owners
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.kinds.sites import ROOT
+from orchestrator.model import adoption
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
+
+
+class ComparedStore:
+    """Compares a CephObjectStore with its current state in the cluster.
+
+    If `root` is true, the plan for this store includes the shared pool `.rgw.root`.
+    """
+
+    def __init__(
+        self,
+        child: Child[ObjectStoreSpec],
+        wanted: Objects,
+        facts: Facts,
+        *,
+        root: bool,
+    ) -> None:
+        self.name, self.spec, self._facts = child.key.name, child.spec, facts
+        self.adopted = (
+            () if facts.platform.places_daemons else adoption.daemon_ids(child.annotations)
+        )
+        self._child, self._wanted = child, wanted
+        self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
+        zone = self.spec.zone.name
+        self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
+        own = iter(()) if zone else self._own_pools(root=root)
+        self._has_own_zone = not (zone or self.adopted)
+        self._layout = StoreLayout(self.name, self.spec.shared_pools, facts.cluster)
+        self.wanted_pools = [
+            replace(pool, take_over=takeover.is_allowed(child))
+            for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
+        ]
+        self.stored = pools.plan_pools(
+            self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
+        )
+        self._platform = facts.platform
+        self.gateways = self._gateways(self.spec)
+        self.refused_pools: tuple[Reason, ...] = ()
+        whole = all(pool.name in known.pools(facts.cluster) for pool in self.wanted_pools)
+        if self.stored.blocked and self.gateways.present and whole:  # its clients need no change
+            self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
+        self._withheld = self._withhold_later_fields()
+        self._secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
+
+    def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
+        facts, cluster = self._facts, self._wanted.cluster.spec
+        if self._platform.places_daemons:
+            return PodGateways(child=replace(self._child, spec=spec), facts=facts, site=self.site)
+        if self.adopted:
+            return AdoptedGateways(
+                store=self.name, spec=spec, cluster=cluster, facts=facts, ids=self.adopted
+            )
+        return Gateways(store=self.name, spec=spec, cluster=cluster, facts=facts, site=self.site)
+
+    def _withhold_later_fields(self) -> list[str]:
+        """Keep a newer orchestrator from restarting gateways only because it knows more fields.
+
+        Earlier releases stored no settings beside a daemon's hash, and refused stores with Vault.
+        """
+        daemons = [daemon for _, daemon in self.gateways.present]
+        old = daemons and all(daemon.record and not daemon.described for daemon in daemons)
+        asked = takeover.is_allowed(self._child) or vault.of_store(self.spec)
+        if not self.adopted and (asked or not old):
+            return []
+        earlier = self._gateways(unbuilt.without_later_fields(self.spec, self._platform))
+        if not self.adopted and (earlier.plan.changes or not self.gateways.plan.changes):
+            return []
+        self.gateways = earlier
+        return unbuilt.later_fields(self.spec, self._platform)
+
+    def _own_pools(self, *, root: bool) -> Iterator[WantedPool]:
+        yield from zone_pools.wanted_pools(self.key.kind, self.name, self.spec, root=root)
+        if root and shared_pools.metadata_pool(self.spec.shared_pools):
+            settings = zone_pools.root_settings(self._wanted, self._facts)
+            yield zone_pools.metadata_pool(
+                ROOT, settings, owners.build_tag(self.key.kind, self.name)
+            )
+
+    @cached_property
+    def blocked(self) -> tuple[Reason, ...]:
+        return tuple(self._blocking_reasons())
+
+    def _blocking_reasons(self) -> Iterator[Reason]:
+        if is_external(self.spec) or sites.is_external(self.name, self._facts.cluster):
+            text = f"object store {self.name}: its clients would lose their buckets. Undo the "
+            text += "change of spec.gateway.externalRgwEndpoints, or use another name"
+            yield Reason(code="ObjectStoreImpossible", message=text)
+            return
+        if unsupported := list(unbuilt.blocking_reasons(self.name, self.spec, self._platform)):
+            yield from unsupported  # the other remedies would lead away from this one
+            return
+        yield from self.stored.blocked
+        yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
+        if self.adopted and (self.spec.zone.name or self._layout.as_input):
+            text = f"object store {self.name}: adopted gateways keep their zone; remove spec."
+            text += "zone" if self.spec.zone.name else "sharedPools"
+            yield Reason(code="ObjectStoreImpossible", message=text)
+        if self._has_own_zone:
+            yield from self._own_zone_obstacles()
+        yield from self._secrets.missing()
+        if self.gateways.lacking >= self.gateways.count:
+            yield from self.gateways.shortfall()
+
+    def _own_zone_obstacles(self) -> Iterator[Reason]:
+        if not self.gateways.present:
+            yield from found_gateways.new_realm_obstacles(f"object store {self.name}", self._facts)
+        yield from list(self._layout.refusals()) or zone_obstacles.pool_obstacles(
+            self.subject, "ObjectStoreImpossible", self._child, self._wanted, self._facts
+        )
+
+    @property
+    def changes(self) -> tuple[Change, ...]:
+        return (*self.stored.changes, *self._creation(), *self.gateways.plan.changes)
+
+    def _creation(self) -> Iterator[Change]:
+        if not self.gateways.present:
+            gateway = self.spec.gateway
+            reason = f"served on port {gateway.port or gateway.secure_port}"
+            yield Change(action=Action.CREATE, subject=self.subject, reason=reason)
+        elif self.site and not sites.of_store(self.name, self._facts.cluster):
+            reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
+        elif lost := self._lost_parts():
+            reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
+            yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
+        elif self._has_own_zone and (reason := self._layout.difference()):
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
+        elif names := self._secrets.differences(self.gateways.all_ids):
+            reason = f"options from Secrets: {', '.join(names)}"
+            yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
+
+    def _lost_parts(self) -> list[str]:
+        names = self._facts.cluster.object_stores.names if self._facts.cluster else None
+        if names is None or not self._has_own_zone:
+            return []
+        return [
+            part for part in ("realm", "zone group", "zone") if f"{part} {self.name}" not in names
+        ]
+
+    @property
+    def endpoints(self) -> list[str] | None:
+        """The URLs at which other zones reach the gateways. None if that is not sure yet."""
+        if isinstance(self.gateways, PodGateways):
+            return [secrets.endpoint(self._child)]
+        if told := addresses.advertised(self.spec):
+            return [told]
+        urls = [addresses.of_gateway(host, self.spec) for host in self.gateways.hosts]
+        return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
+
+    def _api_notices(self) -> Iterator[Reason]:
+        apis = options.given_options(self.spec).get("rgw_enable_apis", "")
+        if apis and "s3" not in apis and "swift" not in apis:
+            text = f"object store {self.name} serves neither S3 nor Swift with rgw_enable_apis "
+            text += f"= {apis}, which replaces Ceph's list; add s3 if clients use this store"
+            yield Reason(code="NoObjectApi", message=text)
+
+    @property
+    def notices(self) -> Iterator[Reason]:
+        yield from self._api_notices()
+        yield from self.stored.notices
+        if self._withheld:
+            text = f"object store {self.name}: its gateways keep their settings for "
+            text += f"{', '.join(self._withheld)}"
+            text += (
+                ", because they are adopted; change them there by hand"
+                if self.adopted
+                else " until their next change or upgrade. To restart them now, add the annotation "
+                f"`{takeover.ANNOTATION}: {takeover.CONSENT}`"
+            )
+            yield Reason(code="ObjectStoreIncomplete", message=text)
+        yield from contents.unread_notices(self.name, self._facts)
+        yield from unbuilt.ignored_field_notices(self.name, self.spec, self._platform)
+        if self.gateways.lacking < self.gateways.count:
+            yield from self.gateways.shortfall()
+
+    @property
+    def secret_settings(self) -> dict[str, dict[str, Any]]:
+        return self._secrets.settings(self.gateways.all_ids)
+
+    @property
+    def entry(self) -> dict[str, Any]:
+        """The store as input for the Ansible module `ceph_object_store`."""
+        entry: dict[str, Any] = {"name": self.name}
+        if isinstance(self.gateways, PodGateways):
+            entry["gateway_options"] = self.gateways.own_options
+        if self._secrets.differences(self.gateways.all_ids):
+            entry["hidden_options"] = list(self.secret_settings)
+        if self.site:
+            return entry | self.site.as_input
+        entry |= {
+            "pools": [ROOT, *zone_obstacles.needed_pools(self._child)],
+            **self._layout.as_input,
+        }
+        return {**entry, "default": True} if self.spec.default_realm else entry
+
+
+def _adopted_pools(
+    own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
+) -> Iterator[WantedPool]:
+    """Yield the existing pools of an adopted object store.
+
+    These pools get only the settings in the manifest, without our default for `pg_num_min`.
+    """
+    there = known.pools(facts.cluster)
+    for pool in own:
+        if pool.name in there:
+            yield pool if pool.name.endswith(DATA) else replace(pool, spec=spec.metadata_pool)
