@@ -132,6 +132,8 @@ def test_a_confirmed_deletion_of_the_refused_one_keeps_the_old_data(
 ) -> None:
     built.patch(CONFIRMED)
     delete(built)
+    until(lambda: "nothing is wiped" in built.status().get("message", ""), 180, "it says why")
+    built.patch({"cleanupPolicy": {"confirmation": None}})
     until_gone(built)
     assert footprint.all_disks(lab) == kept["disks"]
     after = footprint.folders(lab)
