@@ -1,7 +1,7 @@
 """The parts of `make test-long`. `python -m tests.parts NAME` prints pytest's arguments for one.
 
 A part has whole files, in the order of a whole run, because a long test often goes on with the
-cluster that a short one has left. Only the laws are split, by kind.
+cluster that a short one has left. Only the laws are split, by kind, and the shapes of volumes.
 """
 
 import sys
@@ -78,6 +78,8 @@ PARTS = FILES | {
     for prefix, path in LAW_FILES.items()
     for name, kinds in LAW_KINDS.items()
 }
+_SHAPES = PARTS.pop("volume-shapes")
+PARTS |= {f"volume-shapes-{major}": [*_SHAPES, "-k", f"release{major}"] for major in (16, 18, 20)}
 
 
 if __name__ == "__main__":
