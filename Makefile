@@ -146,9 +146,9 @@ molecule: venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
 	@$(TOGETHER) image-20 $(if $(filter kubernetes,$(SCENARIOS)),image-node kubernetes)
 	for scenario in $(SCENARIOS); do molecule test --scenario-name $$scenario; done
 
-bench: ## compare the speed with plain commands; writes .bench/latest.json
+bench: ## compare the speed with plain commands; writes .bench/latest.json; PART=upgrade runs one part
 	@$(TOGETHER) venv image-20 image-18 image-node kubernetes
-	python -m bench
+	python -m bench $(PART)
 
 format: venv ## format the code and fix simple mistakes
 	ruff check --fix .

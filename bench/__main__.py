@@ -3,6 +3,8 @@
 import dataclasses
 import json
 import tempfile
+import time
+import traceback
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -22,15 +24,64 @@ from bench import (
     planning,
     replacement,
     report,
+    small_objects,
     upgrades,
 )
 from bench.report import Round
 from lab import labs
-from lab.proc import LabError
 from lab.settings import SUITES, Lab, Options
 
 OUTPUT = Path(".bench/latest.json")
 CLUSTER = Path(__file__).with_name("cluster.yaml")
+
+
+Numbers = Iterator[dict[str, float]]
+
+
+@dataclasses.dataclass(frozen=True, kw_only=True)
+class Bench:
+    """Each method is a part. It yields its numbers as they come, so that a failure loses few."""
+
+    folder: str
+    ceph: int
+    rounds: int
+    keep: bool
+    turns: list[Round] = dataclasses.field(default_factory=list)
+
+    def users(self) -> Numbers:
+        with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
+            yield objects.measure_users_and_exports(hosts)
+
+    def failover(self) -> Numbers:
+        yield mon_failover.measure(self.ceph)
+
+    def fleet(self) -> Numbers:
+        yield fleet.measure(f"{self.folder}-fleet")
+
+    def upgrade(self) -> Numbers:
+        folder = f"{self.folder}-upgrade"
+        yield pairs.medians([upgrades.measure(folder) for _ in range(self.rounds)])
+
+    def operator(self) -> Numbers:
+        yield operators.measure()
+        with nodes.ready_cluster() as kubeconfig:
+            yield from small_objects.measure(kubeconfig)
+
+    def planning(self) -> Numbers:
+        yield planning.measure() | orchestrator.measure_help()
+
+    def cluster(self) -> Numbers:
+        with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
+            in_pods = []
+            for number in range(1, self.rounds + 1):
+                self.turns.append(_round(hosts, number))
+                in_pods.append(nodes.measure())
+            yield report.summary(self.turns, pairs.medians(in_pods))
+            yield replacement.measure(hosts)
+            yield objects.measure(hosts)
+
+
+PARTS = ("users", "failover", "fleet", "upgrade", "operator", "planning", "cluster")
 
 
 # With plain commands, the mons need either one or three elections, by chance. The difference is ten
@@ -41,41 +92,33 @@ CLUSTER = Path(__file__).with_name("cluster.yaml")
 @click.option("--ceph", default="20", type=click.Choice([str(major) for major in SUITES]))
 @click.option("--rounds", default=3, show_default=True, type=click.IntRange(1))
 @click.option("--keep", is_flag=True, help="Leave the hosts and the last cluster up.")
-def main(folder: str, ceph: str, rounds: int, keep: bool) -> None:  # noqa: FBT001
+@click.argument("parts", nargs=-1, type=click.Choice(PARTS))
+def main(folder: str, ceph: str, rounds: int, keep: bool, parts: tuple[str, ...]) -> None:  # noqa: FBT001
     """Measure, print a table and write .bench/latest.json. Fail if something is too slow."""
-    others: dict[str, float] = {}
-
-    def keep_and_show(numbers: dict[str, float]) -> None:
-        """Print the numbers at once, so that a later failure does not lose them."""
-        others.update(numbers)
-        print(report.table(numbers), flush=True)
-
-    try:
-        with _lab(folder, int(ceph), keep=False) as hosts:
-            turns, in_pods = [], []
-            for number in range(1, rounds + 1):
-                turns.append(_round(hosts, number))
-                in_pods.append(nodes.measure(with_objects=number == rounds))
-            keep_and_show(in_pods[-1] | pairs.medians(in_pods) | replacement.measure(hosts))
-            keep_and_show(objects.measure(hosts))
-        with _lab(folder, int(ceph), keep=keep) as hosts:  # a wipe would leave the gateways
-            keep_and_show(objects.measure_users_and_exports(hosts))
-        keep_and_show(planning.measure() | operators.measure() | orchestrator.measure_help())
-        keep_and_show(fleet.measure(f"{folder}-fleet"))
-        keep_and_show(pairs.medians([upgrades.measure(f"{folder}-upgrade") for _ in range(rounds)]))
-        keep_and_show(mon_failover.measure(int(ceph)))
-    except LabError as error:
-        raise click.ClickException(str(error)) from None
-    numbers = report.summary(turns, others)
-    _write({**numbers, "ceph": int(ceph), "rounds": [dataclasses.asdict(turn) for turn in turns]})
+    bench = Bench(folder=folder, ceph=int(ceph), rounds=rounds, keep=keep)
+    numbers: dict[str, float] = {}
+    problems = []
+    for part in parts or PARTS:
+        print(f"{time.strftime('%H:%M')} part {part}", flush=True)
+        try:
+            for more in getattr(bench, part)():
+                numbers |= more
+                print(report.table(more), flush=True)
+        except Exception:  # noqa: BLE001 - the other parts have labs of their own, and go on
+            traceback.print_exc()
+            problems.append(f"the part {part} failed")
+    _write({**numbers, "ceph": bench.ceph, "rounds": list(map(dataclasses.asdict, bench.turns))})
     print(f"\nAll numbers:\n{report.table(numbers)}")
     if slow := report.too_slow(numbers):
-        raise click.ClickException(f"over its limit: {', '.join(slow)}")
+        problems.append(f"over its limit: {', '.join(slow)}")
+    if problems:
+        raise click.ClickException("; ".join(problems))
 
 
 @contextmanager
 def _lab(folder: str, ceph: int, *, keep: bool) -> Iterator[floor.Hosts]:
     lab = Lab.at(folder)
+    labs.down(lab)  # a wipe would leave the gateways of an earlier part
     labs.up(lab, 3, Options(ceph=ceph, disks=1), rebuild=True)
     hosts = floor.Hosts(lab)
     hosts.wipe()

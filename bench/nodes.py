@@ -9,7 +9,8 @@ import json
 import re
 import time
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
 from statistics import median
@@ -17,7 +18,7 @@ from typing import Any
 
 import yaml
 
-from bench import small_objects, waiting
+from bench import waiting
 from lab.kubernetes import cluster, demo, kubectl, operator_image
 from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
@@ -33,19 +34,30 @@ KEYRING = "/etc/ceph/keyring-store/keyring"
 _BOOT = re.compile(r"(osd\.\d+) .* boot$")
 
 
-def measure(*, with_objects: bool = False) -> dict[str, float]:
-    """Return the measured seconds. Raise LabError if KUBECONFIG names another Kubernetes."""
-    if demo.given():
-        raise LabError("the bench needs the lab's own nodes: unset KUBECONFIG")
-    made = Cluster(FOLDER.absolute())
-    try:
-        kubeconfig = demo.prepare(made)
+def measure() -> dict[str, float]:
+    with _nodes() as kubeconfig:
         return {
             "k8s_image_start_seconds": _image_start(kubeconfig),
             **_create(kubeconfig),
             "k8s_noop_seconds": _noop(kubeconfig),
-            **(small_objects.measure(kubeconfig) if with_objects else {}),
         }
+
+
+@contextmanager
+def ready_cluster() -> Iterator[Path]:
+    with _nodes() as kubeconfig:
+        _create(kubeconfig)
+        yield kubeconfig
+
+
+@contextmanager
+def _nodes() -> Iterator[Path]:
+    """Yield the kubeconfig of new nodes with the operator."""
+    if demo.given():
+        raise LabError("the bench needs the lab's own nodes: unset KUBECONFIG")
+    made = Cluster(FOLDER.absolute())
+    try:
+        yield demo.prepare(made)
     finally:
         cluster.down(made)
 

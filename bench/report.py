@@ -80,7 +80,7 @@ def table(numbers: Mapping[str, float]) -> str:
 
 
 def too_slow(numbers: Mapping[str, float]) -> list[str]:
-    return [name for name, limit in LIMITS.items() if numbers[name] > limit]
+    return [name for name, limit in LIMITS.items() if numbers.get(name, 0) > limit]
 
 
 def _verdict(name: str, value: float) -> str:

@@ -45,14 +45,14 @@ def claim(name: str) -> Object:
     }
 
 
-def measure(kubeconfig: Path) -> dict[str, float]:
+def measure(kubeconfig: Path) -> Iterator[dict[str, float]]:
     site = Site(kubeconfig)
     site.create(CLASS)
     site.seconds(objects.store())
     site.seconds(claim(FIRST))
-    alone = dict(site.compare("k8s"))
+    yield from site.compare("k8s")
     site.add_crowd()
-    return pairs.figures(**alone, **dict(site.compare("k8s_crowded")))
+    yield from site.compare("k8s_crowded")
 
 
 def _kind(body: Object) -> Kind:
@@ -81,11 +81,11 @@ class Site:
         time.sleep(REST_SECONDS)
         return float(self._kubectl("exec", demo.OPERATOR, "--", "bash", "-c", PING))
 
-    def compare(self, prefix: str) -> Iterator[tuple[str, pairs.Pair]]:
+    def compare(self, prefix: str) -> Iterator[dict[str, float]]:
         kinds = {"client": objects.client, "user": objects.object_user, "claim": claim}
         for name, make in kinds.items():
             times = map(self.seconds, map(make, (f"new-{number}" for number in self._numbers)))
-            yield f"{prefix}_{name}", pairs.in_turns(self._ping, times.__next__)
+            yield pairs.figures(**{f"{prefix}_{name}": pairs.in_turns(self._ping, times.__next__)})
 
     def add_crowd(self) -> None:
         """Make bound claims as Rook leaves them, with one user. The operator would take long."""
@@ -144,4 +144,5 @@ class Site:
 
 
 if __name__ == "__main__":
-    print(json.dumps(measure(Path(sys.argv[1]))))
+    for figures in measure(Path(sys.argv[1])):
+        print(json.dumps(figures), flush=True)
