@@ -6,17 +6,23 @@ The process runs code of the Ansible collection.
 
 import json
 import os
+import signal
+import socket
 import subprocess
 import sys
 import tempfile
+import threading
 import time
+import weakref
 from collections.abc import Callable, Mapping
+from contextlib import suppress
+from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
 from typing import Any
 
 from orchestrator.ansible import content
 
-MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views.kubernetes_view"
+MODULE = "module_utils.views.kubernetes_view"
 GRACE_SECONDS = 45.0
 """The extra time that the subprocess gets in addition to the timeouts of Ceph.
 
@@ -31,16 +37,53 @@ class LookError(OSError):
     """The state of the cluster couldn't be read. The message says why."""
 
 
+class LookServer:
+    """Starts look_server.py at the first look, and again if it has died. Thread-safe."""
+
+    def __init__(self, folder: Path, module: str) -> None:
+        program = Path(__file__).with_name("look_server.py")
+        self._command = [sys.executable, "-P", str(program), str(folder), module]
+        self._lock = threading.Lock()
+        self._orders: socket.socket | None = None
+
+    def fork(self, connection: Connection) -> None:
+        with self._lock:
+            with suppress(ConnectionError):
+                if self._orders:
+                    socket.send_fds(self._orders, [b"."], [connection.fileno()])
+                    return
+            self._orders = self._start()
+            socket.send_fds(self._orders, [b"."], [connection.fileno()])
+
+    def _start(self) -> socket.socket:
+        ours, theirs = socket.socketpair()
+        with theirs:
+            process = subprocess.Popen(
+                self._command,
+                stdin=theirs.fileno(),
+                stdout=subprocess.DEVNULL,
+                stderr=subprocess.DEVNULL,
+                start_new_session=True,
+                cwd=tempfile.gettempdir(),
+            )
+        weakref.finalize(self, _stop, process, ours)
+        return ours
+
+
+def _stop(process: "subprocess.Popen[bytes]", orders: socket.socket) -> None:
+    with process, orders:
+        process.kill()
+
+
+_SERVER = LookServer(content.root() / "plugins", MODULE)
+"""All clusters share one, to save memory."""
+
+
 class Looker:
-    """Starts the processes that read the state of a cluster.
+    """Reads the state of one cluster, in a new process each time."""
 
-    `home` is a private folder in memory.
-    """
-
-    def __init__(self, home: Path, environment: Mapping[str, str]) -> None:
-        self._home = home
-        self._path = content.link_for_import(home / "collections")
-        self._environment = environment
+    def __init__(self, environment: Mapping[str, str], server: LookServer = _SERVER) -> None:
+        self._environment, self._server = environment, server
 
     def look(
         self, parameters: Mapping[str, Any], canceled: Callable[[], bool] = lambda: False
@@ -50,58 +93,31 @@ class Looker:
         This may take long if the mons don't answer. It ends early if `canceled` returns true.
         """
         seconds = 3 * float(parameters.get("timeout") or 10.0) + GRACE_SECONDS
-        with self._start_process(parameters) as process:
+        ours, theirs = Pipe()
+        with ours:
+            with theirs:
+                self._server.fork(theirs)
+            pid = _receive(ours, seconds, canceled)
             try:
-                told, said = _wait_for_output(process, seconds, canceled)
+                ours.send(({**os.environ, **self._environment}, json.dumps(parameters)))
+                answer: Mapping[str, Any] = json.loads(_receive(ours, seconds, canceled))
             except BaseException:
-                process.kill()
+                with suppress(ProcessLookupError):
+                    os.killpg(pid, signal.SIGKILL)
                 raise
-        if process.returncode != 0:
-            raise LookError(_last_line(said))
-        answer: Mapping[str, Any] = json.loads(told)
         if answer.get("error"):
             raise LookError(str(answer["error"]))
         return answer
 
-    def _start_process(self, parameters: Mapping[str, Any]) -> "subprocess.Popen[str]":
-        """Start the process. It reads its parameters from a file.
 
-        A pipe can't be used, because `communicate` stops writing to a pipe after its first timeout.
-        """
-        with tempfile.TemporaryFile("w+", dir=self._home) as asked:
-            json.dump(parameters, asked)
-            asked.seek(0)
-            return subprocess.Popen(
-                [sys.executable, "-m", MODULE],
-                stdin=asked,
-                stdout=subprocess.PIPE,
-                stderr=subprocess.PIPE,
-                env={**os.environ, **self._environment, "PYTHONPATH": str(self._path)},
-                text=True,
-                start_new_session=True,
-                cwd=tempfile.gettempdir(),
-            )
-
-
-def _wait_for_output(
-    process: "subprocess.Popen[str]", seconds: float, canceled: Callable[[], bool]
-) -> tuple[str, str]:
-    """Wait for the process and return its output.
-
-    Raises LookError if the timeout expires or the run is cancelled.
-    """
+def _receive(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401
     until = time.monotonic() + seconds
-    while True:
-        try:
-            return process.communicate(timeout=PAUSE_SECONDS)
-        except subprocess.TimeoutExpired:
-            pass
+    while not process.poll(PAUSE_SECONDS):
         if canceled():
             raise LookError("the look was cancelled")
         if time.monotonic() > until:
             raise LookError(f"the cluster did not answer within {seconds:.0f} s")
-
-
-def _last_line(text: str) -> str:
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
-    return lines[-1] if lines else "the program that asks Ceph ended without a message"
+    try:
+        return process.recv()
+    except (EOFError, ConnectionError):
+        raise LookError("the program that asks Ceph ended without a message") from None

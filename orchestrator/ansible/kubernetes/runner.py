@@ -131,7 +131,7 @@ class ClusterRunner:
             )
         if kubeconfig:
             environment["K8S_AUTH_KUBECONFIG"] = str(kubeconfig.resolve())
-        self._looker = Looker(home, environment)
+        self._looker = Looker(environment)
         self._runner = Runner(
             inventories=(),
             artifacts=artifacts,

@@ -28,11 +28,7 @@ _LENGTH = struct.Struct(">Q")
 _REAP_SECONDS = 0.05
 _SLOW_SECONDS = 0.2
 _MOST_CHILDREN = 32
-_ENVIRONMENT = {
-    **os.environ,
-    "LC_ALL": "C",
-    "PATH": os.environ.get("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin",
-}
+_MORE_PATH = ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin"
 
 
 class ChildGoneError(Exception):
@@ -145,7 +141,8 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
 
     Use this function only inside a child process, which has its own time limit.
     """
-    done = subprocess.run(command, check=False, capture_output=True, env=_ENVIRONMENT)
+    environment = {**os.environ, "LC_ALL": "C", "PATH": os.environ.get("PATH", "") + _MORE_PATH}
+    done = subprocess.run(command, check=False, capture_output=True, env=environment)
     return done.returncode, decode_output(done.stdout), decode_output(done.stderr)
 
 

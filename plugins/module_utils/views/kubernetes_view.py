@@ -422,14 +422,12 @@ def query_ceph(
     return Asked(cluster=cluster, monmap_age=view.age(datetime.now(timezone.utc)))
 
 
-def main(given: Sequence[str] | None = None) -> None:
-    del given
+def answer(parameters: Mapping[str, Any]) -> Object:
     try:
-        answer = collect(json.load(sys.stdin))
+        return collect(parameters)
     except kubernetes_api.KubernetesError as error:
-        answer = {"error": str(error)}
-    json.dump(answer, sys.stdout)
+        return {"error": str(error)}
 
 
 if __name__ == "__main__":
-    main()
+    json.dump(answer(json.load(sys.stdin)), sys.stdout)

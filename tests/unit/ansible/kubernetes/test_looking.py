@@ -1,16 +1,21 @@
 """Test the separate process that collects facts: its result, and what stops it."""
 
+import os
+import signal
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
 from orchestrator.ansible.kubernetes import ClusterRunner, looking
 from orchestrator.ansible.kubernetes.looking import Looker, LookError
+from orchestrator.ansible.processes import find_process
 from tests.fakes.runners import cluster_runner
 
-ECHO = "import json, sys, time; time.sleep(0.3); print(json.dumps({'got': json.load(sys.stdin)}))"
-BULKY = "import json, sys; sys.stdin.read(); print(json.dumps({'a': 'x' * 10**6}))"
-SILENT = "import time; time.sleep(600)"
+ECHO = "time.sleep(0.3); return {'got': asked}"
+BULKY = "return {'a': 'x' * 10**6}"
+SILENT = "time.sleep(600)"
+PIDS = "return {'own': os.getpid(), 'server': os.getppid(), 'conf': os.getenv('CEPH_CONF')}"
 
 
 @pytest.fixture
@@ -18,11 +23,9 @@ def looker(monkeypatch, tmp_path):
     """Return a function that creates a `Looker` that runs the given Python source."""
 
     def made(text):
-        (tmp_path / "a_look.py").write_text(text)
-        monkeypatch.setattr(looking.content, "link_for_import", lambda _path: tmp_path)
-        monkeypatch.setattr(looking, "MODULE", "a_look")
+        (tmp_path / "a_look.py").write_text(f"import os, time\ndef answer(asked): {text}")
         monkeypatch.setattr(looking, "PAUSE_SECONDS", 0.02)
-        return Looker(tmp_path, {})
+        return Looker({}, looking.LookServer(tmp_path, "a_look"))
 
     return made
 
@@ -39,14 +42,55 @@ def test_an_answer_of_any_size_is_taken(looker):
 @pytest.mark.parametrize(
     ("text", "words"),
     [
-        ("import sys; sys.exit('no keyring')", "no keyring"),
+        ("raise OSError('no keyring')", "no keyring"),
         ("raise SystemExit(3)", "without a message"),
-        ('print(\'{"error": "refused"}\')', "refused"),
+        ("return {'error': 'refused'}", "refused"),
+        ("no Python", "SyntaxError"),
     ],
 )
 def test_the_reason_for_a_missing_answer_is_reported(looker, text, words):
     with pytest.raises(LookError, match=words):
         looker(text).look({})
+
+
+def wait_until_ended(pid):
+    until = time.monotonic() + 60
+    while find_process(pid):
+        assert time.monotonic() < until
+        time.sleep(0.02)
+
+
+def test_clusters_share_the_server_but_no_process_and_no_environment(looker):
+    plain = looker(PIDS)
+    first, second = Looker({"CEPH_CONF": "a"}, plain._server).look({}), plain.look({})
+    assert first["server"] == second["server"]
+    assert first["own"] != second["own"]
+    assert (first["conf"], second["conf"]) == ("a", None)
+
+
+def test_a_dead_server_is_replaced(looker):
+    one = looker(PIDS)
+    server = one.look({})["server"]
+    os.kill(server, signal.SIGKILL)
+    wait_until_ended(server)
+    assert one.look({})["server"] != server
+
+
+def test_a_hanging_look_holds_no_other_and_is_killed(looker, tmp_path):
+    one = looker("os.symlink(str(os.getpid()), asked['mark']); time.sleep(asked['s']); return {}")
+    hangs, ends = tmp_path / "hangs", tmp_path / "ends"
+    with ThreadPoolExecutor() as threads:
+        hanging = threads.submit(one.look, {"mark": str(hangs), "s": 600}, ends.is_symlink)
+        while not (hangs.is_symlink() or hanging.done()):
+            time.sleep(0.02)
+        assert one.look({"mark": str(ends), "s": 0}) == {}
+        assert "cancelled" in str(hanging.exception())
+    wait_until_ended(int(hangs.readlink().name))
+
+
+def test_the_collection_answers_without_ansible(tmp_path):
+    found = Looker({"CEPH_CONF": str(tmp_path / "ceph.conf")}).look({"stored": {}})
+    assert found["cluster"] is None
 
 
 def test_a_cancel_ends_it_at_once(looker):

@@ -1,0 +1,54 @@
+"""Forks a process for each look. It imports the code once, which takes longer than a look.
+
+Usage: `look_server.py FOLDER MODULE`. Standard input is a socket that brings one connection for
+each look. The server ends with that socket. It holds no data of any cluster.
+"""
+
+import gc
+import json
+import os
+import signal
+import socket
+import sys
+from contextlib import suppress
+from importlib import import_module
+from multiprocessing.connection import Connection
+
+EXIT_SECONDS = 10
+
+
+def main() -> None:
+    folder, module = sys.argv[1:]
+    sys.path.append(folder)
+    for name in (module, "kubernetes", "rados"):
+        with suppress(Exception):  # a look that needs it reports the error
+            import_module(name)
+    gc.freeze()
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    with socket.socket(fileno=os.dup(0)) as orders:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        while descriptors := socket.recv_fds(orders, 1, 1)[1]:
+            with Connection(descriptors[0]) as caller:
+                if os.fork() == 0:
+                    orders.close()
+                    _look(caller, module)
+                    return
+
+
+def _look(caller: Connection, module: str) -> None:
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    os.setsid()
+    caller.send(os.getpid())
+    environment, parameters = caller.recv()
+    os.environ.clear()
+    os.environ.update(environment)
+    try:
+        answer = json.dumps(import_module(module).answer(json.loads(parameters)))
+    except Exception as error:  # noqa: BLE001 - the caller reports it
+        answer = json.dumps({"error": f"{type(error).__name__}: {error}"})
+    caller.send(answer)
+    signal.alarm(EXIT_SECONDS)  # librados may also hang when Python ends
+
+
+if __name__ == "__main__":
+    main()
