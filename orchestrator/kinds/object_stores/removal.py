@@ -7,6 +7,7 @@ from typing import Any
 
 from orchestrator.kinds import sites, takeover
 from orchestrator.kinds.object_stores import external, host_removal, planning
+from orchestrator.kinds.object_stores.gateways import belongs_to_store
 from orchestrator.kinds.object_stores.pod_gateways import RGW, daemon_id
 from orchestrator.kinds.object_stores.shared_pools import metadata_pool
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -51,7 +52,8 @@ def _like_rook(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
 
 def _has_gateways(store: str, facts: Facts) -> bool:
     return any(
-        daemon.id.startswith((daemon_id(store), f"{store}.")) for _, daemon in facts.daemons(RGW)
+        daemon.id == daemon_id(store) or belongs_to_store(store, daemon.id)
+        for _, daemon in facts.daemons(RGW)
     )
 
 
