@@ -16,7 +16,8 @@ from orchestrator.stores.kubernetes.drivers import Drivers
 
 CREATE = "CEPH_ORCHESTRATOR_CREATE_DRIVERS"
 PAUSE_SECONDS = 5.0
-Verdict = tuple[str, str, str]
+Served = tuple[str, str, str]
+"""Status, reason and message of the condition."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -40,20 +41,21 @@ class DriverWatch:
         if self._installed and not before:
             self.on_installed()
         try:
-            verdict = self._judge()
+            served = self._judge()
         except ForbiddenError as error:
-            verdict = "Unknown", "DriversUnread", str(error)
+            served = "Unknown", "DriversUnread", str(error)
         for managed in self.clusters():
-            lost = verdict[0] == "True" and not self.drivers.know(managed.key.namespace)
+            lost = served[0] == "True" and not self.drivers.know(managed.key.namespace)
             text = "the drivers have no CephConnection or no ClientProfile of this cluster yet"
             with suppress(StoreError):  # one namespace without rights must not stop the others
-                _write(managed, ("False", "DriversNotReady", text) if lost else verdict)
+                _write(managed, ("False", "DriversNotReady", text) if lost else served)
 
-    def _judge(self) -> Verdict:
+    def _judge(self) -> Served:
         home = self.drivers.home
+        names = self.drivers.names() if self._installed else []
         if self._installed and self.creates:
-            self.drivers.create_missing()
-        if not (names := self.drivers.names() if self._installed else []):
+            names = sorted((*names, *self.drivers.create_missing(names)))
+        if not names:
             text = f"{home} has no Driver of ceph-csi-operator; see docs/volumes.md"
             return "False", "NoDrivers", text
         if problems := "; ".join(text for name in names for text in self.drivers.problems(name)):
@@ -61,8 +63,8 @@ class DriverWatch:
         return "True", "DriversReady", f"by {', '.join(names)}"
 
 
-def _write(managed: ManagedCluster, verdict: Verdict) -> None:
-    entry = condition_times.condition_entry(VOLUMES_SERVED, *verdict)
+def _write(managed: ManagedCluster, served: Served) -> None:
+    entry = condition_times.condition_entry(VOLUMES_SERVED, *served)
 
     def with_condition(status: dict[str, Any]) -> dict[str, Any]:
         before = status.get("conditions") or []

@@ -34,14 +34,16 @@ class Drivers:
         listed = self.connection.list(DRIVER, self.home)
         return sorted(text_at(driver, "metadata", "name") for driver in listed)
 
-    def create_missing(self) -> None:
+    def create_missing(self, present: list[str]) -> list[str]:
         """No installer can apply a Driver together with its CRD. One that exists is the user's."""
-        present = self.names()
+        created = []
         for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):
             if not any(name.endswith(ending) for name in present):
                 head = {"apiVersion": DRIVER.api_version, "kind": DRIVER.name}
                 place = {"name": f"{self.home}.{ending}", "namespace": self.home}
                 self.connection.create(DRIVER, {**head, "metadata": place, "spec": _SPEC})
+                created.append(place["name"])
+        return created
 
     def problems(self, name: str) -> Iterator[str]:
         for kind, part, ready in (
