@@ -87,7 +87,7 @@ NOT_EXTERNAL = State(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectPasses:
-    """Reconciles child resources, such as CephBlockPools. It stores no state between calls."""
+    """Reconciles child resources, such as CephBlockPools."""
 
     objects: objects.Objects
     tell: Tell
@@ -231,7 +231,8 @@ class ObjectPasses:
             outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
             facts = upgrading.mark_daemons(wanted, managed.beside.facts())
-            valid, free = self._with_fresh_context(cluster, valid, free)
+            changed = [*(one for one in valid if own[one.child.key].changes), *free]
+            valid, free = self._with_fresh_context(cluster, changed, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
             plans, own = self._plan_and_announce(managed, valid, wanted, facts)
             due = _plan_step(cluster, plans, free, facts)
@@ -247,7 +248,7 @@ class ObjectPasses:
                 profiles,
                 states.compute_after_run(one.kind, one.child, own[one.child.key], facts, failures),
             )
-            for one in valid
+            for one in sorted(valid, key=lambda one: one.ready)  # somebody waits for the first
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
         if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
@@ -349,15 +350,14 @@ class ObjectPasses:
                 self._release_if_removed(resource, facts, ())
 
     def _with_fresh_context(
-        self, cluster: CephCluster, *groups: Sequence[Found]
+        self, cluster: CephCluster, changed: Sequence[Found], *groups: Sequence[Found]
     ) -> list[list[Found]]:
-        """Reload the resources that need data from other Kubernetes objects.
+        """Reload the changed resources that need data from other Kubernetes objects.
 
         For example, a bucket claim needs data from its Secret. The playbook may have changed
         that Secret. Such data is stored in the resource's `context`.
         """
-        stale = any(one.kind.context for group in groups for one in group)
-        found = self.objects.found(cluster) if stale else ()
+        found = self.objects.read_again(cluster, [one for one in changed if one.kind.context])
         fresh = {one.child.uid: one for one in found if one.kind.context}
         return [[_fresh_or_same(one, fresh) for one in group] for group in groups]
 

@@ -1,6 +1,7 @@
 """A bucket claim as Rook leaves it after binding, and an API server that holds such objects."""
 
 import copy
+from copy import deepcopy
 from typing import Any
 
 from orchestrator.stores.kubernetes.connection import ForbiddenError, Kind
@@ -78,13 +79,18 @@ class Server:
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
         if kind.name in self.forbidden and not namespace:
             raise ForbiddenError(f"cannot list {kind.name}: 403")
-        found = self.objects.get(kind.name)
+        return self._matching(kind, namespace, labels)
+
+    def _matching(self, kind: Kind, namespace: str, labels: str = ""):
+        found = deepcopy(self.objects.get(kind.name))
         meta = found["metadata"] if found else {}
         labelled = not labels or labels in meta.get("labels", {})
         return [found] if found and labelled and namespace in {"", meta.get("namespace")} else []
 
     def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
-        return next((o for o in self.list(kind, namespace) if o["metadata"]["name"] == name), None)
+        return next(
+            (o for o in self._matching(kind, namespace) if o["metadata"]["name"] == name), None
+        )
 
     def replace(self, kind: Kind, body: Object, **_options: str) -> Object:
         self.objects[kind.name] = body

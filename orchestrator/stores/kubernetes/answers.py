@@ -14,11 +14,20 @@ DEEPEST = 100
 
 _STRING_OR_BRACKET = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]', re.DOTALL)
 _STEPS = {b"{": 1, b"[": 1, b"}": -1, b"]": -1}
+_ESCAPE = re.compile(rb"\\.", re.DOTALL)
+_OTHER_BYTES = bytes(set(range(256)) - set(b'"[]{}'))
+_BYTE_STEPS = {bracket[0]: step for bracket, step in _STEPS.items()}
 
 
 def decode(data: bytes) -> Any:  # noqa: ANN401 - JSON
-    steps = filter(None, map(_STEPS.get, _STRING_OR_BRACKET.findall(data)))
-    return json.loads(_flattened(data) if max(accumulate(steps), default=0) > DEEPEST else data)
+    return json.loads(_flattened(data) if _depth(data) > DEEPEST else data)
+
+
+def _depth(data: bytes) -> int:
+    """Count the levels. A regular expression for strings would take longer than the decoding."""
+    marks = _ESCAPE.sub(b"", data).translate(None, _OTHER_BYTES).replace(b'""', b"")
+    brackets = b"".join(marks.split(b'"')[::2])
+    return max(accumulate(map(_BYTE_STEPS.__getitem__, brackets)), default=0)
 
 
 def _flattened(data: bytes) -> bytes:

@@ -33,12 +33,15 @@ class Finder:
 
     A Finder caches each list that it reads from the API server. Create a new Finder to get
     fresh data. The methods raise StoreError.
+
+    With `singly`, it gets the parts of a claim by their names, and not from the lists of all parts.
     """
 
     connection: Connection
     namespace: str
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     warn: Callable[[str], None] = lambda _text: None
+    singly: bool = False
     _served: dict[str, tuple[Kind, ...]] = field(default_factory=dict)
     _lists: dict[tuple[Kind, str], Listing] = field(default_factory=dict)
 
@@ -49,7 +52,7 @@ class Finder:
         for validation.
         """
         try:
-            return [(raw, self._prepared(kind, raw)) for raw in self.objects(kind)]
+            return [(raw, self.prepared(kind, raw)) for raw in self.objects(kind)]
         except ForbiddenError as error:
             if kind.cluster_namespace is None and kind.blocks_deletion:
                 raise
@@ -81,7 +84,7 @@ class Finder:
             return found
         return text_at(raw, "metadata", "annotations", CLUSTER_NAMESPACE)
 
-    def _prepared(self, kind: TableKind, raw: Object) -> children.Object:
+    def prepared(self, kind: TableKind, raw: Object) -> children.Object:
         original = immutable.with_original_values(kind, raw)
         return children.from_api_object(original, kind, self._around)
 
@@ -90,10 +93,12 @@ class Finder:
         return Surroundings(get=self._get, settings=self.settings)
 
     def _get(self, kind_name: str, namespace: str, name: str) -> Raw | None:
+        if self.singly and kind_name == claims.OBJECT_BUCKET.name:
+            return self.connection.get(claims.OBJECT_BUCKET, "", name)
         if kind := claims.WITHOUT_NAMESPACE.get(kind_name):
             return self._list_if_served(kind, "").get(("", name))
         if kind := claims.DELIVERED.get(kind_name):
-            labelled = self._labelled(kind)
+            labelled = {} if self.singly else self._labelled(kind)
             return labelled.get((namespace, name)) or self.connection.get(kind, namespace, name)
         table_kind = next(one for one in KINDS if one.name == kind_name)
         return self._of_table(table_kind, namespace).get((namespace, name))
@@ -128,6 +133,8 @@ class Finder:
     def _list(self, kind: Kind, namespace: str, **selector: str) -> Listing:
         if (kind, namespace) not in self._lists:
             found = self.connection.list(kind, namespace, **selector)
+            for raw in found:  # half of a small object, and no write starts from a list
+                raw["metadata"].pop("managedFields", None)
             keyed = ((key_of(one), one) for one in found)
             self._lists[kind, namespace] = {(key.namespace, key.name): one for key, one in keyed}
         return self._lists[kind, namespace]

@@ -37,6 +37,8 @@ from orchestrator.stores.kubernetes.connection import (
 )
 from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 
+MOST_SINGLE_READS = 10
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Found:
@@ -102,15 +104,39 @@ class Objects:
     profiles: ClientProfiles
     settings: OperatorSettings = field(default_factory=OperatorSettings)
     warn: Callable[[str], None] = lambda _text: None
+    _last: dict[str, tuple[CephCluster, dict[str, Found]]] = field(default_factory=dict)
 
     def found(self, cluster: CephCluster) -> tuple[Found, ...]:
-        """Return all child resources of a CephCluster, even invalid ones. Raises StoreError."""
-        finder = self._finder(cluster.key.namespace)
-        return tuple(
-            _parse_resource(raw, prepared, cluster)
-            for kind in CHILDREN
-            for raw, prepared in finder.resources(kind)
-        )
+        """Return all child resources of a CephCluster, even invalid ones. Raises StoreError.
+
+        All are read each time, but only what differs from the last call is validated again.
+        """
+        namespace = cluster.key.namespace
+        finder = self._finder(namespace)
+        last_cluster, last = self._last.get(namespace, (None, {}))
+        known = last if last_cluster == cluster else {}
+
+        def parsed(raw: Object, prepared: children.Object) -> Found:
+            old = known.get(uid_of(raw))
+            if old and (old.raw, old.child.context) == (raw, prepared.context):
+                return old
+            return _parse_resource(raw, prepared, cluster)
+
+        found = tuple(parsed(*pair) for kind in CHILDREN for pair in finder.resources(kind))
+        self._last[namespace] = cluster, {uid_of(resource.raw): resource for resource in found}
+        return found
+
+    def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
+        """Return at least these resources as they are now, unless they are gone."""
+        if len(resources) > MOST_SINGLE_READS:
+            return self.found(cluster)
+        finder = replace(self._finder(cluster.key.namespace), singly=True)
+        return [
+            _parse_resource(raw, finder.prepared(resource.kind, raw), cluster)
+            for resource in resources
+            if (raw := self._reread_object(resource.asked, resource.raw))
+            and finder.cluster_namespace(resource.kind, raw) == cluster.key.namespace
+        ]
 
     def _finder(self, namespace: str) -> Finder:
         return Finder(self.connection, namespace, self.settings, self.warn)

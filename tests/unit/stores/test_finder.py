@@ -1,5 +1,7 @@
 """Test how a cluster finds, holds and releases its objects in other namespaces."""
 
+from dataclasses import replace
+
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.states import Phase, State
 from orchestrator.stores.kubernetes.objects import Found, Objects
@@ -56,3 +58,23 @@ def test_a_deleted_claim_without_a_cluster_goes_with_its_parts():
     assert "ObjectBucket" not in given
     parts = ("ObjectBucketClaim", "Secret", "ConfigMap")
     assert [given[kind]["metadata"]["finalizers"] for kind in parts] == [[], [], []]
+
+
+def test_only_what_has_changed_is_validated_again():
+    given = bound_by_rook()
+    store = store_of(given)
+    (first,) = store.found(cluster())
+    assert store.found(cluster())[0] is first
+    del given["Secret"]
+    (second,) = store.found(cluster())
+    assert (first.child.context.has_keys, second.child.context.has_keys) == (True, False)
+    assert store.found(replace(cluster(), generation=2))[0] is not second
+
+
+def test_one_claim_is_read_again_without_the_lists_of_all():
+    given = bound_by_rook()
+    found = store_of(given).found(cluster())
+    without_lists = store_of(given, ("ObjectBucketClaim", "ObjectBucket", "Secret", "ConfigMap"))
+    assert without_lists.read_again(cluster(), found) == list(found)
+    del given["ObjectBucketClaim"]
+    assert without_lists.read_again(cluster(), found) == []

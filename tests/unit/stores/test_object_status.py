@@ -1,5 +1,6 @@
 """Test the status that the operator writes to objects, and how it refuses forbidden edits."""
 
+from copy import deepcopy
 from types import SimpleNamespace
 
 import pytest
@@ -22,7 +23,7 @@ def holding(kind, **spec):
     raw = document(kind, spec={**VALID[kind], **spec})
     connection = SimpleNamespace(
         served=lambda version: (Kind(version, kind),),
-        list=lambda *_: [raw],
+        list=lambda *_: [deepcopy(raw)],
         get=lambda *_: raw,
         replace=lambda _kind, whole, **_: raw.update(whole) or raw,
     )
