@@ -83,6 +83,10 @@ NOT_EXTERNAL = State(
     message="an external cluster serves only users and bucket claims, and these need a store with "
     "externalRgwEndpoints and the Secret rgw-admin-ops-user",
 )
+UNREMOVED = (
+    "its S3 user stays in the external cluster, and the keys stay valid: the store or the Secret "
+    "rgw-admin-ops-user is gone. Remove the user there with `radosgw-admin user rm`"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,6 +151,8 @@ class ObjectPasses:
             if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
                 continue
             if one.deleting:
+                if one.held and one.kind.name in external.SERVED:
+                    self.tell(one.raw, WARNING, "LeftInCeph", UNREMOVED)
                 self._release(one)
             elif not told:
                 self._write_status(one, NOT_EXTERNAL)

@@ -10,7 +10,10 @@ from orchestrator.kinds import states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
 from orchestrator.stores.kubernetes.objects import Found
+from tests.fakes.bucket_claims import bound_by_rook
+from tests.fakes.clusters import cluster
 from tests.unit.kinds.test_states import child
+from tests.unit.stores.test_finder import store_of
 
 RAW = {"metadata": {"namespace": "rook-ceph", "name": "images"}}
 NAME = 'CephBlockPool "rook-ceph/images"'
@@ -77,3 +80,12 @@ def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
     details = {code: {"severity": severity} for code, severity in checks.items()}
     status = {"ceph": {"health": "HEALTH_ERR", "details": details}}
     assert object_passes.is_ceph_usable(status) is expected
+
+
+def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
+    given, told = bound_by_rook(), []
+    given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
+    passes = ObjectPasses(objects=store_of(given), tell=lambda _raw, *event: told.append(event))
+    passes._reconcile_external(None, cluster())
+    assert [event[:2] for event in told] == [("Warning", "LeftInCeph")]
+    assert given["ObjectBucketClaim"]["metadata"]["finalizers"] == []
