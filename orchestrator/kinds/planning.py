@@ -1,12 +1,12 @@
 """Plans one Ansible run for all child resources of a CephCluster, such as CephBlockPools."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain
-from typing import Any, TypeVar
 
 from orchestrator.kinds import replicated
 from orchestrator.kinds.daemon_sets import order
+from orchestrator.kinds.joining import merge_variables
 from orchestrator.kinds.mirroring import changes as mirroring
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.placement_groups import Budget
@@ -19,8 +19,6 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 from orchestrator.planning import stretch
-
-Name = TypeVar("Name", bound=str)
 
 
 def plan(
@@ -146,7 +144,7 @@ def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> Obj
     changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
     if not changes or cluster_plan.admin_host is None:
         return None
-    roles = _merge_variables(one.roles for one in kind_plans)
+    roles = merge_variables(one.roles for one in kind_plans)
     if mirroring.ROLE in roles:  # this role comes last, because it needs pools and filesystems
         roles[mirroring.ROLE] = roles.pop(mirroring.ROLE)
     return ObjectStep(
@@ -155,21 +153,5 @@ def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> Obj
         mons=cluster_plan.mons,
         admin_host=cluster_plan.admin_host,
         roles=roles,
-        hosts=_merge_variables(one.hosts for one in kind_plans),
+        hosts=merge_variables(one.hosts for one in kind_plans),
     )
-
-
-def _merge_variables(
-    variable_sets: Iterable[Mapping[Name, Mapping[str, Any]]],
-) -> dict[Name, dict[str, Any]]:
-    """Merge the variables of each role or host from the plans of all kinds.
-
-    If several kinds set the same list variable, the lists are concatenated.
-    """
-    joined: dict[Name, dict[str, Any]] = {}
-    for name, given in (pair for one in variable_sets for pair in one.items()):
-        own = joined.setdefault(name, {})
-        for variable, value in given.items():
-            more = isinstance(value, list) and variable in own
-            own[variable] = [*own[variable], *value] if more else value
-    return joined

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import chain
 from typing import Any
 
+from orchestrator.kinds.joining import joined
 from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
@@ -98,22 +98,9 @@ def after_deletion(target: Target, facts: Facts) -> dict[str, dict[str, Any]]:
 
 
 def join(plans: Iterable[ObjectPlan]) -> ObjectPlan:
-    """Merge several plans into one plan.
-
-    All plans after the first may use only the Ansible role `mirroring`, and must not set
-    `hosts`.
-    """
-    first, *_ = every = list(plans)
-    variables: dict[str, Any] = {}
-    for name, value in chain.from_iterable(one.roles.get(ROLE, {}).items() for one in every):
-        variables[name] = [*variables.get(name, ()), *value] if isinstance(value, list) else value
-    return replace(
-        first,
-        changes=tuple(dict.fromkeys(change for one in every for change in one.changes)),
-        roles={**first.roles, **({ROLE: variables} if variables else {})},
-        blocked=tuple(reason for one in every for reason in one.blocked),
-        notices=tuple(reason for one in every for reason in one.notices),
-    )
+    """Merge several plans. Two of them may ask for the same change."""
+    plan = joined(list(plans))
+    return replace(plan, changes=tuple(dict.fromkeys(plan.changes)))
 
 
 def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPlan:

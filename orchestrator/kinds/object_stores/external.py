@@ -1,8 +1,5 @@
 """Plans a store with `externalRgwEndpoints`. Its users and claims go through its admin API."""
 
-from collections.abc import Iterable
-from dataclasses import replace
-
 from orchestrator.kinds import known, sites
 from orchestrator.kinds.object_stores import reported
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
@@ -46,18 +43,6 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     entry = {"name": name, "urls": urls, "login": sources, "record": record}
     change = _change(Action.UPDATE, store, f"its users and claims are made at {' '.join(urls)}")
     return ObjectPlan(changes=(change,), roles={_ROLE: {_VARIABLE: [entry]}})
-
-
-def added_to(local: ObjectPlan, stores: Iterable[Store], facts: Facts) -> ObjectPlan:
-    parts = [plan(store, facts).about(store.key) for store in stores]
-    entries = [entry for part in parts if part.roles for entry in part.roles[_ROLE][_VARIABLE]]
-    role = {_ROLE: {**local.roles.get(_ROLE, {}), _VARIABLE: entries}} if entries else {}
-    return replace(
-        local,
-        changes=tuple(change for part in (local, *parts) for change in part.changes),
-        notices=tuple(notice for part in (local, *parts) for notice in part.notices),
-        roles={**local.roles, **role},
-    )
 
 
 def is_usable(store: Store, facts: Facts) -> bool:

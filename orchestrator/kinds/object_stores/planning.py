@@ -5,6 +5,7 @@ from typing import Any
 
 from orchestrator.kinds import sites
 from orchestrator.kinds.daemon_sets.wanted import host_variables
+from orchestrator.kinds.joining import joined
 from orchestrator.kinds.object_stores import (
     external,
     zone_obstacles,
@@ -53,7 +54,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
     local = {store.key for store in found}
     others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
-    return external.added_to(own, others, facts)
+    return joined([own, *(external.plan(store, facts).about(store.key) for store in others)])
 
 
 def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:

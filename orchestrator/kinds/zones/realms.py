@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds.joining import joined
 from orchestrator.kinds.object_stores import zone_obstacles
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import GROUP, REALM
@@ -112,19 +113,13 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
     The role `pools` is listed even when it has no work. Another plan may add pools to the same
     Ansible run, and the order must still be right then.
     """
-    roles: dict[str, dict[str, list[Any]]] = {pools.ROLE: {}, ROLE: {}}
-    changes = tuple(change for one in plans for change in one.changes)
-    for role, variables in (pair for one in plans for pair in one.roles.items()):
-        for name, entries in variables.items():
-            if entries:
-                roles[role].setdefault(name, []).extend(entries)
-    return ObjectPlan(
-        changes=changes,
-        roles={role: own for role, own in roles.items() if own or (roles[ROLE] and changes)},
-        blocked=tuple(reason for one in plans for reason in one.blocked),
-        notices=tuple(reason for one in plans for reason in one.notices),
-        placement_groups=sum(one.placement_groups for one in plans),
-    )
+    plan = joined([ObjectPlan(roles={pools.ROLE: {}, ROLE: {}}), *plans])
+    roles = {
+        role: {name: entries for name, entries in variables.items() if entries}
+        for role, variables in plan.roles.items()
+    }
+    has_work = roles[ROLE] and plan.changes
+    return replace(plan, roles={role: own for role, own in roles.items() if own or has_work})
 
 
 def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:

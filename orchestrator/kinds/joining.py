@@ -1,0 +1,39 @@
+"""Joins the plans of several resources."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, TypeVar
+
+from orchestrator.model.plan import ObjectPlan
+
+Name = TypeVar("Name", bound=str)
+
+
+def joined(plans: Sequence[ObjectPlan]) -> ObjectPlan:
+    """Return one plan with all that they have. A role runs where it is first named."""
+    return ObjectPlan(
+        changes=tuple(change for plan in plans for change in plan.changes),
+        later=tuple(change for plan in plans for change in plan.later),
+        blocked=tuple(reason for plan in plans for reason in plan.blocked),
+        notices=tuple(reason for plan in plans for reason in plan.notices),
+        checked=tuple(subject for plan in plans for subject in plan.checked),
+        roles=merge_variables(plan.roles for plan in plans),
+        hosts=merge_variables(plan.hosts for plan in plans),
+        checks=merge_variables(plan.checks for plan in plans),
+        placement_groups=sum(plan.placement_groups for plan in plans),
+    )
+
+
+def merge_variables(
+    variable_sets: Iterable[Mapping[Name, Mapping[str, Any]]],
+) -> dict[Name, dict[str, Any]]:
+    """Merge the variables of each role or host from several plans.
+
+    If several plans set the same list variable, the lists are concatenated.
+    """
+    joined: dict[Name, dict[str, Any]] = {}
+    for name, given in (pair for one in variable_sets for pair in one.items()):
+        own = joined.setdefault(name, {})
+        for variable, value in given.items():
+            more = isinstance(value, list) and variable in own
+            own[variable] = [*own[variable], *value] if more else value
+    return joined
