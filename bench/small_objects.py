@@ -9,16 +9,21 @@ import sys
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from functools import partial
+from http import HTTPStatus
 from itertools import count
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-import boto3
-from botocore.config import Config
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
+from botocore.credentials import Credentials
+from botocore.httpsession import URLLib3Session
 
 from bench import objects, pairs, waiting
 from lab.kubernetes import demo, kubectl
+from lab.proc import LabError
 from orchestrator.stores.kubernetes.connection import Kind, connect
 
 Object = dict[str, Any]
@@ -88,7 +93,7 @@ class Site:
             yield pairs.figures(**{f"{prefix}_{name}": pairs.in_turns(self._ping, times.__next__)})
 
     def add_crowd(self) -> None:
-        """Make bound claims as Rook leaves them, with one user. The operator would take long."""
+        """Make bound claims as Rook leaves them. The operator would take long."""
         parts = [
             self._api.get(Kind(version, kind), namespace, name) or {}
             for version, kind, namespace, name in (
@@ -98,49 +103,67 @@ class Site:
                 ("v1", "ConfigMap", "default", FIRST),
             )
         ]
-        names = [f"crowd-{number}" for number in range(CROWD)]
-        keys = self._make_buckets(names)
-        parts[1]["spec"]["additionalState"]["cephUser"] = "crowd"
-        parts[2]["data"] = {"AWS_ACCESS_KEY_ID": keys[0], "AWS_SECRET_ACCESS_KEY": keys[1]}
+        parts[2]["metadata"].pop("annotations", None)
+        gateway = self._gateway()
         self._kubectl("label", demo.NAME, "ceph.rook.io/do-not-reconcile=true")
-        for name in names:
-            self._copy(parts, name)
+        with ThreadPoolExecutor(4) as threads:
+            names = (f"many-{number}" for number in range(CROWD))
+            list(threads.map(partial(self._copy, gateway, parts), names))
         self._kubectl("label", demo.NAME, "ceph.rook.io/do-not-reconcile-")
-        self.seconds(claim("last-claim"))
+        self.seconds(claim(f"last-{next(self._numbers)}"))
+        self._kubectl("-ndefault", "wait", "obc/many-0", "--for=condition=Ready")
 
-    def _make_buckets(self, names: list[str]) -> list[str]:
-        user = objects.object_user("crowd")
-        user["spec"]["quotas"] = {"maxBuckets": CROWD}
+    def _gateway(self) -> "Gateway":
+        user = objects.object_user("admin")
+        user["spec"]["capabilities"] = {"users": "*"}
         self.seconds(user)
-        secret = f"secret/rook-ceph-object-user-{objects.STORE}-crowd"
-        keys = self._kubectl(
-            "get", secret, "-ojsonpath={.data.AccessKey} {.data.SecretKey}"
-        ).split()
-        gateway = self._kubectl("get", "pods", f"-lrgw={objects.STORE}", "-ojsonpath={..podIP}")
-        s3 = boto3.client(
-            "s3",
-            "us-east-1",
-            endpoint_url=f"http://{gateway}:8080",
-            aws_access_key_id=base64.b64decode(keys[0]).decode(),
-            aws_secret_access_key=base64.b64decode(keys[1]).decode(),
-            config=Config(proxies={}),
-        )
-        with ThreadPoolExecutor(8) as threads:
-            list(threads.map(lambda name: s3.create_bucket(Bucket=name), names))
+        secret = f"secret/rook-ceph-object-user-{objects.STORE}-admin"
+        keys = self._kubectl("get", secret, "-ojsonpath={.data.AccessKey} {.data.SecretKey}")
+        address = self._kubectl("get", "pods", f"-lrgw={objects.STORE}", "-ojsonpath={..podIP}")
+        return Gateway(address, [base64.b64decode(key).decode() for key in keys.split()])
+
+    def _copy(self, gateway: "Gateway", parts: list[Object], name: str) -> None:
+        def renamed(part: Object, uid: str) -> Object:
+            text = json.dumps(part).replace(FIRST, name).replace(parts[0]["metadata"]["uid"], uid)
+            return dict(json.loads(text))
+
+        uid = self._restore(renamed(parts[0], ""))
+        bucket, secret, config = (renamed(part, uid) for part in parts[1:])
+        access, key = gateway.make_bucket(name, bucket["spec"]["additionalState"]["cephUser"])
+        secret["stringData"] = {"AWS_ACCESS_KEY_ID": access, "AWS_SECRET_ACCESS_KEY": key}
+        for body in (bucket, secret, config):
+            self._restore(body)
+
+    def _restore(self, body: Object) -> str:
+        """Create the object with its status, and return its uid."""
+        for field in ("uid", "resourceVersion", "managedFields"):
+            body["metadata"].pop(field, None)
+        made = self.create(body)
+        if "status" in body:
+            self._api.replace(_kind(body), made | {"status": body["status"]}, subresource="status")
+        return str(made["metadata"]["uid"])
+
+
+class Gateway(NamedTuple):
+    address: str
+    admin_keys: list[str]
+
+    def make_bucket(self, name: str, user: str) -> list[str]:
+        """Make a user with one bucket, and return its keys."""
+        path = f"/admin/user?display-name={user}&max-buckets=1&uid={user}"
+        (pair,) = json.loads(self._put(path, self.admin_keys))["keys"]
+        keys = [pair["access_key"], pair["secret_key"]]
+        self._put(f"/{name}", keys)
         return keys
 
-    def _copy(self, parts: list[Object], name: str) -> None:
-        old = uid = parts[0]["metadata"]["uid"]
-        for part in parts:
-            body = json.loads(json.dumps(part).replace(FIRST, name).replace(old, uid))
-            for field in ("uid", "resourceVersion", "managedFields"):
-                body["metadata"].pop(field, None)
-            made = self.create(body)
-            uid = made["metadata"]["uid"] if part is parts[0] else uid
-            if "status" in body:
-                self._api.replace(
-                    _kind(body), made | {"status": body["status"]}, subresource="status"
-                )
+    def _put(self, path: str, keys: list[str]) -> bytes:
+        request = AWSRequest("PUT", f"http://{self.address}:8080{path}")
+        S3SigV4Auth(Credentials(*keys), "s3", "us-east-1").add_auth(request)
+        with closing(URLLib3Session()) as session:
+            answer = session.send(request.prepare())
+        if answer.status_code != HTTPStatus.OK:
+            raise LabError(f"PUT {path}: {answer.text}")
+        return bytes(answer.content)
 
 
 if __name__ == "__main__":
