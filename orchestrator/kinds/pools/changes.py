@@ -236,6 +236,14 @@ def why_never_like(spec: PoolSpec, found: Pool) -> str:
     return f"it has {found.size} chunks, and their number never changes" if differs else ""
 
 
+def autoscaler_notice(pool: Pool) -> Reason:
+    return _difference_notice(
+        pool.name,
+        f"its pg_num stays {pool.pg_num}, because the autoscaler is on. To choose the number "
+        'yourself, add the parameter pg_autoscale_mode: "off"',
+    )
+
+
 def _difference_notice(name: str, why: str) -> Reason:
     return Reason(code="PoolDiffers", message=f"pool {name} is not as the manifest says: {why}")
 

@@ -13,6 +13,8 @@ MOST_PGS = 250
 """Ceph's default for `mon_max_pg_per_osd`."""
 LEAST_OSDS = 3
 """The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
+AUTOSCALER_THRESHOLD = 3
+"""Ceph's autoscaler changes a `pg_num` only by more than this factor."""
 
 
 class Budget:
@@ -81,6 +83,18 @@ def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int
     }
     osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
     return options, osds, sum(pool.pg_num * pool.size for pool in cluster.pools or ())
+
+
+def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
+    """Return the parameters that we and the autoscaler would set in turns, moving data for ever."""
+    if {**pool.parameters, **spec.parameters}.get("pg_autoscale_mode") != "on":
+        return ()
+    named = tuple(name for name in ("pg_num", "pgp_num") if name in spec.parameters)
+    numbers = [
+        pool.pg_num,
+        *(_int_or_default(spec.parameters[name], pool.pg_num) for name in named),
+    ]
+    return named if max(numbers) > AUTOSCALER_THRESHOLD * min(numbers) else ()
 
 
 def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:

@@ -20,7 +20,7 @@ from orchestrator.kinds.pools import (
     owners,
     statistics,
 )
-from orchestrator.kinds.pools.placement_groups import Budget
+from orchestrator.kinds.pools.placement_groups import Budget, left_to_autoscaler
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model.facts import Cluster, Facts, Pool
 from orchestrator.model.formats import quantities
@@ -64,6 +64,8 @@ class WantedPool:
     take_over: bool = False
     """Whether we may change the pool's settings even if somebody else created the pool."""
     dropped: earlier_values.Dropped = earlier_values.NOTHING
+    autoscaled: bool = False
+    """Whether the `pg_num` of the manifest is left out, because the autoscaler decides."""
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -148,7 +150,11 @@ def resolve(
     spec, dropped = spec.model_copy(update=values), earlier_values.NOTHING
     if existing and cluster:
         dropped = history.dropped_settings(spec, existing, cluster)
-    return replace(wanted, spec=history.with_earlier_values(spec, dropped), dropped=dropped)
+    spec = history.with_earlier_values(spec, dropped)
+    if left := left_to_autoscaler(spec, existing) if existing else ():
+        kept = {name: value for name, value in spec.parameters.items() if name not in left}
+        spec = spec.model_copy(update={"parameters": kept})
+    return replace(wanted, spec=spec, dropped=dropped, autoscaled=bool(left))
 
 
 def _reserve_placement_groups(
@@ -181,6 +187,7 @@ class _Judged:
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
             *late,
+            *([changes.autoscaler_notice(existing)] if existing and wanted.autoscaled else ()),
             *(() if is_block_pool else changes.ignored_field_notices(name, spec)),
         )
         if existing and cluster:

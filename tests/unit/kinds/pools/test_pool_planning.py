@@ -290,3 +290,23 @@ def test_new_pools_count_together(each, made):
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})
     wanted = [planning.WantedPool(name=f"p{at}", application="rbd", spec=spec) for at in range(50)]
     assert len(planning.plan_pools(wanted, room().cluster, "default").changes) == made
+
+
+@pytest.mark.parametrize(
+    ("mode", "parameters", "is_set"),
+    [
+        ("on", {"pg_num": "8"}, False),
+        ("on", {"pg_num": "128"}, False),
+        ("on", {"pg_num": "64"}, True),
+        ("on", {"pg_num": "8", "pg_autoscale_mode": "off"}, True),
+        ("warn", {"pg_num": "8"}, True),
+    ],
+)
+def test_the_number_that_the_autoscaler_chose_is_not_undone(mode, parameters, is_set):
+    pool = replace(IMAGES, pg_num=32, parameters={"pg_num": "32", "pg_autoscale_mode": mode})
+    plan = planned({"parameters": parameters, "quotas": {"maxObjects": 1}}, room(pool))
+
+    assert (
+        "pg_num" in plan.roles[planning.ROLE][planning.VARIABLE][0].get("parameters", {})
+    ) == is_set
+    assert any("the autoscaler is on" in notice.message for notice in plan.notices) != is_set
