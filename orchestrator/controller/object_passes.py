@@ -225,6 +225,7 @@ class ObjectPasses:
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
+        untried: set[ObjectKey] = set()
         plans, own = self._plan_and_announce(managed, valid, wanted, facts)
         step = _plan_step(cluster, plans, free, facts)
         shown = self._show(managed, wanted, facts, plans, step)
@@ -247,6 +248,7 @@ class ObjectPasses:
             if not failures and (upgraded or _is_new_work(due, step)):
                 self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
+            untried = _with_only_new_work(own, step)
         profiles = self._profiles(valid)
         phases = {
             self._write_profile_and_status(
@@ -255,10 +257,11 @@ class ObjectPasses:
                 states.compute_after_run(one.kind, one.child, own[one.child.key], facts, failures),
             )
             for one in sorted(valid, key=lambda one: one.ready)  # somebody waits for the first
+            if one.child.key not in untried
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
-        if Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
-            return WAITING_SECONDS
+        if untried or Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
+            return NEXT_PART_SECONDS if untried else WAITING_SECONDS
         if key_generations.is_rotating(facts, *members.OF_RESOURCES):  # no event reports its end
             return WAITING_SECONDS
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
@@ -528,6 +531,16 @@ def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
     """
     subjects = {one.subject for one in done.changes}
     return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
+
+
+def _with_only_new_work(plans: Mapping[ObjectKey, ObjectPlan], done: ObjectStep) -> set[ObjectKey]:
+    """Return the resources that need one more run. The failures of `done` are not theirs."""
+    tried = {change.subject for change in done.changes}
+    return {
+        key
+        for key, plan in plans.items()
+        if plan.changes and tried.isdisjoint(change.subject for change in plan.changes)
+    }
 
 
 def _plan_step(

@@ -8,7 +8,7 @@ from lab.kubernetes import demo
 from tests.kubernetes.deletion import apply, manifest
 from tests.kubernetes.test_other_namespace import RIGHTS, watch_only_own_namespace
 from tests.laws.kubernetes import Kubernetes
-from tests.laws.stores import StoreCases
+from tests.laws.stores import StoreCases, manifests, user
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 GATEWAY = "deployment/rook-ceph-rgw-laws-a"
@@ -51,6 +51,25 @@ class TestStores(StoreCases):
         built.kubectl("delete", "namespace", other.namespace, "--wait=false")
         watch_only_own_namespace(built, "true")
         built.kubectl("delete", "--filename", RIGHTS)
+
+    def test_the_bad_key_of_one_user_does_not_fail_another(self, built, platform):
+        store = manifests()[:-1]
+        platform.apply(store)
+        platform.secret("own-keys", {"access": "bad", "secret": "line\n"}, "default")
+        tenant, good = replace(built, namespace="default"), user("good")
+        del good["spec"]["keys"]
+        for body, phase in ((user("bad"), "ReconcileFailed"), (good, "Ready")):
+            apply(tenant, body)
+            name = f"cephobjectstoreuser/{body['metadata']['name']}"
+            tenant.kubectl(
+                "wait", name, f"--for=jsonpath={{.status.phase}}={phase}", "--timeout=100s"
+            )
+        events = tenant.kubectl("get", "events", "--field-selector=involvedObject.name=good")
+        assert "line break" not in events
+        assert "AccessKey" in tenant.get("secret/rook-ceph-object-user-laws-good")["data"]
+        platform.delete([user("bad"), good, store[-1]])
+        platform.sh("for p in hot cold; do rados purge $p --yes-i-really-really-mean-it; done")
+        platform.delete(store[:-1])
 
     def file_of_gateway(self, platform, path):
         return platform.kubectl("exec", GATEWAY, "--container=rgw", "--", "cat", path)
