@@ -2,7 +2,7 @@
 
 import time
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 
 from orchestrator.ansible.kubernetes import jobs
@@ -10,6 +10,7 @@ from orchestrator.ansible.kubernetes.api import PAUSE_SECONDS, Api, Object
 from orchestrator.ansible.kubernetes.disks import START_SECONDS, is_running
 from orchestrator.model.formats.raw import Raw
 from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.clusters import is_being_deleted
 
 NAME = "client"
 _SELECTOR = f"app={NAME}"
@@ -29,24 +30,32 @@ class ClientPod:
 
     def name(self, cluster: Raw, image: str) -> str:
         """Return the running pod. A long command outlives a pod, and then gets another one."""
-        if running := self._running():
+        if running := _running(self._api.pods(_SELECTOR)):
             return running
-        _remove(self._api)
-        self._api.create_job(job(cluster, image), 0)
-        until = time.monotonic() + START_SECONDS
+        self._start(cluster, image)
+        until, had_pod = time.monotonic() + START_SECONDS, False
         while time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
-            if running := self._running():
+            pods = self._api.pods(_SELECTOR)
+            if running := _running(pods):
                 return running
+            has_pod = not all(map(is_being_deleted, pods))
+            if had_pod and not has_pod:  # its node is lost, and the Job makes no second pod
+                self._start(cluster, image)
+            had_pod = has_pod
         _remove(self._api)
         raise StoreError(
             f"no pod with the image {image} has started, to ask Ceph in; "
             f"`kubectl --namespace {self._api.namespace} get events` says why"
         )
 
-    def _running(self) -> str:
-        pods = filter(is_running, self._api.pods(_SELECTOR))
-        return next((str(pod["metadata"]["name"]) for pod in pods), "")
+    def _start(self, cluster: Raw, image: str) -> None:
+        _remove(self._api)
+        self._api.create_job(job(cluster, image), 0)
+
+
+def _running(pods: Iterable[Raw]) -> str:
+    return next((str(pod["metadata"]["name"]) for pod in filter(is_running, pods)), "")
 
 
 def job(cluster: Raw, image: str) -> Object:

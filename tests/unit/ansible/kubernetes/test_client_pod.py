@@ -44,3 +44,12 @@ def test_one_that_does_not_start_is_named_and_removed(monkeypatch):
         pod.name(CLUSTER, "present")
 
     assert [call[0] for call in api.method_calls][-2:] == ["create_job", "delete_job"]
+
+
+def test_one_that_is_evicted_before_it_starts_is_made_again(monkeypatch):
+    monkeypatch.setattr(client_pod, "PAUSE_SECONDS", 0)
+    pending, evicted = [{"metadata": {}}], [{"metadata": {"deletionTimestamp": "then"}}]
+    api = Mock(pods=Mock(side_effect=[[], pending, evicted, evicted, evicted + running("b")]))
+
+    assert client_pod.ClientPod(api, lambda: False).name(CLUSTER, "present") == "b"
+    assert api.create_job.call_count == 2
