@@ -6,7 +6,7 @@ metadata: {name: shared, namespace: rook-ceph}
 spec:
   metadataPool: {replicated: {size: 3}}
   dataPools: [{replicated: {size: 3}}]
-  metadataServer: {activeCount: 1}
+  metadataServer: {activeCount: 1, activeStandby: true}
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
