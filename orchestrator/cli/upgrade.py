@@ -35,9 +35,13 @@ def status(target: options.Target, output: str) -> NoReturn:
     plan, seen = station.plan()
     ending.exit_if_no_facts(station, seen)
     if output == "text":
-        lines = [*upgrades.progress_lines(plan.upgrade)] if plan.upgrade else []
+        lines = (
+            [*upgrades.progress_lines(plan.upgrade)]
+            if plan.upgrade
+            else ["no upgrade is in progress"]
+        )
         lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
-        click.echo("\n".join(lines) or "no upgrade is in progress")
+        click.echo("\n".join(lines))
     else:
         whole = documents.plan_document(plan)
         click.echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))

@@ -29,11 +29,15 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
 
 
 def _messages(state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
-    for waits, same in grouped(daemons, lambda pair: supervisor.awaits_process(*pair)).items():
+    def cause(host: Host, daemon: Daemon) -> str:
+        if daemon.left_alone:
+            return "in maintenance, or left alone for the label ceph.rook.io/do-not-reconcile"
+        if supervisor.awaits_process(host, daemon):
+            return "their pods do not run yet, and `kubectl describe pod` says why"
+        return f"running, but Ceph does not list them as {state} yet"
+
+    for text, same in grouped(daemons, lambda pair: cause(*pair)).items():
         names = ", ".join(sorted(f"{daemon.name} on {host.name}" for host, daemon in same))
-        text = f"running, but Ceph does not list them as {state} yet"
-        if waits:
-            text = "their pods do not run yet, and `kubectl describe pod` says why"
         yield f"{text}: {names}"
 
 

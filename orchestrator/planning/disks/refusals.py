@@ -216,7 +216,13 @@ def _is_partition(tree: Tree, name: str) -> bool:
 def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Finding]:
     """Yield the reasons why a device cannot be used in the way that the manifest asks for."""
     if disk.type == "loop" and not host.allow_loop_devices:
-        yield "LoopNotAllowed", "set ceph_allow_loop_devices in the inventory to use loop devices"
+        yield (
+            "LoopNotAllowed",
+            (
+                "to use loop devices, set ceph_allow_loop_devices in the inventory, or the "
+                "operator's ROOK_CEPH_ALLOW_LOOP_DEVICES"
+            ),
+        )
     if disk.type == "loop" and not request.name:
         yield "NotExplicit", "loop devices are used only when a devices entry names them"
     if disk.type == "lvm" and "/" not in request.name:

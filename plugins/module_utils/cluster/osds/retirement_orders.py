@@ -56,7 +56,10 @@ class Order:
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
         if why:
-            raise RefusedError(f"{why}. Wait until the cluster has recovered, or use --force")
+            raise RefusedError(
+                f"{why}. Wait until the cluster has recovered, add the daemons that it lacks "
+                "(for an MDS: activeStandby), or use --force"
+            )
         ours = bool(self._request.get("noout"))
         self._put({**request, "epoch": self._checks.dump["epoch"], "noout": ours})
         self.set_noout()

@@ -3,6 +3,8 @@
 The run waits for these daemons, but other work continues.
 """
 
+from dataclasses import replace
+
 from orchestrator import planning
 from orchestrator.converge import Patience, converge
 from orchestrator.model.names import ClusterKey
@@ -59,3 +61,15 @@ def test_a_run_ends_when_the_osd_is_up() -> None:
 
     result = converge(key, the_world, Patience(seconds=10, sleep=boot))
     assert result.plan.converged
+
+
+def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
+    _, the_world, key = with_an_osd_that_boots()
+    facts = reconcile(key, the_world).facts
+    hosts = {
+        name: replace(host, daemons=tuple(replace(own, left_alone=True) for own in host.daemons))
+        for name, host in facts.hosts.items()
+    }
+    plan = planning.plan(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
+    (reason,) = (reason for reason in plan.blocked if reason.code == "OsdStarting")
+    assert reason.message.startswith("in maintenance")

@@ -57,7 +57,10 @@ FOREIGN = OsdLabel(id=4, uuid=facts.uuid(4), fsid=facts.OTHER)
         (
             {"type": "loop"},
             "LoopNotAllowed",
-            "set ceph_allow_loop_devices in the inventory to use loop devices",
+            (
+                "to use loop devices, set ceph_allow_loop_devices in the inventory, or the "
+                "operator's ROOK_CEPH_ALLOW_LOOP_DEVICES"
+            ),
         ),
         (
             {"multipath_member": True},
