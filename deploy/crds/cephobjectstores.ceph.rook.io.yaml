@@ -379,7 +379,7 @@ spec:
                     caBundleRef:
                       type: string
                       nullable: true
-                      description: The Secret with more certificate authorities for the gateways to trust.
+                      description: The Secret with the certificate authorities for the gateways to trust.
                     dashboardEnabled:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true

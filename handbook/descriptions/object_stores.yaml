@@ -19,7 +19,7 @@ kinds.object_stores.spec.ObjectStoreSpec:
 kinds.object_stores.spec.Gateway:
   additionalVolumeMounts: More volumes for the pods.
   annotations: Annotations for the pods.
-  caBundleRef: The Secret with more certificate authorities for the gateways to trust.
+  caBundleRef: The Secret with the certificate authorities for the gateways to trust.
   dashboardEnabled: Whether the dashboard gets access to the store.
   disableMultisiteSyncTraffic: Asks that these gateways do not replicate to other zones.
   externalRgwEndpoints: The gateways of a store in an external cluster.
