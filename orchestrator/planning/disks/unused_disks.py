@@ -82,8 +82,7 @@ def unlisted_osd_notices(
 ) -> Iterator[Reason]:
     """Report OSDs whose devices are not selected by the manifest. These OSDs keep running.
 
-    If the host is excluded from new OSDs, pass the reason in `excluded`. It is added to the
-    message.
+    If the host is excluded from new OSDs, pass the reason in `excluded`.
     """
     asked = {osd for one in decisions if one.asked_by for osd in one.osds}
     present = {osd for one in decisions for osd in one.osds}
@@ -94,5 +93,6 @@ def unlisted_osd_notices(
             f"{join_limited(names)}; they keep running, "
         )
         text += "for an OSD is never removed because it is not mentioned"
-        text += f". No new one is made here: {excluded}" if excluded else ""
+        if excluded:  # the manifest may well name the devices, as on a node that was just away
+            text = f"this host keeps {join_limited(names)}, but gets no new OSD: {excluded}"
         yield Reason(code="OsdNotInManifest", host=host.name, message=text)

@@ -229,10 +229,7 @@ def test_a_host_excluded_by_the_placement_gets_no_osd_and_keeps_existing_ones():
     assert lines(found, placement=AWAY, storage=ALL) == [
         [f"prepare osd on {SDC} on store-b: 10.0 GiB disk, matched by useAllDevices"]
     ]
-    kept = (
-        "the manifest does not ask for the devices of osd.0; they keep running, for an OSD is "
-        f"never removed because it is not mentioned. No new one is made here: {WHY}"
-    )
+    kept = f"this host keeps osd.0, but gets no new OSD: {WHY}"
     assert ("OsdNotInManifest", "store-a", kept) in messages(found, placement=AWAY, storage=ALL)
 
 
