@@ -1,5 +1,6 @@
 """Shared pools, own keys, Vault, Keystone and TLS options under the operator."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -11,7 +12,14 @@ from tests.laws.kubernetes import Kubernetes
 from tests.laws.stores import StoreCases, manifests, user
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
-GATEWAY = "deployment/rook-ceph-rgw-laws-a"
+
+
+def gateway_pod(platform):
+    """Given the Deployment, kubectl may choose the old pod, which takes a while to end."""
+    listed = platform.kubectl("get", "pods", "--selector=rook_object_store=laws", "--output=json")
+    pods = (pod["metadata"] for pod in json.loads(listed)["items"])
+    (name,) = (pod["name"] for pod in pods if "deletionTimestamp" not in pod)
+    return name
 
 
 class TestStores(StoreCases):
@@ -72,10 +80,10 @@ class TestStores(StoreCases):
         platform.delete(store[:-1])
 
     def file_of_gateway(self, platform, path):
-        return platform.kubectl("exec", GATEWAY, "--container=rgw", "--", "cat", path)
+        return platform.kubectl("exec", gateway_pod(platform), "--container=rgw", "--", "cat", path)
 
     def operations(self, platform):
-        return platform.kubectl("logs", GATEWAY, "--container=ops-log")
+        return platform.kubectl("logs", gateway_pod(platform), "--container=ops-log")
 
     def traces(self, platform):
         kinds = "deployments,events,configmaps,cephobjectstores,cephobjectstoreusers,cephclusters"
