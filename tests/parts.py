@@ -53,6 +53,7 @@ FILES = {
     "k8s-claims": _files("kubernetes", "claim_examples claims"),
     "k8s-csi": _files("kubernetes", "csi"),
     "k8s-encryption": _files("kubernetes", "encryption"),
+    "k8s-image": _files("kubernetes", "make_image"),
     "k8s-molecule": _files("kubernetes", "molecule"),
     "k8s-namespaces": _files("kubernetes", "other_namespace"),
     "k8s-plugin": _files("kubernetes", "plugin"),

@@ -6,6 +6,7 @@ in the image.
 
 import hashlib
 import re
+import shlex
 import shutil
 import sys
 import tempfile
@@ -44,14 +45,19 @@ def ensure() -> tuple[str, str]:
             shutil.copy(path, context / "wheels")
         image = f"{REPOSITORY}:{version(wheel.name)}"
         own = hashlib.sha256(wheel.read_bytes()).hexdigest()
-        contents = {"KUBECTL_IMAGE": _kubectl(), "WHEELS": wheels.name, "OWN": own}
-        packages = {"BASE_IMAGE": base, "CEPH_REPOSITORY": ""}
-        command = build_command(context, image, {**packages, **contents})
+        command = build_command(context, image, {**_local(base), "WHEELS": wheels.name, "OWN": own})
         podman.run(*command, timeout=1200)
         older = images.ensure_recipe(images.older_recipe())
         parts = {"CEPH_IMAGE": ceph, "PYTHON_IMAGE": older}
         podman.run(*build_command(context, CEPH, parts, STAND_IN), timeout=1200)
     return image, CEPH
+
+
+def make_variables() -> list[str]:
+    """Return the variables with which `make image` needs no registry of images."""
+    base = images.ensure_recipe(images.plain_recipe())
+    build = shlex.join(["env", f"CONTAINERS_CONF={podman.CONF}", "podman", *_build(_local(base))])
+    return [f"BUILD={build}", f"IMAGE_PYTHON={_python_of(base)}"]
 
 
 def ensure_older_ceph() -> str:
@@ -78,12 +84,25 @@ def build_command(
     context: Path, image: str, arguments: Mapping[str, str], recipe: Path = CONTAINERFILE
 ) -> list[str]:
     """Return the podman command that builds an image. It uses this machine's Debian mirror."""
+    return [*_build(arguments), "--file", str(recipe), "--tag", image, str(context)]
+
+
+def _build(arguments: Mapping[str, str]) -> list[str]:
     words = (f"--build-arg={name}={value}" for name, value in arguments.items())
     return [
-        *("build", "--quiet", "--layers", "--pull=never", "--network", "host"),
-        *(*podman.limits(), *words),
-        *("--file", str(recipe), "--tag", image, str(context)),
+        "build",
+        "--quiet",
+        "--layers",
+        "--pull=never",
+        "--network",
+        "host",
+        *podman.limits(),
+        *words,
     ]
+
+
+def _local(base: str) -> dict[str, str]:
+    return {"BASE_IMAGE": base, "CEPH_REPOSITORY": "", "KUBECTL_IMAGE": _kubectl()}
 
 
 def download_command(wheel: Path, python: str, target: Path) -> list[str]:
