@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+from dataclasses import replace
 from typing import TYPE_CHECKING, NoReturn
 
 import click
@@ -30,16 +31,26 @@ def status(target: options.Target, output: str) -> NoReturn:
     """Show how far the upgrade is, and what it waits for."""
     from orchestrator.cli import reading, stations
     from orchestrator.console import documents, plans, upgrades
+    from orchestrator.planning.upgrades.obstacles import pauses
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     plan, seen = station.plan()
     ending.exit_if_no_facts(station, seen)
+    if plan.upgrade is None:  # only the CephCluster's own obstacles can keep one from beginning
+        plan = replace(plan, blocked=tuple(one for one in plan.blocked if one.object is None))
     if output == "text":
         lines = (
             [*upgrades.progress_lines(plan.upgrade)]
             if plan.upgrade
             else ["no upgrade is in progress"]
         )
+        if all(reason.code != "UpgradePaused" for reason in plan.blocked):
+            facts = station.world.cache.facts.get(station.cluster.key)
+            ahead = pauses(station.cluster.annotations, facts.cluster if facts else None)
+            lines += [
+                f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
+                for before, remedy in ahead
+            ]
         lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
         click.echo("\n".join(lines))
     else:

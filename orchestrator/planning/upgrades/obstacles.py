@@ -9,21 +9,23 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import health_checks, mds_ranks
 
 
+def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[tuple[str, str]]:
+    """Yield for each pause the type of daemon before which it stops, and how to end it.
+
+    A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
+    `orchestrator upgrade pause`. A plain pause has the type "", and stops the whole upgrade.
+    """
+    if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
+        yield value if value in ORDER else "", f"remove the annotation {PAUSE_ANNOTATION}"
+    if cluster and (intent := (cluster.intents or {}).get(PAUSE_INTENT)) is not None:
+        yield str(intent.get("before") or ""), "run `orchestrator upgrade resume`"
+
+
 def pause_obstacles(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[Obstacle]:
-    """Yield an obstacle for each pause that stops the upgrade of this daemon type.
-
-    A pause comes from the annotation `ceph-orchestrator/pause-upgrade`, or from
-    `orchestrator upgrade pause`. A plain pause stops the whole upgrade. A pause can also
-    specify a daemon type, such as `osd`. Then the upgrade goes on until the OSDs are next.
-    """
-    asked = {}
-    if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
-        asked[f"remove the annotation {PAUSE_ANNOTATION}"] = value
-    if (intent := (cluster.intents or {}).get(PAUSE_INTENT)) is not None:
-        asked["run `orchestrator upgrade resume`"] = str(intent.get("before"))
-    for remedy, before in asked.items():
+    """Yield an obstacle for each pause that stops the upgrade of this daemon type."""
+    for before, remedy in pauses(annotations, cluster):
         if before not in ORDER[ORDER.index(kind) + 1 :]:
             text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"
             yield Obstacle(code="UpgradePaused", message=text, transient=False)

@@ -9,6 +9,11 @@ from orchestrator.stores import files
 from tests.fakes.commands import KEY, MANIFEST, home
 
 HOSTS = ("-f", "F", "-i", "I")
+USER_WITHOUT_STORE = """apiVersion: ceph.rook.io/v1
+kind: CephObjectStoreUser
+metadata: {name: alice, namespace: rook-ceph}
+spec: {store: missing}
+"""
 
 
 @pytest.fixture
@@ -56,3 +61,19 @@ def test_the_status_without_an_upgrade(built):
     assert built("upgrade", "status", *HOSTS).stdout == "no upgrade is in progress\n"
     document = json.loads(built("upgrade", "status", "-o", "json", *HOSTS).stdout)
     assert document == {"upgrade": None, "blocked": []}
+
+
+@pytest.mark.parametrize(("value", "before"), [("osd", "osd"), ('"true"', "daemon")])
+def test_the_status_shows_a_pause_that_lies_ahead(built, tmp_path, value, before):
+    (path := tmp_path / "paused.yaml").write_text(annotated(value))
+    result = built("upgrade", "status", "-f", str(path), "-i", "I")
+    assert result.exit_code == 0
+    assert f"upgrades pause before the next {before}; to end that, remove" in result.stdout
+
+
+def test_without_an_upgrade_a_blocked_resource_is_no_obstacle(built, tmp_path):
+    (path := tmp_path / "user.yaml").write_text(f"{MANIFEST}\n---\n{USER_WITHOUT_STORE}")
+    target = ("-f", str(path), "-i", "I")
+    assert "blocked" in built("plan", *target).stdout
+    result = built("upgrade", "status", *target)
+    assert (result.exit_code, result.stdout) == (0, "no upgrade is in progress\n")
