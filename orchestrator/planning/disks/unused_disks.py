@@ -87,12 +87,13 @@ def unlisted_osd_notices(
     asked = {osd for one in decisions if one.asked_by for osd in one.osds}
     present = {osd for one in decisions for osd in one.osds}
     names = [f"osd.{osd}" for osd in sorted(present - asked)]
-    if names:
+    if not names:
+        return
+    if excluded:  # the manifest may well name the devices, as on a node that was just away
+        text = f"this host keeps {join_limited(names)}, but gets no new OSD: {excluded}"
+    else:
         text = (
-            "the manifest does not ask for the devices of "
-            f"{join_limited(names)}; they keep running, "
+            f"the manifest does not ask for the devices of {join_limited(names)}; "
+            "they keep running, for an OSD is never removed because it is not mentioned"
         )
-        text += "for an OSD is never removed because it is not mentioned"
-        if excluded:  # the manifest may well name the devices, as on a node that was just away
-            text = f"this host keeps {join_limited(names)}, but gets no new OSD: {excluded}"
-        yield Reason(code="OsdNotInManifest", host=host.name, message=text)
+    yield Reason(code="OsdNotInManifest", host=host.name, message=text)
