@@ -247,7 +247,7 @@ def _store_obstacles(
         text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
         yield _impossible(claim, text)
     elif not usable[name]:
-        text = f"{names.subject(claim)} waits for its object store {name}"
+        text = stores.waiting_text(names.subject(claim), store, facts)
         yield Reason(code="BucketClaimWaits", message=text, transient=True)
 
 

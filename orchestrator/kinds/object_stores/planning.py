@@ -18,7 +18,7 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import ROOT
 from orchestrator.model.facts import Facts
-from orchestrator.model.objects import Objects
+from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, about
 
 KIND = "CephObjectStore"
@@ -68,6 +68,14 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
         if is_external(store.spec) and not store.deleting
     }
     return elsewhere | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
+
+
+def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> str:
+    """Say what a user or a claim waits for. An external store is Ready without its Secret."""
+    lacks = external.plan(store, facts).notices if is_external(store.spec) else ()
+    return "; ".join(
+        (f"{subject} waits for its object store {store.key.name}", *(one.message for one in lacks))
+    )
 
 
 def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:

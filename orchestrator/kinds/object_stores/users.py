@@ -205,7 +205,7 @@ def _blocking_reasons(
         text += "unknown; bring the gateway's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
     elif not usable[spec.store]:
-        text = f"{user} waits for its object store {spec.store}"
+        text = planning.waiting_text(user, store, facts)
         yield Reason(code="ObjectUserWaits", message=text, transient=True)
     else:
         for text in user_namespaces.obstacles(child, store, wanted, facts):

@@ -102,3 +102,9 @@ def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untri
     for spec, usable in ((old, True), (new, False)):
         wanted = Objects(cluster=cluster(), children=(child(spec),))
         assert planning.usability_by_store(wanted, seen) == {"my-store": usable}
+
+
+def test_who_waits_for_an_external_store_learns_which_secret_it_lacks():
+    store = child(with_gateway(externalRgwEndpoints=({"ip": "::1"},)))
+    seen = replace(pods(), cluster=replace(pods().cluster, made={}))
+    assert "Secret rgw-admin-ops-user" in planning.waiting_text("user alice", store, seen)
