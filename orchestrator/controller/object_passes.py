@@ -32,6 +32,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
 from orchestrator.model.spec import CephCluster
+from orchestrator.model.subjects import Subject
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
 from orchestrator.reconcile import Result
@@ -245,16 +246,17 @@ class ObjectPasses:
             due = _plan_step(cluster, plans, free, facts)
             self._show(managed, wanted, facts, plans, due, ran=(step, outcome))
             upgraded = before and before != facts.upgrade
-            if not failures and (upgraded or _is_new_work(due, step)):
+            tried = {change.subject for change in step.changes}
+            if not failures and (upgraded or _is_new_work(due, tried)):
                 self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
-            untried = _with_only_new_work(own, step)
-        profiles = self._profiles(valid)
+            untried = {key for key, left in own.items() if _is_new_work(left, tried)}
+        profiles, told = self._profiles(valid), states.told_to_owners(failures, own.values())
         phases = {
             self._write_profile_and_status(
                 one,
                 profiles,
-                states.compute_after_run(one.kind, one.child, own[one.child.key], facts, failures),
+                states.compute_after_run(one.kind, one.child, own[one.child.key], facts, told),
             )
             for one in sorted(valid, key=lambda one: one.ready)  # somebody waits for the first
             if one.child.key not in untried
@@ -523,24 +525,13 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
-def _is_new_work(due: ObjectStep | None, done: ObjectStep) -> bool:
-    """Return whether the next step (`due`) and the last step (`done`) change different things.
+def _is_new_work(due: ObjectStep | ObjectPlan | None, tried: set[Subject]) -> bool:
+    """Return whether something is due, and the last run has tried none of it.
 
-    For example, `done` created a bucket, and `due` creates a notification: the result is
-    True. The result is False if any item appears in both steps, or if `due` is None.
+    For example, the run created a bucket, and now its notification is due. The failures of
+    that run say nothing about such work.
     """
-    subjects = {one.subject for one in done.changes}
-    return due is not None and subjects.isdisjoint(one.subject for one in due.changes)
-
-
-def _with_only_new_work(plans: Mapping[ObjectKey, ObjectPlan], done: ObjectStep) -> set[ObjectKey]:
-    """Return the resources that need one more run. The failures of `done` are not theirs."""
-    tried = {change.subject for change in done.changes}
-    return {
-        key
-        for key, plan in plans.items()
-        if plan.changes and tried.isdisjoint(change.subject for change in plan.changes)
-    }
+    return bool(due and due.changes and tried.isdisjoint(one.subject for one in due.changes))
 
 
 def _plan_step(

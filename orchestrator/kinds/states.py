@@ -166,8 +166,24 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
     return "; ".join(reason.message for reason in dict.fromkeys(reasons))
 
 
+def told_to_owners(failures: Sequence[Failure], plans: Iterable[ObjectPlan]) -> list[Failure]:
+    """Keep the errors that a resource reports itself from the others, who may be other tenants."""
+    owned = {one for left in plans if left.changes and not left.blocked for one in _subjects(left)}
+    text = "the run has failed at another resource, whose status says why; it is tried again"
+    return [
+        replace(failure, message=text)
+        if failure.causes and all(cause.object in owned for cause in failure.causes)
+        else failure
+        for failure in failures
+    ]
+
+
+def _subjects(left: ObjectPlan) -> set[str]:
+    return {*left.checked, *(one for change in left.changes for one in change.subject.lineage)}
+
+
 def _own_causes(left: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
-    subjects = {*left.checked, *(one for change in left.changes for one in change.subject.lineage)}
+    subjects = _subjects(left)
     return [cause for cause in causes_of(failures) if cause.object in subjects]
 
 

@@ -30,8 +30,9 @@ def failed(*causes, message="the text of the whole run"):
 
 def judged(name, found, failures=()):
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
-    left = planning.by_object(planning.plan_each_kind(wanted, found), wanted)[child(name).key]
-    return states.compute_after_run(BLOCK_POOL, child(name), left, found, failures)
+    left = planning.by_object(planning.plan_each_kind(wanted, found), wanted)
+    told = states.told_to_owners(failures, left.values())
+    return states.compute_after_run(BLOCK_POOL, child(name), left[child(name).key], found, told)
 
 
 def test_an_object_is_ready_although_another_one_failed():
@@ -62,6 +63,13 @@ def test_each_object_gets_its_own_failure_or_else_that_of_the_whole_run():
     assert judged("other", room(), both).message == "pool other: a; b"
     assert judged("other", room(), failed(message="no mon answers")).message == "no mon answers"
     assert "create pool other is still needed" in judged("other", room()).message
+
+
+def test_nobody_reads_the_error_of_another_object_and_no_error_is_lost():
+    others = failed(Cause("pool images", "Failed", "no"))
+    assert "failed at another resource" in judged("other", room(), others).message
+    nobodys = failed(Cause("pool .mgr", "Failed", "no"))
+    assert judged("other", room(), nobodys).message == "the text of the whole run"
 
 
 def test_a_status_is_only_changed_by_another_state():
