@@ -39,7 +39,7 @@ def manifest(site: Site, *kinds: str, mon_timeout: str = "1h", disks: int = 1) -
     spec["cephConfig"]["global"] |= OPTIONS
     # An OSD that was cut off may report its peers as failed, and never take that back. The leader
     # shows such a report as SLOW_OPS until it is stale, which usually takes ten minutes.
-    spec["cephConfig"].setdefault("mon", {})["osd_heartbeat_stale"] = "60"
+    spec["cephConfig"].setdefault("mon", {})["osd_heartbeat_stale"] = "180"
     spec["healthCheck"]["daemonHealth"] = {"mon": {"timeout": mon_timeout}}
     del spec["storage"]["devices"][disks:]
     others = (one for one in yaml.safe_load_all(use.RESOURCES.read_text()) if one["kind"] in kinds)
