@@ -102,37 +102,14 @@ def resume(target: options.Target) -> None:
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
-    from orchestrator import reconcile
-    from orchestrator.ansible.arguments.variables import Variables
-    from orchestrator.cli import reading, stations
-    from orchestrator.model.facts import DaemonType
+    from orchestrator.cli import mon_errands, reading, stations
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    with station.interruption.noticed():
-        facts, seen = reconcile.get_or_gather_facts(
-            station.cluster.key, station.world, station.cluster
-        )
-        ending.exit_if_no_facts(station, seen)
-        cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
-        hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
-        if cluster is None or not hosts:
-            ending.print_to_stderr(
-                "Error: the pause is stored in the mons, and they do not answer; try again, or "
-                f"use the annotation {PAUSE_ANNOTATION}"
-            )
-            sys.exit(ending.BLOCKED)
-        extra = {
-            "ceph_targets": "ceph_targets",
-            "ceph_admin_host": str(hosts[0]),
-            "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
-            "upgrade_paused": paused,
-            "upgrade_pause_before": before,
-        }
-        run = Variables(
-            playbook="upgrade_pause.yml", targets=(hosts[0],), hosts={hosts[0]: {}}, extra=extra
-        )
-        outcome = station.world.ansible.apply(run)
-    if not outcome.ok:
-        ending.print_to_stderr(ending.failure_text(outcome))
-        sys.exit(ending.FAILED)
+    mon_errands.run_or_exit(
+        station,
+        "upgrade_pause.yml",
+        {"upgrade_paused": paused, "upgrade_pause_before": before},
+        without_quorum="the pause is stored in the mons, and they do not answer; try again, or "
+        f"use the annotation {PAUSE_ANNOTATION}",
+    )
     return station.cluster

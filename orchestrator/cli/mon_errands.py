@@ -1,0 +1,39 @@
+"""Runs a short playbook on the host of one mon in quorum, without the cluster's lock."""
+
+import sys
+from collections.abc import Mapping
+
+from orchestrator import app, reconcile
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.cli import ending
+from orchestrator.model.facts import DaemonType
+
+
+def run_or_exit(
+    station: app.Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
+) -> None:
+    """`without_quorum` is the error for the user if no such mon answers."""
+    with station.interruption.noticed():
+        facts, seen = reconcile.get_or_gather_facts(
+            station.cluster.key, station.world, station.cluster
+        )
+        ending.exit_if_no_facts(station, seen)
+        cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
+        hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
+        if cluster is None or not hosts:
+            ending.print_to_stderr(f"Error: {without_quorum}")
+            sys.exit(ending.BLOCKED)
+        where = {
+            "ceph_targets": "ceph_targets",
+            "ceph_admin_host": str(hosts[0]),
+            "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
+        }
+        run = Variables(
+            playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
+        )
+        outcome = station.world.ansible.apply(run)
+    if outcome.canceled:
+        sys.exit(ending.INTERRUPTED + station.interruption.number)
+    if not outcome.ok:
+        ending.print_to_stderr(ending.failure_text(outcome))
+        sys.exit(ending.FAILED)
