@@ -203,10 +203,11 @@ def _identify_new_cluster(
     silent = tuple(host for host in mon_hosts if not host.reachable)
     if silent:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in silent))
-    if facts.identity and facts.identity.established:
+    where = next(_osds_of(facts, claims[0].fsid), "") if claims else ""
+    if facts.identity and facts.identity.established and (facts.platform.has_secrets or not where):
         lost = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
         return Unknown(reasons=(lost(facts.identity.fsid),))
-    if claims and (where := next(_osds_of(facts, claims[0].fsid), "")):
+    if where:
         return Unknown(reasons=(_osds_without_mons_reason(claims[0].fsid, where),))
     if claims and not begun:
         return Unknown(reasons=(_orphaned_fsid_reason(claims[0]),))
@@ -269,8 +270,9 @@ def _osds_without_mons_reason(fsid: Fsid, where: str) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"cluster {fsid} had mons in quorum, as it has OSDs ({where}), yet no host holds "
-        "one of these mons. Bring them back, or add their hosts to the inventory; new mons would "
-        "have other keys, and its data would be lost",
+        "one of these mons. Bring them back, or add their hosts to the inventory. If they are "
+        "lost, the data is still on the OSDs, from which the mons' store can be rebuilt. Stop no "
+        "encrypted OSD: only the mons or a backup can open it again",
     )
 
 

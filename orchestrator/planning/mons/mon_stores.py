@@ -97,7 +97,8 @@ def store_problem_reasons(facts: Facts) -> Iterator[Reason]:
         if not mon.problem or mon.id in quorum or _needs_recreation(facts, mon):
             continue
         if mon.store:
-            text = f"{mon.name} cannot start: {mon.problem}. All other work continues"
+            text = f"{mon.name} cannot start: {mon.problem}"
+            text += ". All other work continues" if quorum else ""
             yield Reason(code="MonStoreUnusable", host=host.name, message=text)
         else:
             text = f"{mon.name} does not answer yet: {mon.problem}"

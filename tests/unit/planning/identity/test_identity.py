@@ -156,6 +156,15 @@ def test_a_cluster_with_osds_gets_no_new_mons(host, begun):
     assert "it has OSDs (osd.3 on store-b), yet no host holds" in message(found)
 
 
+def test_lost_mons_beside_osds_are_not_called_lost_data():
+    found = facts.changed(
+        EMPTY, holding("store-b", OSD), identity=replace(STORED, established=True)
+    )
+
+    assert "the data is still on the OSDs" in message(found)
+    assert "new-cluster-despite" not in message(found)
+
+
 def test_osds_of_others_do_not_prevent_a_creation():
     theirs = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
     unfinished = facts.disk("sdc", osd=OsdLabel(id=OsdId(-1), uuid="u", fsid=facts.OURS))

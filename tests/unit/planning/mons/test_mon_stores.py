@@ -145,3 +145,8 @@ def test_no_data_is_moved_if_the_others_are_no_majority():
 
     assert ("remove", "mon.c", "store-c") not in lines(plan)
     assert ("MonStoreUnusable", "store-c") in codes(plan)
+
+
+def test_without_a_quorum_no_other_work_is_promised():
+    said = {reason.code: reason.message for reason in planning.plan(SPEC, seen(FULL, None)).blocked}
+    assert said["MonStoreUnusable"].endswith("MB are free)")
