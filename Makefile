@@ -13,9 +13,9 @@ IMAGE_PYTHON ?= 3.11
 # Debian packages for the lab and the tools.
 PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
   python3 python3-venv runc
-# More packages for the tests: tools for volumes, and a browser for the report's page.
+# More packages for the tests: tools for volumes and backups, and a browser for the report's page.
 VOLUME_PACKAGES := cryptsetup-bin e2fsprogs
-TEST_PACKAGES := $(VOLUME_PACKAGES) chromium
+TEST_PACKAGES := $(VOLUME_PACKAGES) age chromium
 # A KMIP server for the long tests.
 LONG_TEST_PACKAGES := python3-pykmip python3-keystone
 # More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
@@ -94,7 +94,7 @@ test: ## run all checks except test-long: linters, unit tests and real clusters
 
 test-fast: venv ## run the quick linters, and the tests that need no hosts, except tests/integration
 	@$(TOGETHER) --keep-going $(QUICK_LINTERS)
-	@$(MAKE) packages PACKAGES='$(VOLUME_PACKAGES)'
+	@$(MAKE) packages PACKAGES='$(VOLUME_PACKAGES) age'
 	$(WITHOUT_HOSTS) --ignore tests/integration
 
 test-without-hosts:

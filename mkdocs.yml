@@ -84,6 +84,7 @@ nav:
       - Rotating keys: keys.md
       - Adoption: adoption.md
       - Failures and backups: reliability.md
+      - Backups of keys and options: backups.md
       - Security: security.md
       - Troubleshooting: troubleshooting.md
   - Kubernetes:

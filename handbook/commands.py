@@ -72,10 +72,10 @@ def _link_passwords(section: str) -> str:
 def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:
     """Yield each command with its full name, such as `osd remove`."""
     for name, command in sorted(group.commands.items()):
+        if not isinstance(command, click.Group) or command.invoke_without_command:
+            yield f"{prefix}{name}", command
         if isinstance(command, click.Group):
             yield from _leaves(command, f"{prefix}{name} ")
-        else:
-            yield f"{prefix}{name}", command
 
 
 def _command(command: click.Command, name: str, parent: click.Context) -> str:

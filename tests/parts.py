@@ -33,6 +33,7 @@ FILES = {
     "stretch": _files("e2e", "stretch wide_restarts"),
     "upgrades": _files("e2e", "packages upgrades"),
     "watch": _files("e2e", "watch"),
+    "backups": _files("e2e/small", "backups"),
     "buckets": _files("e2e/small", "buckets notifications repeated_commands"),
     "mirroring": _files("e2e/small", "mirror_daemons mirroring mirroring_faults"),
     "nfs": _files("e2e/small", "nfs"),

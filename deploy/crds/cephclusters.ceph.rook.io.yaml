@@ -4411,6 +4411,10 @@ spec:
                       nullable: true
                       description: One count for each type of daemon. Without a quorum, the last counts
                         stay.
+                    lastBackup:
+                      type: string
+                      nullable: true
+                      description: When `orchestrator backup` last saved the cluster.
                     requests:
                       type: array
                       items:

@@ -123,6 +123,7 @@ model.crd.status.Mon:
 
 model.crd.status.Overview:
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.
+  lastBackup: When `orchestrator backup` last saved the cluster.
   requests: The open requests to take OSDs or hosts out of service.
   silentHosts: The hosts that did not answer the last look.
 

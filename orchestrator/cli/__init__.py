@@ -16,6 +16,7 @@ import click
 from orchestrator import __version__
 from orchestrator.cli import (
     adopt,
+    backup,
     credentials,
     delete,
     devices,
@@ -63,6 +64,7 @@ for command in (
     credentials.credentials,
     status.status,
     upgrade.upgrade,
+    backup.backup,
     report.report,
     operator.operator,
     discover.discover,

@@ -29,8 +29,8 @@ class Group(click.Group):
 def _warnings(
     parent: click.Context, command: click.Command | None, words: list[str]
 ) -> Iterator[str]:
-    while isinstance(command, click.Group) and words:
-        command, words = command.commands.get(words[0]), words[1:]
+    while isinstance(command, click.Group) and words and words[0] in command.commands:
+        command, words = command.commands[words[0]], words[1:]
     if command is None:
         return
     parser = command.make_parser(click.Context(command, parent, resilient_parsing=True))

@@ -48,6 +48,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
         *_services(ceph, status),
         *_capacity(ceph),
+        *_last_backup(status.get(overview.FIELD) or {}),
         *_health_check_rows(ceph),
         *_replication_rows(status),
         *_conditions(status),
@@ -136,6 +137,11 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         used, total = (capacity.get(name, 0) / 1024**3 for name in ("bytesUsed", "bytesTotal"))
         age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_silent(ceph))
         yield "capacity", f"{used:.1f} of {total:.1f} GiB used{age}"
+
+
+def _last_backup(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if made := seen.get("lastBackup"):
+        yield "last backup", f"{made}{_as_of(made, outdated=True)}"
 
 
 def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

@@ -39,7 +39,7 @@ from orchestrator.planning.mons import mon_claims, mon_failover, mon_places, mon
 from orchestrator.planning.mons.mon_places import electing
 from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
-from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds
+from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds, passphrases
 from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.retirement import in_service, retirement_plan
@@ -312,6 +312,7 @@ def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterat
     yield from takeover.notices(context, facts)
     yield from mgrs.notices(context)
     yield from leftover_keys.notices(facts)
+    yield from passphrases.notices(facts)
     yield from config.notices(context)
     yield from resources.notices(context.spec)
     yield from osd_updates.Updates(context=after_mgr_steps).notices

@@ -10,7 +10,16 @@ from orchestrator.ansible.arguments.variables import TARGETS_OF
 from orchestrator.planning.joined_steps import ORDER
 from tests.contract.paths import ROOT
 
-WITHOUT_A_STEP = {"credentials", "upgrade_pause", "facts", "lock", "services", "unlock", "version"}
+WITHOUT_A_STEP = {
+    "backup",
+    "credentials",
+    "upgrade_pause",
+    "facts",
+    "lock",
+    "services",
+    "unlock",
+    "version",
+}
 STEPS = sorted({path.stem for path in (ROOT / "playbooks").glob("*.yml")} - WITHOUT_A_STEP)
 
 

@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from itertools import takewhile
 from pathlib import Path
 
 import click
@@ -58,8 +59,9 @@ def test_options_of_the_orchestrator_exist(command: Command) -> None:
     This includes the commands that are meant for the reader's own hosts.
     """
     words = shlex.split(command.text.partition(" | ")[0])[1:]
-    verb = next((word for word in words if not word.startswith("-")), "")
-    parser: click.Command = cli.commands[verb] if verb else cli
+    parser: click.Command = cli
+    for word in takewhile(lambda word: not word.startswith("-"), words):
+        parser = parser.commands[word] if isinstance(parser, click.Group) else parser
     context = click.Context(parser, **cli.context_settings)
     known = {option for one in parser.get_params(context) for option in one.opts}
     assert {word for word in words if word.startswith("-")} <= known

@@ -158,6 +158,7 @@ class Request(Section):
 
 class Overview(Section):
     daemons: tuple[DaemonCount, ...] = ()
+    last_backup: str = ""
     requests: tuple[Request, ...] = ()
     silent_hosts: tuple[str, ...] = ()
 

@@ -9,6 +9,7 @@ from typing import Any
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.mons import last_backup
 from orchestrator.model.objects import Objects
 from orchestrator.model.spec import CephClusterSpec
 
@@ -81,6 +82,8 @@ def after_look(
     overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in silent]}
     if facts.cluster and facts.cluster.intents is not None:
         overview["requests"] = list(_open_requests(facts))
+        if made := last_backup.made(facts.cluster):
+            overview["lastBackup"] = made
     return with_counts({**status, FIELD: overview}, facts, wanted, stamp)
 
 

@@ -137,6 +137,13 @@ class CephClient:
             raise answer
         return answer
 
+    def read_bytes(self, prefix: str, **arguments: Any) -> bytes:  # noqa: ANN401 - as in `command`
+        """Return the mons' answer as `ceph … -o FILE` would write it, such as a binary map."""
+        (answer,) = self._exchange([(prefix, {**arguments, "format": "plain"})])
+        if isinstance(answer, CephError):
+            raise _prefix_error(prefix, answer)
+        return answer
+
     def together(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> list[Any]:
         """Send `commands` concurrently. Return an answer or a CephError for each command.
 
@@ -163,7 +170,9 @@ class CephClient:
         except child.ChildGoneError as error:
             raise CephError(errno.EPIPE, f"librados failed: {error}") from error
 
-    def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
+    def _exchange(
+        self, commands: Sequence[tuple[str, Mapping[str, Any]]]
+    ) -> list[bytes | CephError]:
         if self._awaits_late_answer:  # librados crashes when the mgr's answer arrives after all
             self.reconnect()
         if not self._child:
@@ -173,12 +182,14 @@ class CephClient:
             self._child.channel.send(
                 [_encode_command(prefix, **given) for prefix, given in commands]
             )
-            answers = self._receive_answer()
+            return list(self._receive_answer())
         except child.ChildGoneError as error:
             raise CephError(errno.EPIPE, f"{names}: {error}") from error
         except CephError as error:
             raise _prefix_error(names, error) from error
-        for (prefix, given), answer in zip(commands, answers):
+
+    def _send_batch(self, commands: Sequence[tuple[str, Mapping[str, Any]]]) -> Iterator[Any]:
+        for (prefix, given), answer in zip(commands, self._exchange(commands)):
             if not isinstance(answer, CephError):
                 yield decode_output(answer)
             else:

@@ -88,7 +88,8 @@ def commands(group, words=()):
 def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words, command):
     write("other/inner/bad.yaml", pool("bad", "many"))
     needs_argument = any(isinstance(one, click.Argument) and one.required for one in command.params)
-    argument = ["CephClient/app" if words == ("credentials",) else "1"] if needs_argument else []
+    special = {"credentials": ["CephClient/app"], "verify": ["I", "--identity", "I"]}
+    argument = special.get(words[-1], ["1"]) if needs_argument else []
     hosts = [] if words == ("report",) else ["-i", "I"]
 
     result = orchestrator(*words, *argument, "-R", "-f", "other", "-f", "ceph", *hosts)

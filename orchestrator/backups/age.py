@@ -1,0 +1,63 @@
+"""Checks public keys, and decrypts with the program `age`. What it opens stays in memory."""
+
+import re
+import subprocess
+from pathlib import Path
+
+from orchestrator.backups import BackupError
+
+_PUBLIC = re.compile(r"(age1[0-9a-z]{58,}|ssh-(?:ed25519|rsa) [A-Za-z0-9+/]+=*)(?:\s.*)?")
+_PRIVATE = ("AGE-SECRET-KEY-", "PRIVATE KEY")
+
+
+def recipients(text: str, source: str) -> list[str]:
+    """Return the public keys in the lines of a text. An error shows no line: it may be a secret."""
+    if any(mark in text for mark in _PRIVATE):
+        remedy = "give the public one: what `age-keygen -y FILE` prints, or SSH's .pub file"
+        raise BackupError(f"{source} is a private key; {remedy}")
+    keys = []
+    for number, line in enumerate(map(str.strip, text.splitlines()), 1):
+        if found := _PUBLIC.fullmatch(line):
+            keys.append(found[1])
+        elif line and not line.startswith("#"):
+            forms = "age1…, ssh-ed25519 … or ssh-rsa …"
+            raise BackupError(f"line {number} of {source} is not a whole public key: {forms}")
+    if not keys:
+        raise BackupError(f"{source} has no public key")
+    return keys
+
+
+def new_key() -> tuple[bytes, str]:
+    """Return a private key and its public key."""
+    private = _run("age-keygen")
+    return private, _run("age-keygen", "-y", given=private).decode().strip()
+
+
+def decrypt(file: Path, identity: Path | bytes) -> bytes:
+    """Open a file with a private key, or with the file of one. age asks for its passphrase."""
+    words = ("age", "--decrypt", "--identity")
+    if isinstance(identity, bytes):
+        return _run(*words, "-", str(file.absolute()), given=identity)
+    return _run(*words, str(identity), str(file.absolute()))
+
+
+def _run(*words: str, given: bytes | None = None) -> bytes:
+    try:
+        # Open descriptors stay open for `--identity <(pass show ceph)`.
+        done = subprocess.run(words, input=given, capture_output=True, check=False, close_fds=False)
+    except FileNotFoundError:
+        raise BackupError(f"{words[0]} is not on this machine; install the package age") from None
+    if done.returncode:
+        raise BackupError(_explain(done.stderr.decode("utf-8", "replace")))
+    return done.stdout
+
+
+def _explain(said: str) -> str:
+    """The words of age are not shown: they quote the file, which may be a key given by mistake."""
+    if "no identity matched" in said:
+        return "it was encrypted for other keys than that of --identity"
+    if "passphrase" in said or "password" in said:
+        return "the passphrase of --identity is wrong, or there is no terminal to ask for it"
+    if "error: reading " in said:
+        return "--identity is not a private key of age or SSH"
+    return "it is damaged, or is no file of age"

@@ -1,0 +1,98 @@
+"""Reads a decrypted backup, and finds what it lacks compared with a newer one."""
+
+import base64
+import io
+import json
+import tarfile
+import zlib
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.backups import BackupError
+
+FORMAT = 1
+_FOR_CEPH = ("keyring", "mon.keyring", "monmap", "crushmap")
+_OPTIONS, _PASSPHRASES = "config/", "dm-crypt/osd/"
+_EVER_CHANGING = (
+    "ceph-orchestrator/intents/backup/",
+    "device/",
+    "mgr/crash/",
+    "mgr/dashboard/jwt_token_block_list",
+    "mgr/devicehealth/",
+    "mgr/insights/",
+    "mgr/progress/",
+    "mgr/telemetry/",
+)
+"""Config-keys that tell of the past. A backup with old values of them is still enough."""
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Item:
+    """A thing that a backup can bring back, such as the user client.app."""
+
+    kind: str
+    name: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Backup:
+    """`items` has the secrets of the cluster."""
+
+    fsid: str
+    made: str
+    items: Mapping[Item, object] = field(repr=False)
+
+
+def read(archive: bytes) -> Backup:
+    try:
+        with tarfile.open(fileobj=io.BytesIO(archive), mode="r:gz") as tar:
+            files = {one.name: file.read() for one in tar if (file := tar.extractfile(one))}
+        summary = json.loads(files["backup.json"])
+        if summary["format"] != FORMAT:
+            raise BackupError(f"it has the format {summary['format']}; use a newer orchestrator")
+        if missing := [name for name in _FOR_CEPH if not files.get(name)]:
+            raise BackupError(f"it lacks {', '.join(missing)}")
+        return Backup(fsid=summary["fsid"], made=summary["made"], items=dict(_items(files)))
+    except (tarfile.TarError, zlib.error, EOFError, OSError, LookupError, TypeError, ValueError):
+        raise BackupError("it opens, but is not a whole backup of a cluster") from None
+
+
+def differences(old: Backup, new: Backup) -> dict[Item, str]:
+    """Say of each item that differs whether it is new, changed or removed."""
+    return {
+        item: "new" if item not in old.items else "changed" if item in new.items else "removed"
+        for item in sorted({*old.items, *new.items})
+        if old.items.get(item) != new.items.get(item)
+    }
+
+
+def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
+    """The maps of OSDs and CRUSH are no items: the OSDs always have the newest ones."""
+    parsed = {name: json.loads(text) for name, text in files.items() if name.endswith(".json")}
+    yield Item("user", "mon."), files["mon.keyring"]
+    for user in parsed["users.json"]["auth_dump"]:
+        yield Item("user", user["entity"]), (user["key"], user.get("pending_key"), user["caps"])
+    for mon in parsed["mons.json"]["mons"]:
+        yield Item("mon", mon["name"]), (mon["public_addrs"], mon.get("crush_location"))
+    for filesystem in parsed["filesystems.json"]["filesystems"]:
+        mds = filesystem["mdsmap"]
+        shape = filesystem["id"], mds["metadata_pool"], mds["data_pools"], mds["max_mds"]
+        yield Item("filesystem", mds["fs_name"]), shape
+    for module in parsed["modules.json"]:
+        yield Item("module", module), True
+    yield from _config_keys(parsed)
+
+
+def _config_keys(parsed: Mapping[str, Any]) -> Iterator[tuple[Item, object]]:
+    osds = {osd["uuid"]: f"osd.{osd['osd']}" for osd in parsed["osds.json"]["osds"]}
+    binaries = {
+        key: base64.b64decode(text) for key, text in parsed["config-keys.base64.json"].items()
+    }
+    for key, value in (parsed["config-keys.json"] | binaries).items():
+        if osd := osds.get(key.removeprefix(_PASSPHRASES).removesuffix("/luks")):
+            yield Item("passphrase", osd), value
+        elif key.startswith(_OPTIONS):
+            yield Item("option", key.removeprefix(_OPTIONS)), value
+        elif not key.startswith(_EVER_CHANGING):
+            yield Item("config-key", key), value

@@ -1,0 +1,82 @@
+"""Reads what only the mons know, and encrypts it before it leaves the host."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_backup_info
+short_description: Read an encrypted backup of the mons' keys, options and maps
+version_added: 0.2.0
+description:
+  - Reads users, options, config-keys and maps. It changes nothing in the cluster.
+  - They are packed with tar and gzip, and encrypted on the host with C(age).
+extends_documentation_fragment: [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.reading]
+requirements: [age]
+options:
+  recipients:
+    description: Public keys of age or SSH. Each of their private keys opens the backup.
+    type: list
+    elements: str
+    required: true
+  dest:
+    description:
+      - A new file on the machine that runs Ansible. It gets the backup, except in check mode.
+    type: str
+    default: ""
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Save a backup that my SSH key opens
+  ceph_orchestrator.ceph.ceph_backup_info:
+    recipients: ["{{ lookup('ansible.builtin.file', '~/.ssh/id_ed25519.pub') }}"]
+    dest: /srv/backups/ceph.age
+"""
+
+RETURN = r"""
+archive:
+  description: The encrypted backup, as text.
+  returned: without O(dest)
+  type: str
+  sample: "-----BEGIN AGE ENCRYPTED FILE-----"
+summary:
+  description: Its format, cluster and time, and the uuids of the OSDs whose passphrases it has.
+  returned: success
+  type: dict
+  sample: {format: 1, fsid: "…", made: "2026-01-01T12:00:00Z", encryptedOsds: []}
+"""
+
+
+import errno
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.ceph.ceph_client import CephError
+from ..module_utils.cluster import backup_archive, cluster
+from ..module_utils.common.managed_file import HostError
+
+
+def _read(module: AnsibleModule) -> dict[str, Any]:
+    with cluster.connect(module.params) as client:
+        files, summary = backup_archive.collect(client)
+    try:
+        archive = backup_archive.encrypt(backup_archive.pack(files), module.params["recipients"])
+    except HostError as error:
+        raise CephError(errno.EIO, str(error)) from error
+    return {"changed": False, "archive": archive, "summary": summary}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "recipients": {"type": "list", "elements": "str", "required": True},
+            "dest": {"type": "str", "default": ""},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _read)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,105 @@
+"""A backup of a real cluster: opened with age and tar alone, and put back with Ceph's commands."""
+
+import base64
+import json
+import os
+import shlex
+from pathlib import Path
+
+import pytest
+
+from tests.e2e.site import BIN, call, checked
+
+BINARY = "test/not-ascii"
+DISK_KEY = "c2Vzb3JpZ2h0c2VjcmV0"
+
+
+def verify(cluster, file):
+    target = ("-f", str(cluster.write_manifest()), "-i", str(cluster.inventory))
+    words = ("backup", "verify", str(file), "--identity", str(file.with_name("key")), *target)
+    state = {**os.environ, "XDG_STATE_HOME": str(cluster.state)}
+    return call([str(BIN / "orchestrator"), *words], env=state)
+
+
+def save(cluster, file):
+    return cluster.orchestrator("backup", "-o", str(file), "-r", str(file.with_name("key.pub")))
+
+
+@pytest.fixture(scope="module")
+def file(east, tmp_path_factory):
+    """A backup. Its name would be a template for Ansible."""
+    file = tmp_path_factory.mktemp("backup") / "east {{ 1 }}.age"
+    checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(file.with_name("key"))]))
+    luks = f"dm-crypt/osd/{east.ceph('osd', 'dump')['osds'][0]['uuid']}/luks"
+    east.ssh("apt-get update -qq -o Acquire::Check-Valid-Until=false; apt-get install -qq age")
+    east.ssh(
+        "set -e; ceph auth get-or-create client.saved mon 'allow r' -o /root/saved.keyring;"
+        f"printf '\\377\\0a' | ceph config-key set {BINARY} -i -;"
+        f"ceph config-key set {luks} {DISK_KEY}"
+    )
+    checked(save(east, file))
+    unpack = 'age --decrypt --identity key "$0" | tar -xz'
+    checked(call(["bash", "-o", "pipefail", "-c", unpack, file.name], cwd=file.parent))
+    yield file
+    east.ssh(f"ceph auth rm client.saved; ceph config-key rm {BINARY}; ceph config-key rm {luks}")
+
+
+def piped(file: Path, command: str) -> str:
+    return (
+        f"echo {shlex.quote(base64.b64encode(file.read_bytes()).decode())} | base64 -d | {command}"
+    )
+
+
+def test_a_client_gets_its_old_key_back_from_a_backup(east, file):
+    east.ssh("ceph auth rm client.saved")
+    outdated = verify(east, file)
+    assert outdated.code == 10, outdated.text
+    assert "removed  user client.saved" in outdated.out
+    east.ssh(piped(file.with_name("keyring"), "ceph auth import -i -"))
+    fsid = east.ssh("ceph --id saved --keyring /root/saved.keyring fsid").strip()
+    said = checked(verify(east, file))
+    assert f"cluster {fsid}" in said
+    assert "1 passphrase" in said
+
+
+def test_maps_and_binary_values_are_whole(east, file):
+    binaries = json.loads(file.with_name("config-keys.base64.json").read_text())
+    assert base64.b64decode(binaries[BINARY]) == b"\xff\0a"
+    for name, reader, words in (
+        ("monmap", "monmaptool --print", east.address),
+        ("crushmap", "crushtool -d", "device 0 osd.0"),
+        ("mon.keyring", "ceph --name mon. health --keyring", "HEALTH_"),
+    ):
+        command = f"cat >/root/part && {reader} /root/part"
+        assert words in east.ssh(piped(file.with_name(name), command))
+
+
+def test_the_workstation_learns_the_time_and_no_secret(east, file):
+    made = json.loads(file.with_name("backup.json").read_text())["made"]
+    assert f"{made} (" in east.orchestrator("status").out
+    users = json.loads(file.with_name("users.json").read_text())["auth_dump"]
+    kept = b"".join(path.read_bytes() for path in (file, *east.state.rglob("*")) if path.is_file())
+    secrets = (DISK_KEY, *(user["key"] for user in users))
+    assert [secret for secret in secrets if secret.encode() in kept] == []
+
+
+@pytest.mark.long
+def test_an_unchanged_run_does_not_outdate_a_backup(east, file):
+    east.run()
+    checked(save(east, second := file.with_name("second")))
+    east.run()
+    checked(verify(east, second))
+
+
+@pytest.mark.long
+def test_a_backup_that_fails_leaves_no_file_and_no_record(east, file):
+    record = "ceph config-key get ceph-orchestrator/intents/backup/last"
+    before, failed = east.ssh(record), file.with_name("failed")
+    mistyped = east.orchestrator("backup", "-o", str(failed), "-r", "age1" + "q" * 58)
+    assert (mistyped.code, "malformed recipient" in mistyped.err) == (1, True), mistyped.text
+    east.ssh("mv /usr/bin/age /root")
+    try:
+        assert "age not found on ceph-1: install age" in save(east, failed).err
+    finally:
+        east.ssh("mv /root/age /usr/bin")
+    assert (failed.exists(), east.ssh(record)) == (False, before)

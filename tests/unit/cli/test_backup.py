@@ -1,0 +1,121 @@
+"""`orchestrator backup` with the real age, and mons that answer from a table."""
+
+import copy
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import backup_archive
+
+from orchestrator.backups import age
+from orchestrator.model.outcome import Outcome
+
+HOSTS = ("-f", "F", "-i", "I")
+VERIFY = ("backup", "verify", "saved", "--identity", "key")
+MDSMAP = {"fs_name": "files", "metadata_pool": 1, "data_pools": [2], "max_mds": 1}
+ANSWERS = {
+    "auth ls": {"auth_dump": [{"entity": "client.app", "key": "hidden-1", "caps": {}}]},
+    "config dump": [],
+    "config-key dump": {"config/global/a": "1", "mgr/progress/completed": "1"},
+    "fs dump": {"filesystems": [{"id": 1, "mdsmap": MDSMAP}]},
+    "mgr dump": {"modules": ["nfs"]},
+    "mon dump": {"fsid": "ours", "mons": [{"name": "a", "public_addrs": {}}]},
+    "osd dump": {"osds": [{"osd": 3, "uuid": "u3"}]},
+}
+
+
+@pytest.fixture
+def public(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    private, public = age.new_key()
+    Path("key").write_bytes(private)
+    return public
+
+
+@pytest.fixture
+def mons(built, fake, public, monkeypatch):
+    """Make the backup `saved`. Return the answers of the mons, for a test to change them."""
+    answers = copy.deepcopy(ANSWERS)
+    client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
+
+    def apply(_self, variables):
+        archive = backup_archive.pack(backup_archive.collect(client)[0])
+        text = backup_archive.encrypt(archive, variables.extra["backup_recipients"])
+        Path(variables.extra["backup_file"]).write_text(text)
+        return Outcome(ok=True, run="1", playbook=variables.playbook)
+
+    monkeypatch.setattr(fake, "apply", apply)
+    Path("team").write_text(f"# admins\r\n{age.new_key()[1]}\r\n\r\n{public}\r\n", "utf-16")
+    assert built("backup", "-o", "saved", "-r", "team", *HOSTS).exit_code == 0
+    return answers
+
+
+def test_changes_are_named_without_their_values(built, mons):
+    mons["config-key dump"]["mgr/progress/completed"] = "2"
+    assert built(*VERIFY, *HOSTS).exit_code == 0
+    mons["auth ls"]["auth_dump"][0]["key"] = "hidden-2"
+    mons["fs dump"]["filesystems"][0]["id"] = 2
+    mons["config-key dump"] = {"dm-crypt/osd/u3/luks": "hidden-3"}
+    result = built(*VERIFY, *HOSTS)
+    assert (result.exit_code, "hidden" in result.output) == (10, False)
+    assert result.stdout.splitlines()[2:-1] == [
+        "  changed  filesystem files",
+        "  removed  option global/a",
+        "  new      passphrase osd.3",
+        "  changed  user client.app",
+    ]
+
+
+def test_a_backup_of_another_cluster_is_refused(built, mons):
+    mons["mon dump"]["fsid"] = "theirs"
+    assert built(*VERIFY).exit_code == 0
+    result = built(*VERIFY, *HOSTS)
+    assert (result.exit_code, "another cluster" in result.stderr) == (1, True)
+
+
+@pytest.mark.usefixtures("mons")
+def test_a_file_that_cannot_be_used_gets_its_reason(built, public):
+    good = {name: Path(name).read_text() for name in ("saved", "key")}
+    newer = backup_archive.pack({"backup.json": b'{"format": 2}'})
+    for name, text, words in (
+        ("saved", good["saved"][:-200], "damaged"),
+        ("saved", "", "damaged"),
+        ("saved", good["key"].splitlines()[-1] + "\n", "no file of age"),
+        ("saved", backup_archive.encrypt(b"a letter", [public]), "not a whole backup"),
+        ("saved", backup_archive.encrypt(newer, [public]), "use a newer orchestrator"),
+        ("key", age.new_key()[0].decode(), "for other keys"),
+        ("key", public, "not a private key"),
+    ):
+        Path(name).write_text(text)
+        result = built(*VERIFY)
+        assert (result.exit_code, words in result.stderr) == (1, True), result.output
+        assert "AGE-SECRET" not in result.output
+        Path(name).write_text(good[name])
+
+
+@pytest.mark.parametrize(
+    ("words", "error"),
+    [
+        ("-o new", "--recipient"),
+        ("-o key -r {public}", "never overwritten"),
+        ("-o missing/new -r {public}", "not a folder"),
+        ("-o new -r key", "key is a private key"),
+        ("-o new -r {private}", "is a private key"),
+        ("-o new -r age1short", "not a whole public key"),
+        ("-o new -r missing.pub", "names no file"),
+        ("-o new -r I", "has no public key"),
+        ("-o new -r {public} --kubeconfig I", "only for clusters on hosts"),
+        ("verify key --identity key", "after `verify`"),
+    ],
+)
+def test_a_mistake_is_told_before_any_host_is_asked(orchestrator, fake, public, words, error):
+    private = Path("key").read_text().splitlines()[-1]
+    result = orchestrator("backup", *HOSTS, *words.format(public=public, private=private).split())
+    assert (result.exit_code, error in result.stderr) == (2, True), result.output
+    assert private not in result.output
+    assert not fake.machines.runs
+
+
+def test_without_mons_nothing_is_called_saved(orchestrator, public):
+    result = orchestrator("backup", "-o", "new", "-r", public, *HOSTS)
+    assert (result.exit_code, result.stdout, Path("new").exists()) == (3, "", False)
