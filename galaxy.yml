@@ -30,6 +30,8 @@ build_ignore:
   - plugins/ruff.toml
   - pyproject.toml
   - site
+  # Classes, claims and pods are of no use without Kubernetes.
+  - examples/storage
   # All of the tests but what `ansible-test sanity` reads.
   - "tests/[!s]*"
   - "tests/s[!a]*"
