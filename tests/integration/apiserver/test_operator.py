@@ -416,7 +416,7 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
         site.label("c1", again="x")
         eventually(lambda: fsid in site.status()["message"])
 
-        assert "say so in the manifest" in site.status()["message"]
+        assert "the data is still on the OSDs" in site.status()["message"]
         assert site.connection.get(SECRET, site.namespace, "rook-ceph-mon") is None
         assert site.runner().machines.runs == [*CREATION, "facts.yml"]
 
