@@ -83,6 +83,7 @@ nav:
       - Upgrades: upgrades.md
       - Rotating keys: keys.md
       - Adoption: adoption.md
+      - When things go badly wrong: recovery.md
       - Failures and backups: reliability.md
       - Backups of keys and options: backups.md
       - Security: security.md

@@ -22,6 +22,7 @@ from bench import (
     orchestrator,
     pairs,
     planning,
+    recovery,
     replacement,
     report,
     small_objects,
@@ -55,6 +56,10 @@ class Bench:
     def failover(self) -> Numbers:
         yield mon_failover.measure(self.ceph)
 
+    def recovery(self) -> Numbers:
+        with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
+            yield recovery.measure(hosts.lab)
+
     def fleet(self) -> Numbers:
         yield fleet.measure(f"{self.folder}-fleet")
 
@@ -81,7 +86,7 @@ class Bench:
             yield objects.measure(hosts)
 
 
-PARTS = ("users", "failover", "fleet", "upgrade", "operator", "planning", "cluster")
+PARTS = ("users", "failover", "recovery", "fleet", "upgrade", "operator", "planning", "cluster")
 
 
 # With plain commands, the mons need either one or three elections, by chance. The difference is ten

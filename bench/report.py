@@ -17,6 +17,8 @@ LIMITS = {
     "noop_many_ratio": 1.3,
     "noop_users_exports_ratio": 2.0,
     "upgrade_ratio": 2.0,
+    "backup_ratio": 1.0,
+    "quorum_ratio": 2.0,
     "disk_replacement_seconds": 60.0,
     "mon_failover_seconds": 60.0,
     "discovery_seconds": 1.5,

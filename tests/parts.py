@@ -1,7 +1,7 @@
 """The parts of `make test-long`. `python -m tests.parts NAME` prints pytest's arguments for one.
 
 A part has whole files, in the order of a whole run, because a long test often goes on with the
-cluster that a short one has left. Only the laws are split, by kind, and the shapes of volumes.
+cluster that a short one has left. Only the laws are split, by kind, and two files by release.
 """
 
 import sys
@@ -32,7 +32,9 @@ FILES = {
     "networks": _files("e2e", "networks slow_hosts"),
     "stretch": _files("e2e", "stretch wide_restarts"),
     "upgrades": _files("e2e", "packages upgrades"),
-    "watch": _files("e2e", "watch"),
+    "watch": _files("e2e", "watch without_quorum"),
+    "recovery": _files("e2e", "recovery"),
+    "recovery-encrypted": _files("e2e", "recovery_encrypted"),
     "backups": _files("e2e/small", "backups"),
     "buckets": _files("e2e/small", "buckets notifications repeated_commands"),
     "mirroring": _files("e2e/small", "mirror_daemons mirroring mirroring_faults"),
@@ -80,8 +82,9 @@ PARTS = FILES | {
     for prefix, path in LAW_FILES.items()
     for name, kinds in LAW_KINDS.items()
 }
-_SHAPES = PARTS.pop("volume-shapes")
-PARTS |= {f"volume-shapes-{major}": [*_SHAPES, "-k", f"release{major}"] for major in (16, 18, 20)}
+for _name, _majors in (("volume-shapes", (16, 18, 20)), ("recovery", (16, 20))):
+    _whole = PARTS.pop(_name)
+    PARTS |= {f"{_name}-{major}": [*_whole, "-k", f"release{major}"] for major in _majors}
 
 
 if __name__ == "__main__":

@@ -37,11 +37,19 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backup:
-    """`items` has the secrets of the cluster."""
+    """It has the secrets of the cluster."""
 
     fsid: str
     made: str
     items: Mapping[Item, object] = field(repr=False)
+    files: Mapping[str, bytes] = field(repr=False)
+    archive: bytes = field(repr=False)
+
+    @property
+    def passphrases(self) -> dict[str, str]:
+        """Those of the encrypted OSDs, by uuid."""
+        keys = json.loads(self.files["config-keys.json"])
+        return {key.split("/")[2]: keys[key] for key in keys if key.startswith(_PASSPHRASES)}
 
 
 def read(archive: bytes) -> Backup:
@@ -53,7 +61,13 @@ def read(archive: bytes) -> Backup:
             raise BackupError(f"it has the format {summary['format']}; use a newer orchestrator")
         if missing := [name for name in _FOR_CEPH if not files.get(name)]:
             raise BackupError(f"it lacks {', '.join(missing)}")
-        return Backup(fsid=summary["fsid"], made=summary["made"], items=dict(_items(files)))
+        return Backup(
+            fsid=summary["fsid"],
+            made=summary["made"],
+            items=dict(_items(files)),
+            files=files,
+            archive=archive,
+        )
     except (tarfile.TarError, zlib.error, EOFError, OSError, LookupError, TypeError, ValueError):
         raise BackupError("it opens, but is not a whole backup of a cluster") from None
 

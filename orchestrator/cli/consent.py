@@ -1,4 +1,4 @@
-"""Asks at the terminal before a run takes a pool with data down to one copy.
+"""Asks at the terminal before a recovery, or before a run takes a pool with data down to one copy.
 
 The question comes between two runs. So no lock is held while it waits, and the second run looks at
 the cluster again. An answer counts only for the changes that were shown.
@@ -22,6 +22,16 @@ def has_terminal(target: Target) -> bool:
     """Return whether somebody can be asked. With `-f -`, standard input cannot tell."""
     piped = target.manifest is not None and texts.STANDARD_INPUT in target.manifest.paths
     return sys.stdin.isatty() or (piped and sys.stderr.isatty())
+
+
+def require_name(target: Target, name: str) -> None:
+    """Exit unless the admin types the name of the cluster that is to be recovered."""
+    if not has_terminal(target):
+        raise click.UsageError("there is no terminal to ask at; confirm this plan with --yes")
+    click.echo(f"Type {name} to recover this cluster: ", nl=False, err=True)
+    if _read_answer().strip() != name:
+        ending.print_to_stderr("nothing was changed")
+        sys.exit(ending.BLOCKED)
 
 
 def run_and_ask(world: World, run: Callable[[], Result]) -> Result:

@@ -80,7 +80,7 @@ def progress_view(output: str) -> progress.ProgressView:
     """Choose how progress is shown: as JSON, as a live view on a terminal, or as plain lines."""
     if output == "json":
         return progress.Json(click.echo)
-    verbose = click.get_current_context().meta[options.VERBOSE]
+    verbose = click.get_current_context().meta.get(options.VERBOSE, False)
     if output == "auto" and sys.stderr.isatty():
         from orchestrator.console.terminal import Terminal
 

@@ -61,6 +61,7 @@ class Outcome:
     """The result of running an Ansible playbook.
 
     - `reports`: the raw output of the module `ceph_host_info`, for each host
+    - `recovery`: the same of `ceph_recovery` and `ceph_recovery_info`
     - `holder`: another orchestrator's lock on the cluster, if this lock prevented or stopped
       the run
     - `canceled`: whether the run was canceled. Losing our own lock also cancels a run.
@@ -75,6 +76,7 @@ class Outcome:
     changed: int = 0
     seconds: float = 0.0
     reports: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
+    recovery: Mapping[HostName, Mapping[str, Any]] = field(default_factory=dict)
     holder: Lock | None = None
     differences: tuple[Difference, ...] = ()
 

@@ -39,9 +39,17 @@ from orchestrator.planning.mons import mon_claims, mon_failover, mon_places, mon
 from orchestrator.planning.mons.mon_places import electing
 from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
-from orchestrator.planning.osds import osd_moves, osd_removal, osd_updates, osds, passphrases
+from orchestrator.planning.osds import (
+    lockboxes,
+    osd_moves,
+    osd_removal,
+    osd_updates,
+    osds,
+    passphrases,
+)
 from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
+from orchestrator.planning.recovery import census
 from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
 from orchestrator.planning.upgrades import upgrade_reasons, upgrade_refusals
@@ -150,7 +158,11 @@ def _plan_create_or_update(
     contacts = [host for host in candidates if host.name not in excluded]
     identity = identify(facts, contacts, tolerated_fsids)
     if isinstance(identity, Unknown):
-        return Plan(blocked=identity.reasons)
+        unread = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
+        hopeless = (
+            unread and all(host.reachable for host in contacts) and census.hopeless_reason(facts)
+        )
+        return Plan(blocked=(hopeless,) if hopeless else identity.reasons)
     found = mon_places.locate(spec, mon_stores.without_damaged_mons(facts), identity)
     begun = found.wanted if found.forming else ()
     busy = (
@@ -176,6 +188,7 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
     if not facts.hosts:
         yield Reason(code="NoHosts", message="there is no host, or no node")
     if not deleting:
+        yield from census.second_quorum_reasons(facts)
         yield from unbuilt.blocking_reasons(spec, facts)
         yield from data_dir.blocking_reasons(spec, facts)
         yield from osd_networks.blocking_reasons(spec, facts)
@@ -248,6 +261,8 @@ def _plan_without_quorum(mon_plan: Plan, facts: Facts) -> Plan:
     `admin_host` is set to None. This prevents other code from adding steps for pools.
     """
     mon_plan = replace(mon_plan, admin_host=None)
+    if hopeless := census.hopeless_reason(facts):
+        return replace(mon_plan, steps=(), blocked=(hopeless, *unreachable_host_reasons(facts)))
     if mon_plan.steps:
         return replace(mon_plan, notices=(*mon_plan.notices, FIRST_QUORUM))
     return replace(mon_plan, blocked=(*mon_plan.blocked, _no_quorum(facts)))
@@ -313,6 +328,7 @@ def _notices(context: Context, after_mgr_steps: Context, facts: Facts) -> Iterat
     yield from mgrs.notices(context)
     yield from leftover_keys.notices(facts)
     yield from passphrases.notices(facts)
+    yield from lockboxes.lost_reasons(facts)
     yield from config.notices(context)
     yield from resources.notices(context.spec)
     yield from osd_updates.Updates(context=after_mgr_steps).notices
@@ -349,8 +365,7 @@ def _no_quorum(facts: Facts) -> Reason:
         f"mon.{mon.id} on {host.name} is {mon.mon_state or supervisor.state_of(host, mon)}"
         for host, mon in facts.daemons(DaemonType.MON)
     )
-    return Reason(
-        code="NoQuorum",
-        message=f"the mons have no quorum ({states}); nothing else is done until they have one",
-        transient=True,
-    )
+    text = f"the mons have no quorum ({states}); nothing else is done until they have one"
+    if not census.are_majority(census.count(facts), census.Fate.WHOLE):
+        text += ". If the missing mons are gone for good, run `orchestrator recover`"
+    return Reason(code="NoQuorum", message=text, transient=True)

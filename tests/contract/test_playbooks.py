@@ -12,6 +12,7 @@ from tests.contract.paths import ROOT
 
 WITHOUT_A_STEP = {
     "backup",
+    "recover",
     "credentials",
     "upgrade_pause",
     "facts",

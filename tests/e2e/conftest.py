@@ -12,6 +12,7 @@ LONG_ON_16 = (
     "test_pool_safety.py",
     "test_applications.py",
     "test_passwords.py",
+    "test_without_quorum.py",
     "test_an_empty_workstation_picks_the_cluster_up",
     "test_daemons_stopped_by_hand_are_started_again",
 )

@@ -63,6 +63,7 @@ class Fold:
     playbook: str
     check: bool = False
     reports: dict[HostName, Mapping[str, Any]] = field(default_factory=dict)
+    recovery: dict[HostName, Mapping[str, Any]] = field(default_factory=dict)
     failures: dict[HostName, Failure] = field(default_factory=dict)
     causes: dict[HostName, list[Cause]] = field(default_factory=dict)
     changed: int = 0
@@ -120,6 +121,8 @@ class Fold:
                 self.differences.extend(task_differences(data))
             if module == FACTS_MODULE:
                 self._record_facts(host, data, result)
+            if "recovery" in result:
+                self.recovery[host] = result["recovery"]
         elif kind in {"failed", "unreachable"}:
             self._record_failure(host, kind, data, result)
 
@@ -188,6 +191,7 @@ class Fold:
             changed=self.changed,
             seconds=seconds,
             reports=dict(self.reports),
+            recovery=dict(self.recovery),
             holder=self.holder,
             differences=tuple(self.differences),
         )

@@ -271,8 +271,8 @@ def _osds_without_mons_reason(fsid: Fsid, where: str) -> Reason:
         code="MonsLost",
         message=f"cluster {fsid} had mons in quorum, as it has OSDs ({where}), yet no host holds "
         "one of these mons. Bring them back, or add their hosts to the inventory. If they are "
-        "lost, the data is still on the OSDs, from which the mons' store can be rebuilt. Stop no "
-        "encrypted OSD: only the mons or a backup can open it again",
+        "lost, the data is still on the OSDs, from which `orchestrator recover` makes new mons. "
+        "Stop no encrypted OSD: only the mons or a backup can open it again",
     )
 
 

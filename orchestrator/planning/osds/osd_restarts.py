@@ -13,7 +13,7 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.osds import osd_trials, stop_consent
+from orchestrator.planning.osds import lockboxes, osd_trials, stop_consent
 
 REGARDLESS = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "
@@ -55,8 +55,10 @@ def plan_round(
     how = stop_consent.restart_policy(context.spec, osds)
     order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.facts.restarts.waiting)
     restarts = _restarts(context, order, how.most)
-    obstacle = trials.obstacle(waiting, context.facts.namespace) or _pg_wait_reason(
-        context, waiting
+    obstacle = (
+        next(lockboxes.lost_reasons(context.facts, waiting), None)
+        or trials.obstacle(waiting, context.facts.namespace)
+        or _pg_wait_reason(context, waiting)
     )
     if obstacle:
         return Round(restarts=restarts, blocked=(obstacle,))

@@ -92,6 +92,12 @@ def pack(files: Mapping[str, bytes]) -> bytes:
     return packed.getvalue()
 
 
+def from_text(text: str) -> dict[str, bytes]:
+    """Return the files of a decrypted archive, which is given in base64."""
+    with tarfile.open(fileobj=io.BytesIO(base64.b64decode(text))) as archive:
+        return {one.name: file.read() for one in archive if (file := archive.extractfile(one))}
+
+
 def encrypt(archive: bytes, recipients: Sequence[str]) -> str:
     program.require(["age"])
     try:

@@ -208,16 +208,17 @@ def _verify_stopped(units: Sequence[str]) -> None:
     )
 
 
-def _rename_data_folder(path: Path, fsid: str) -> None:
-    """Rename a daemon's data folder, so that no daemon uses the data any more.
-
-    The new name contains the cluster's fsid.
-    """
+def aside_path(path: Path, fsid: str) -> Path:
+    """Return a free name for a daemon's data that no daemon uses. It has the cluster's fsid."""
     name, number = "-".join(filter(None, (f"{ASIDE_PREFIX}{path.name}", fsid))), 1
     while os.path.lexists(target := path.parent / f"{name}-{number}"):
         number += 1
+    return target
+
+
+def _rename_data_folder(path: Path, fsid: str) -> None:
     try:
-        path.rename(target)
+        path.rename(aside_path(path, fsid))
     except OSError as error:
         raise HostError(f"{path}: cannot be put aside: {error.strerror}") from None
 

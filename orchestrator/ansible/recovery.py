@@ -1,0 +1,102 @@
+"""Runs the look and the steps of a recovery. Each host gets only the secrets that it needs."""
+
+import json
+import os
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from pydantic import TypeAdapter
+
+from orchestrator.ansible import locking
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.model.facts import Facts
+from orchestrator.model.mons.recovery import Act, Left, Recovery, RecoveryStep
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.owner import Owner
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rescuer:
+    """`backup` is a decrypted archive in base64. OSD maps pass through `file`, on a disk."""
+
+    apply: Callable[[Variables], Outcome]
+    facts: Facts
+    fsid: Fsid
+    file: Path
+    wait: float
+    backup: str = field(default="", repr=False)
+    passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
+
+    @property
+    def _hosts(self) -> list[HostName]:
+        return [name for name, host in self.facts.hosts.items() if host.reachable]
+
+    def look(self, read: str) -> tuple[dict[HostName, Left], Outcome]:
+        step = RecoveryStep(Act.LOOK, {host: {"read": read} for host in self._hosts})
+        outcome = self.run(Recovery(), step)
+        found = TypeAdapter(dict[HostName, Left]).validate_python(outcome.recovery)
+        return {host: found[host] for host in self._hosts if host in found}, outcome
+
+    def run(self, plan: Recovery, step: RecoveryStep, owner: Owner | None = None) -> Outcome:
+        """With an `owner`, the step takes the lock on the first mon's host, and keeps it."""
+        found = self._variables(plan, step)
+        if owner:
+            found = self._locked(found, owner)
+        with _in_memory({host: self._secrets(step.act, host) for host in step.hosts}) as path:
+            hosts = {
+                name: {**own, "ceph_secret_options": path} for name, own in found.hosts.items()
+            }
+            try:
+                return self.apply(replace(found, hosts=hosts))
+            finally:
+                self.file.unlink(missing_ok=True)
+
+    def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
+        return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
+
+    def _locked(self, found: Variables, owner: Owner) -> Variables:
+        alone = replace(found, extra={**found.extra, "mon_targets": []})
+        return locking.add_lock_variables(
+            alone, replace(self.facts, cluster=None), owner, last=False
+        )
+
+    def _variables(self, plan: Recovery, step: RecoveryStep) -> Variables:
+        holders = self._hosts if step.act is Act.REBUILD else []
+        sources = (host for one in plan.steps if one.act is Act.EXPORT for host in one.hosts)
+        return Variables(
+            playbook="recover.yml",
+            targets=tuple(step.hosts),
+            hosts={
+                host: {"recovery": step.hosts.get(host, {})} for host in (*step.hosts, *holders)
+            },
+            extra={
+                "ceph_targets": "ceph_targets",
+                "ceph_admin_host": plan.first.host if plan.first else next(iter(step.hosts)),
+                "ceph_fsid": self.fsid,
+                "recovery_step": step.act.value,
+                "recovery_mon": plan.first.name if plan.first else "",
+                "recovery_addrs": plan.first.addrs if plan.first else "",
+                "recovery_wait": self.wait,
+                "recovery_holders": holders,
+                "recovery_source": next(sources, ""),
+                "recovery_file": str(self.file),
+            },
+        )
+
+    def _secrets(self, act: Act, host: HostName) -> Mapping[str, object]:
+        if act in {Act.LOOK, Act.EXPORT}:
+            own = {osd.uuid for osd in self.facts.hosts[host].osds_lvm} & self.passphrases.keys()
+            return {"passphrases": {uuid: self.passphrases[uuid] for uuid in own}}
+        return {"backup": self.backup} if act is Act.REBUILD else {}
+
+
+@contextmanager
+def _in_memory(document: object) -> Iterator[str]:
+    """Yield the path of a file that is on no disk, and is gone when this process is killed."""
+    with os.fdopen(os.memfd_create("secrets"), "w", encoding="utf-8") as file:
+        json.dump(document, file)
+        file.flush()
+        yield f"/proc/{os.getpid()}/fd/{file.fileno()}"

@@ -1,0 +1,17 @@
+"""Prints what is left of a cluster, and the way back."""
+
+from orchestrator.console import links, plans
+from orchestrator.model.mons.recovery import Recovery
+from orchestrator.model.names import ClusterKey
+
+RUN = "a usual `orchestrator run` with this manifest, which makes the missing mons"
+
+
+def plan_text(key: ClusterKey, plan: Recovery) -> str:
+    lines = [f"{key}:", *(f"  {line}" for line in plan.findings)]
+    if plan.blocked:
+        lines += (f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked)
+        return "\n".join((*lines, *links.help_lines(plan.blocked)))
+    lines.append("the way back:")
+    lines += (f"  {number}. {step.text}" for number, step in enumerate(plan.steps, 1))
+    return "\n".join((*lines, f"  then {RUN}", *(f"warning: {line}" for line in plan.warnings)))

@@ -1,0 +1,113 @@
+"""Says what has become of each mon of a cluster that has no quorum."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+
+from orchestrator.model.facts import DaemonType, Facts, Store
+from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.planning.mons import mon_members
+from orchestrator.planning.network import addresses
+
+
+class Fate(StrEnum):
+    WHOLE = "has its store"
+    MOVED = "has its store, but its host has another address"
+    SILENT = "is on no host that answers"
+    UNREAD = "has a store that cannot be read now"
+    DAMAGED = "has a damaged store"
+    GONE = "has no store"
+
+
+SURVIVED = (Fate.WHOLE, Fate.MOVED)
+UNKNOWN = (Fate.SILENT, Fate.UNREAD)
+_FAR = 500
+"""A recovery makes the epoch of the monmap jump by more. A usual removal of a leader does not."""
+
+
+@dataclass(frozen=True, slots=True)
+class Counted:
+    mon: PlacedMon
+    fate: Fate
+    problem: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"mon.{self.mon.name}"
+
+    def __str__(self) -> str:
+        where = f"on {self.mon.host}" if self.mon.host else f"at {self.mon.address}"
+        return f"{self.name} {where} {self.fate}{f' ({self.problem})' if self.problem else ''}"
+
+
+def has_quorum(facts: Facts) -> bool:
+    states = (mon.mon_state for _, mon in facts.daemons(DaemonType.MON))
+    return facts.cluster is not None or not {"leader", "peon"}.isdisjoint(states)
+
+
+def count(facts: Facts) -> tuple[Counted, ...]:
+    """Count the mons of the newest monmap. If no store has one, count the mons' remains."""
+    members = mon_members.members(facts) or [
+        PlacedMon(name=mon.id, host=host.name, address="")
+        for host, mon in facts.daemons(DaemonType.MON)
+    ]
+    return tuple(_count(facts, mon) for mon in members)
+
+
+def _count(facts: Facts, mon: PlacedMon) -> Counted:
+    if mon.host is None:
+        return _count_without_address(facts, mon)
+    host = facts.hosts[mon.host]
+    found = [one for one in host.daemons_of(DaemonType.MON) if mon_members.is_data_of(one, mon)]
+    if not found:
+        return Counted(mon, Fate.GONE)
+    if found[0].store is Store.BROKEN:
+        return Counted(mon, Fate.DAMAGED)
+    if not found[0].fsid:
+        return Counted(mon, Fate.UNREAD, found[0].problem)
+    ips = set(addresses.host_ips(host))
+    return Counted(mon, Fate.WHOLE if mon.served or not ips or mon.address in ips else Fate.MOVED)
+
+
+def _count_without_address(facts: Facts, mon: PlacedMon) -> Counted:
+    """After a move, a recovery that was killed may have put the mon's store aside."""
+    for host in facts.hosts.values():
+        if mon.address in addresses.host_ips(host):
+            return Counted(replace(mon, host=host.name), Fate.SILENT)
+    if all(host.reachable for host in facts.hosts.values()):
+        for host in facts.hosts.values():
+            if mon.name in host.removed_mons:
+                return Counted(replace(mon, host=host.name), Fate.GONE)
+    return Counted(mon, Fate.SILENT)
+
+
+def are_majority(mons: Sequence[Counted], *fates: Fate) -> bool:
+    return 2 * sum(mon.fate in fates for mon in mons) > len(mons)
+
+
+def hopeless_reason(facts: Facts) -> Reason | None:
+    """Return a reason if there will be no quorum even when every host is back."""
+    mons = count(facts)
+    if not mons or has_quorum(facts) or are_majority(mons, Fate.WHOLE, *UNKNOWN):
+        return None
+    text = f"waiting cannot bring a quorum: {'; '.join(map(str, mons))}"
+    return Reason(code="QuorumLost", message=f"{text}. Run `orchestrator recover`")
+
+
+def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report a leader that a newer monmap lacks: it has returned, and has not met the others."""
+    mons = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if mon.monmap]
+    for host, old in mons:
+        newest = max((mon for _, mon in mons if mon.fsid == old.fsid), key=lambda m: m.monmap_epoch)
+        known = {(one.name, one.addr) for one in newest.monmap}
+        own = {(one.name, one.addr) for one in old.monmap if one.name == old.id}
+        if (
+            old.mon_state == "leader"
+            and newest.monmap_epoch - old.monmap_epoch > _FAR
+            and own - known
+        ):
+            text = (
+                f"{old.name} leads a quorum of mons that a recovery has removed; {newest.name} has "
+                "the right monmap. Stop these mons and the OSDs of their hosts at once"
+            )
+            yield Reason(code="TwoQuorums", host=host.name, message=text)

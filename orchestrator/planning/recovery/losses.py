@@ -1,0 +1,72 @@
+"""Says before a recovery what it cannot bring back, and what the admin must see to."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.mons.recovery import Given, Left
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import PlacedMon
+
+ALL_LOCKED = (
+    "an OSD must stop to give its maps, but each one with the newest map is encrypted, and no "
+    "passphrase at hand opens it. Do not stop or reboot them. Bring a backup with --from"
+)
+
+
+def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
+    if names:
+        until = f"unless mon.{first.name} runs and can be reached" if finds_it else "with its store"
+        yield f"make sure that {', '.join(names)} is off, and never start such a host {until}"
+
+
+def of_reduction(
+    first: PlacedMon, given: Given, unread: Sequence[str], *, moved: bool
+) -> Iterator[str]:
+    if unread:
+        yield (
+            f"{join_limited(unread)} could not be asked. If mon.{first.name} was out of the quorum "
+            "while OSDs there went on, do not start them again"
+        )
+    if moved:
+        yield "clients need the new addresses of the mons, and a restart"
+    if given.backup_made:
+        yield f"the backup is not used, because mon.{first.name} has all that is needed"
+
+
+def of_rebuild(
+    facts: Facts, left: Mapping[HostName, Left], given: Given, *, outdated: bool
+) -> Iterator[str]:
+    if outdated:
+        yield "the OSDs have newer maps than each mon that is left, so its store is not enough"
+    if given.backup_made or outdated:
+        then = f"the backup of {given.backup_made}" if given.backup_made else "that store"
+        yield (
+            f"options and users become as in {then}: a user that you have removed since comes "
+            "back, and a newer one only if a host has its keyring"
+        )
+    else:
+        yield from _without_backup(facts, left, given)
+    if locked := [osd.name for one in left.values() for osd in one.osds if osd.locked]:
+        yield (
+            f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
+            "stopped, and cannot start again: do not reboot its host while its data is needed"
+        )
+    for name in given.several_ranks:
+        yield f"filesystem {name} has several active MDS. Its pools stay, for a recovery by hand"
+    yield "clients that run must restart, and filesystems must be mounted again"
+
+
+def _without_backup(facts: Facts, left: Mapping[HostName, Left], given: Given) -> Iterator[str]:
+    held = sorted(
+        {user for one in left.values() for user in one.users if user.startswith("client.")}
+    )
+    yield (
+        "without a backup (--from), these are lost: options and mgr modules that are not in the "
+        "manifest, the dashboard's users, peers of mirroring, and open requests"
+    )
+    yield f"each client loses its key, unless a host has it: {', '.join(held) or 'none does'}"
+    if renewed := sorted(given.caps.keys() - set(held)):
+        yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"
+    if aside := [host.name for host in facts.hosts.values() if host.removed_mons]:
+        yield f"/var/lib/ceph/mon/removed-* on {join_limited(aside)} may have an older store"

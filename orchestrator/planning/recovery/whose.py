@@ -1,0 +1,42 @@
+"""Finds the cluster that is to be recovered, and its hosts, when no mon can tell."""
+
+from dataclasses import replace
+
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import Fsid
+from orchestrator.model.plan import Reason
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.identity import foreign_hosts, identity
+
+
+def members(facts: Facts) -> Facts:
+    """Leave out the hosts of other clusters and tools."""
+    usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
+    others = {reason.host for reason in excluded}
+    return replace(
+        usable, hosts={name: one for name, one in usable.hosts.items() if name not in others}
+    )
+
+
+def fsid(facts: Facts) -> Fsid | Reason:
+    """The labels of disks count only if nothing else is left, as on reinstalled hosts."""
+    hosts = [host for host in facts.hosts.values() if host.reachable]
+    found = {claim.fsid for host in hosts for claim in identity.fsids_on_host(host)}
+    found |= {facts.identity.fsid} if facts.identity else set()
+    found = found or {
+        osd.fsid
+        for host in hosts
+        for osd in (*host.osds_lvm, *(disk.osd for disk in host.devices))
+        if osd and osd.fsid
+    }
+    if not hosts:
+        text = "no host of the inventory answers; after a move, it needs the new addresses"
+    elif len(found) == 1:
+        return found.pop()
+    elif found:
+        text = (
+            f"more than one cluster is found ({', '.join(sorted(found))}); see `orchestrator plan`"
+        )
+    else:
+        text = "these hosts have no mon and no OSD of any cluster"
+    return Reason(code="RecoveryRefused", message=text)

@@ -1,0 +1,62 @@
+"""Tells a rebuilt store of the filesystems that are in its pools."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping, Sequence
+
+    from ..ceph.ceph_client import CephClient
+
+_SETTINGS = ("max_file_size", "session_timeout", "session_autoclose")
+
+
+def restore(
+    client: CephClient,
+    pools: Sequence[Mapping[str, Any]],
+    saved: Sequence[Mapping[str, Any]],
+    several_ranks: Collection[str],
+) -> Iterator[str]:
+    """Yield notes. The pools say which filesystems exist; a backup adds their ids and settings."""
+    by_pool = {one["mdsmap"]["metadata_pool"]: one for one in saved}
+    tagged = [pool for pool in pools if _filesystem_of(pool, "metadata")]
+    # Ceph gives a filesystem without an id the next one after all others.
+    for pool in sorted(tagged, key=lambda pool: (pool["pool"] not in by_pool, pool["pool"])):
+        name, old = _filesystem_of(pool, "metadata"), by_pool.get(pool["pool"], {})
+        mdsmap = old.get("mdsmap", {})
+        first = mdsmap.get("data_pools", [])[:1]
+        ordered = sorted(pools, key=lambda one: (one["pool"] not in first, one["pool"]))
+        data = [one["pool_name"] for one in ordered if _filesystem_of(one, "data") == name]
+        if name in several_ranks or len(mdsmap.get("in", ())) > 1:
+            # --recover knows only rank 0. A new rank 1 would overwrite the old one's journal.
+            yield f"filesystem {name} had several active MDS, and is left to you; its pools stay"
+        elif data:
+            _make(client, name, pool["pool_name"], data, old)
+            if not old:
+                number = client.command("fs get", fs_name=name)["id"]
+                yield f"filesystem {name} is in no backup; by its age, it has got the id {number}"
+
+
+def _filesystem_of(pool: Mapping[str, Any], use: str) -> str:
+    return str(pool["application_metadata"].get("cephfs", {}).get(use, ""))
+
+
+def _make(
+    client: CephClient, name: str, metadata: str, data: Sequence[str], old: Mapping[str, Any]
+) -> None:
+    client.command(
+        "fs new",
+        fs_name=name,
+        metadata=metadata,
+        data=data[0],
+        force=True,
+        recover=True,  # without it, an MDS would write an empty filesystem over the old one
+        **({"fscid": old["id"]} if old else {}),
+    )
+    for pool in data[1:]:
+        client.command("osd pool application rm", pool=pool, app="cephfs", key="data")
+        client.command("fs add_data_pool", fs_name=name, pool=pool)
+    settings = {key: str(old["mdsmap"][key]) for key in _SETTINGS if old}
+    for key, value in {**settings, "joinable": "true"}.items():
+        client.command("fs set", fs_name=name, var=key, val=value)

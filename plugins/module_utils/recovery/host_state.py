@@ -1,0 +1,85 @@
+"""What a host with systemd still has of a cluster: mon stores, OSDs, keys, and a begun recovery."""
+
+from __future__ import annotations
+
+import fcntl
+import json
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..common import daemon_types, managed_file, records
+from ..daemon import found_daemons
+from ..host import client_keyrings
+from ..mon import mon_store
+from ..osd import osd_listing
+from . import osd_maps, stores, users
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+BEGUN = records.FOLDER / "recovery"
+"""It has the notes of a recovery that has not ended. It is on the host of the first mon."""
+MAPS = records.FOLDER / "osd-maps"
+_LOCK = Path("/run/ceph-orchestrator-recovery.lock")
+_DISKS_AT_ONCE = 4
+
+
+@contextmanager
+def scratch_folder() -> Iterator[Path]:
+    """Yield an empty folder beside the mons. A killed command's task may still run: wait for it."""
+    parent = mon_store.DATA if mon_store.DATA.is_dir() else Path("/var/lib")
+    folder = parent / ".ceph-recovery"
+    with _LOCK.open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        shutil.rmtree(folder, ignore_errors=True)
+        try:
+            folder.mkdir(mode=0o700)
+            yield folder
+        except OSError as error:
+            raise managed_file.HostError(str(error)) from error
+        finally:
+            shutil.rmtree(folder, ignore_errors=True)
+
+
+def osds(fsid: str) -> list[dict[str, Any]]:
+    return osd_listing.collect({"fsid": fsid, "devices": []}, ())
+
+
+def begun(fsid: str) -> dict[str, Any]:
+    found: dict[str, Any] = json.loads(managed_file.read(str(BEGUN)) or "{}")
+    return found if found.get("fsid") == fsid else {}
+
+
+def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[str, Any]:
+    def read(osd: Mapping[str, Any]) -> dict[str, Any]:
+        return osd_maps.describe(osd, passphrases.get(osd["uuid"], ""))
+
+    with ThreadPoolExecutor(_DISKS_AT_ONCE) as pool:
+        return {
+            "osds": list(pool.map(read, osds(fsid))),
+            "mons": [_describe_store(name, scratch / name) for name in mon_store.local_ids()],
+            "users": sorted({user["entity"] for user in held_users()}),
+        }
+
+
+def _describe_store(name: str, copy: Path) -> dict[str, Any]:
+    try:
+        stores.snapshot(found_daemons.data_dir("mon", name), copy)
+        version, epoch = stores.version(copy, "paxos"), stores.version(copy, "osdmap")
+    except (managed_file.HostError, OSError) as error:
+        return {"name": name, "problem": str(error).rpartition("\n")[2]}
+    return {"name": name, "version": version, "epoch": epoch}
+
+
+def held_users() -> Iterator[dict[str, Any]]:
+    """Yield the users of this host's keyrings, with their keys."""
+    for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
+        yield from users.parse(managed_file.read(str(path)))
+    for kind in daemon_types.TYPES.values():
+        for folder in found_daemons.DATA.glob(kind.folders):
+            uuid = managed_file.read(f"{folder}/fsid").strip() or None
+            for user in users.parse(managed_file.read(f"{folder}/keyring")):
+                yield {**user, "uuid": uuid}

@@ -1,0 +1,229 @@
+"""The steps of a recovery on a host with systemd. Each can be repeated, and yields notes."""
+
+from __future__ import annotations
+
+import ipaddress
+import json
+import time
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import keyring
+from ..ceph.ceph_client import CephError
+from ..cluster import backup_archive, cluster
+from ..common import daemon_types, managed_file, program
+from ..common.managed_file import HostError, ManagedFile
+from ..conf import ceph_conf
+from ..daemon import found_daemons, removal
+from ..mon import mon_store, monmap
+from ..systemd import systemctl, unit_states
+from ..systemd.supervisor import SUPERVISOR
+from . import host_state, osd_maps, private_mon, rebuild, stores, users
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+    from pathlib import Path
+
+_STOP_SECONDS, _PAUSE = 15.0, 0.2
+_OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
+
+
+@dataclass(frozen=True)
+class Steps:
+    """`given` has the options of the module `ceph_recovery`, which describes the steps."""
+
+    given: Mapping[str, Any] = field(repr=False)
+    scratch: Path
+    notes: list[str] = field(default_factory=list)
+
+    def aside(self) -> None:
+        _refuse_quorum()
+        for name in self.given["mons"]:
+            self._put_aside(name)
+
+    def stop(self) -> None:
+        _refuse_quorum()
+        kept = {SUPERVISOR.unit("osd", str(number)) for number in self.given["kept_osds"]}
+        _stop([unit for unit in _other_units() if unit not in kept])
+        self._point_to_mon()
+
+    def export(self) -> None:
+        uuid = self.given["osd"]
+        found = [osd for osd in host_state.osds(self.given["fsid"]) if osd["uuid"] == uuid]
+        if not found:
+            raise HostError(f"no disk of this host holds the OSD {uuid}")
+        passphrase = self.given["passphrases"].get(uuid, "")
+        managed_file.make_folder(str(host_state.MAPS.parent), "root", 0o755)
+        osd_maps.export(found[0], passphrase, self.scratch, host_state.MAPS)
+        host_state.MAPS.chmod(0o644)  # Ansible streams a file only if it needs no sudo for it
+
+    def reduce(self) -> None:
+        name = self.given["mon"]
+        folder, copy = found_daemons.data_dir("mon", name), self.scratch / "copy"
+        _refuse_quorum()
+        _stop([SUPERVISOR.unit("mon", name)])
+        program.run(["cp", "--archive", f"{folder}/.", str(copy)], stores.SECONDS)
+        stores.hand_to_ceph(copy)
+        saved = copy.rename(removal.aside_path(folder, self.given["fsid"]))
+        self.notes.append(f"the store of mon.{name} was copied to {saved}")
+        self._begin([])
+        try:
+            stores.reduce_to_one(folder, name, self.given["addrs"])
+        finally:
+            stores.hand_to_ceph(folder)
+        self._start_mon()
+
+    def rebuild(self) -> None:
+        given, name = self.given, self.given["mon"]
+        folder, new = found_daemons.data_dir("mon", name), self.scratch / "new"
+        _refuse_quorum()
+        _stop([SUPERVISOR.unit("mon", name)])
+        backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
+        if given["from_store"]:
+            backup = rebuild.backup_of(folder, name, self.scratch / "old")
+        new.mkdir(mode=0o750)
+        program.run(["tar", "-xf", str(host_state.MAPS), "-C", str(new)], stores.SECONDS)
+        held = [user for text in given["keys"] for user in json.loads(text)]
+        sources = rebuild.Sources(
+            given["fsid"], given["epoch"], backup, held, given["caps"], given["several_ranks"]
+        )
+        chosen, notes = rebuild.complete(new, name, given["addrs"], sources)
+        stores.hand_to_ceph(new)
+        _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
+        _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])
+        self._begin(notes)
+        self._put_aside(name)
+        new.rename(folder)
+        self._start_mon()
+
+    def networks(self) -> None:
+        with cluster.connect(self.given) as client:
+            for option in client.command("config dump"):
+                name, who = (
+                    option["name"],
+                    "/".join(filter(None, (option["section"], option["mask"]))),
+                )
+                value = self._network(name, option["value"])
+                if value is None:
+                    client.command("config rm", who=who, name=name)
+                elif value != option["value"]:
+                    client.command("config set", who=who, name=name, value=value)
+
+    def start(self) -> None:
+        host_state.MAPS.unlink(missing_ok=True)
+        enabled = {name: unit for name, unit in _other_units().items() if unit.enabled}
+        idle = [name for name, unit in enabled.items() if unit.active in ("inactive", "failed")]
+        systemctl.restart(idle, wait=False)
+
+    def serve(self) -> None:
+        with cluster.connect(self.given) as client:
+            # Reports of PGs from before the bad day stay in the mon until a mgr has new ones.
+            def is_served() -> bool:
+                with suppress(CephError):
+                    told = client.command("pg stat", target="mgr")
+                    states = told["pg_summary"]["num_pg_by_state"]
+                    return all("active" in one["name"].split("+") for one in states)
+                return False
+
+            if not _wait(is_served, self.given["wait"]):
+                self.notes.append("not all placement groups are active yet")
+
+    def end(self) -> None:
+        self.notes.extend(host_state.begun(self.given["fsid"]).get("notes", ()))
+        host_state.BEGUN.unlink(missing_ok=True)
+
+    def _begin(self, notes: Sequence[str]) -> None:
+        fsid = self.given["fsid"]
+        record = {"fsid": fsid, "notes": notes or host_state.begun(fsid).get("notes", [])}
+        managed_file.write(ManagedFile(str(host_state.BEGUN), json.dumps(record)))
+
+    def _put_aside(self, name: str) -> None:
+        folder, unit = found_daemons.data_dir("mon", name), SUPERVISOR.unit("mon", name)
+        _stop([unit])
+        systemctl.run("disable", [unit])
+        if folder.exists():
+            saved = folder.rename(removal.aside_path(folder, self.given["fsid"]))
+            self.notes.append(f"the folder of mon.{name} is now {saved}")
+
+    def _start_mon(self) -> None:
+        name = self.given["mon"]
+        unit, began = SUPERVISOR.unit("mon", name), time.time()
+        self._point_to_mon()
+        systemctl.restart([unit])
+        systemctl.run("enable", [unit])
+        if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.given["wait"]):
+            raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
+
+    def _point_to_mon(self) -> None:
+        settings = {"global": {"fsid": self.given["fsid"], "mon_host": self.given["addrs"]}}
+        removed: dict[str, list[str]] = {}
+        for section, options in ceph_conf.parse(managed_file.read(cluster.CONF)).items():
+            for name, old in options.items():
+                new = self._network(name, old)
+                if section == f"mon.{self.given['mon']}" and name in _OWN_ADDRESS:
+                    new = self.given["addrs"] if name == "public_addrv" else self._address
+                if new is None:
+                    removed[section] = [name]
+                elif new != old:
+                    settings.setdefault(section, {})[name] = new
+        managed_file.write(managed_file.conf_file(cluster.CONF, settings, removed=removed))
+
+    @property
+    def _address(self) -> str:
+        return monmap.ip_of(self.given["addrs"][1:-1].split(",")[0])
+
+    def _network(self, name: str, value: str) -> str | None:
+        """Return an option's value after a move. No OSD starts outside of its networks."""
+        wanted = self.given["networks"]
+        if name == "public_network" and wanted is not None and not wanted.get(name):
+            ranges = [
+                ipaddress.ip_network(one, strict=False) for one in value.replace(",", " ").split()
+            ]
+            return (
+                value if any(ipaddress.ip_address(self._address) in one for one in ranges) else None
+            )
+        return (wanted or {}).get(name) or value
+
+
+def _refuse_quorum() -> None:
+    """The other mons may have come back while the admin read the plan."""
+    for name in mon_store.local_ids():
+        with suppress(CephError):
+            if monmap.read_from_socket(name).quorum:
+                raise HostError(f"mon.{name} is in a quorum now, so nothing is done here")
+
+
+def _other_units() -> dict[str, unit_states.Unit]:
+    return {
+        name: unit
+        for name, unit in unit_states.show(unit_states.enabled_names()).items()
+        if (daemon := daemon_types.parse_unit_name(name)) and daemon[0] != "mon"
+    }
+
+
+def _stop(units: Sequence[str]) -> None:
+    """Some daemons want to take leave of the mons. All of them are made to survive a kill."""
+
+    def left() -> list[str]:
+        states = systemctl.show(units).items()
+        return [name for name, unit in states if unit.active not in ("inactive", "failed")]
+
+    systemctl.run("stop", left(), "--no-block")
+    if not _wait(lambda: not left(), _STOP_SECONDS):
+        with suppress(HostError):  # one has ended meanwhile
+            systemctl.run("kill", left(), "--signal=KILL")
+        systemctl.run("stop", left(), seconds=stores.SECONDS)
+
+
+def _wait(is_done: Callable[[], bool], seconds: float) -> bool:
+    until = time.monotonic() + seconds
+    while not (done := is_done()) and time.monotonic() < until:
+        time.sleep(_PAUSE)
+    return done
+
+
+def _write_keyring(path: str, listed: Sequence[Mapping[str, Any]]) -> None:
+    text = managed_file.read(path)
+    if any(keyring.key_of(text, user["entity"]) != user["key"] for user in listed):
+        managed_file.write(ManagedFile(path, users.render(listed), 0o600))

@@ -1,0 +1,112 @@
+"""Reads the OSD maps on an OSD's disk. This needs no mon, and not the OSD's folder.
+
+`ceph-objectstore-tool --op update-mon-db` keeps only the maps from the highest oldest epoch to
+the highest newest epoch of the OSDs that it reads (rebuild_mondb.cc). So the OSD with the newest
+map has all that a round through every OSD would collect.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import tarfile
+import tempfile
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import admin_socket
+from ..ceph.ceph_client import CephError
+from ..common import program
+from ..common.managed_file import HostError
+from ..mon import monmap
+from . import stores
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+_LINKS = {"block": "path", "block.db": "metadata_device", "block.wal": "wal_device"}
+_MAPPED = "ceph-recovery-"
+
+
+def status(osd: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return what the OSD's process says of itself, or {} if it has none that has read its disk."""
+    with suppress(CephError):
+        path = str(monmap.RUN / f"ceph-osd.{osd['id']}.asok")
+        told: Mapping[str, Any] = admin_socket.send_command(path, {"prefix": "status"}, 10)
+        if told["osd_fsid"] == osd["uuid"]:
+            return told
+    return {}
+
+
+def describe(osd: Mapping[str, Any], passphrase: str) -> dict[str, Any]:
+    """`osd` is an entry of `osd_listing.osds`."""
+    locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
+    told = status(osd)
+    known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": bool(told)}
+    try:
+        if not told:
+            with _opened(osd, passphrase) as tool:
+                told = json.loads(program.run([*tool, "--op=dump-super"], stores.SECONDS))
+    except (HostError, ValueError) as error:
+        return {**known, "problem": str(error).rpartition("\n")[2]}
+    return {**known, "epoch": _newest_epoch(told)}
+
+
+def _newest_epoch(told: Mapping[str, Any]) -> int:
+    """Since Ceph 19, the superblock has ranges such as `[1~70]`: a first epoch, and a count."""
+    if "newest_map" in told:
+        return int(told["newest_map"])
+    first, _, count = told["maps"].strip("[]").rpartition(",")[2].partition("~")
+    return int(first) + int(count) - 1 if count else 0
+
+
+def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path) -> None:
+    """Write the maps of a stopped OSD into an archive. It has no key."""
+    with _opened(osd, passphrase) as tool:
+        for _ in range(2):  # after the first time, the store claims all maps from epoch 1
+            program.run([*tool, "--op=update-mon-db", f"--mon-store-path={folder}"], stores.SECONDS)
+    stores.edit(folder, "rm-prefix", "auth")  # entries without a key
+    with tarfile.open(archive, "w") as packed:
+        for name in ("store.db", "kv_backend"):
+            packed.add(folder / name, name)
+
+
+@contextmanager
+def _opened(osd: Mapping[str, Any], passphrase: str) -> Iterator[list[str]]:
+    """Yield the tool's command for a temporary folder. BlueStore itself locks the devices."""
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/run")))
+        for link, key in _LINKS.items():
+            if device := osd[key]:
+                plain = _decrypt(stack, device, passphrase) if osd["encrypted"] else device
+                (folder / link).symlink_to(plain)
+        prime = ("prime-osd-dir", f"--dev={folder}/block", f"--path={folder}", "--no-mon-config")
+        program.run(["ceph-bluestore-tool", *prime], stores.SECONDS)
+        (folder / "keyring").unlink(missing_ok=True)
+        yield ["ceph-objectstore-tool", "--no-mon-config", f"--data-path={folder}"]
+
+
+def _decrypt(stack: ExitStack, device: str, passphrase: str) -> str:
+    kernel_name = Path(os.path.realpath(device)).name
+    holders = Path("/sys/class/block", kernel_name).glob("holders/*/dm/name")
+    name = next((file.read_text().strip() for file in holders), "")
+    if not name and not _cryptsetup(passphrase, device, name := _MAPPED + kernel_name):
+        raise HostError("it is encrypted and closed, and no passphrase at hand opens it")
+    if name.startswith(_MAPPED):  # also that of a killed run: with it, the OSD could not start
+        stack.callback(program.run, ["cryptsetup", "close", name], stores.SECONDS)
+    return f"/dev/mapper/{name}"
+
+
+def _cryptsetup(passphrase: str, *words: str) -> bool:
+    if not passphrase:
+        return False
+    done = subprocess.run(
+        ["cryptsetup", "open", "--key-file=-", *words],
+        input=passphrase.encode(),
+        capture_output=True,
+        env=program.environment_with({}),
+        check=False,
+    )
+    return done.returncode == 0

@@ -1,0 +1,69 @@
+"""Runs a mon that no daemon and no client can find, to fill or to read its store."""
+
+from __future__ import annotations
+
+import socket
+import subprocess
+import time
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING
+
+from ..ceph import admin_socket
+from ..ceph.ceph_client import CephClient, CephError
+from ..common import program
+from ..common.managed_file import HostError
+from . import stores
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+_SECONDS, _PAUSE = 300.0, 0.2
+_OPTIONS = (
+    "--foreground",
+    "--mon-cluster-log-to-file=false",
+    "--paxos-propose-interval=0.05",
+    "--mon-osd-down-out-interval=0",  # no OSD can report to this mon
+    "--mon-osd-report-timeout=86400",
+)
+
+
+def free_address() -> str:
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return f"[v2:127.0.0.1:{probe.getsockname()[1]}]"
+
+
+@contextmanager
+def running(folder: Path, name: str, addrs: str, *options: str) -> Iterator[CephClient]:
+    """Run the mon of a store whose monmap has only `addrs`. It dies with this process."""
+    log, asok = folder.with_suffix(".log"), folder.with_suffix(".asok")
+    own = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}", *options)
+    words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *own]
+    with log.open("wb") as output:
+        mon = subprocess.Popen(
+            words,
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+            env=program.environment_with({}),
+        )
+    try:
+        until = time.monotonic() + _SECONDS
+        while not leads(asok):
+            if mon.poll() is not None or time.monotonic() > until:
+                said = program.last_output_lines(log.read_text(errors="replace"))
+                raise HostError(f"no mon starts with the store in {folder}: {said}")
+            time.sleep(_PAUSE)
+        with CephClient("mon.", "/dev/null", str(folder / "keyring"), _SECONDS, addrs) as client:
+            yield client
+    finally:
+        mon.kill()  # a mon answers a command only after it has written the change
+        mon.wait()
+
+
+def leads(asok: Path) -> bool:
+    with suppress(CephError):
+        status = admin_socket.send_command(str(asok), {"prefix": "mon_status"})
+        return bool(status["state"] == "leader")
+    return False

@@ -1,0 +1,179 @@
+"""Makes a whole mon store from OSD maps, keys and a backup, in a folder that nothing uses.
+
+The OSD maps are the newest truth. A backup adds only what they lack.
+"""
+
+from __future__ import annotations
+
+import base64
+import json
+import time
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import cephx_keys
+from ..ceph.ceph_client import CephError
+from ..cluster import backup_archive, intents
+from ..common import program
+from ..common.managed_file import HostError
+from . import filesystems, private_mon, stores, users
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+    from pathlib import Path
+
+    from ..ceph.ceph_client import CephClient
+
+_REQUESTS = (f"{intents.PREFIX}osd/", f"{intents.PREFIX}host/")
+_RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
+
+
+@dataclass(frozen=True)
+class Sources:
+    """All that goes into a store beside the OSD maps.
+
+    - `epoch`: of the newest map that an OSD has
+    - `backup`: its files; empty if there is none
+    - `held`: the users of the keyrings on hosts; that of an OSD has its `uuid`
+    - `caps`, `several_ranks`: what the manifest says of users and filesystems
+    """
+
+    fsid: str
+    epoch: int
+    backup: Mapping[str, bytes] = field(repr=False)
+    held: Sequence[Mapping[str, Any]] = field(repr=False)
+    caps: Mapping[str, Mapping[str, str]]
+    several_ranks: Collection[str]
+
+    def saved(self, name: str) -> Any:  # noqa: ANN401 - JSON
+        return json.loads(self.backup.get(f"{name}.json", b"{}"))
+
+
+def backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
+    """Return the files of a backup from a store that is too old to be used itself."""
+    stores.snapshot(folder, scratch)
+    stores.reduce_to_one(scratch, name, addrs := private_mon.free_address())
+    with private_mon.running(scratch, name, addrs) as client:
+        return backup_archive.collect(client)[0]
+
+
+def complete(
+    folder: Path, name: str, addrs: str, sources: Sources
+) -> tuple[Mapping[str, Mapping[str, Any]], list[str]]:
+    """Make the OSD maps in `folder` the store of a single mon. Return its users, and notes."""
+    osdmap = _newest_osdmap(folder, sources)
+    chosen = _users(osdmap, sources)
+    private = private_mon.free_address()
+    _make_startable(folder, ["--addv", name, private], chosen, sources)
+    # New mons would count their clients from the start again. An OSD takes a write for a repeat,
+    # and drops it, if its log has the same numbers of client and request.
+    unused_ids = f"--mon-globalid-prealloc={int(time.time() * 1000)}"
+    with private_mon.running(folder, name, private, unused_ids) as client:
+        saved = sources.saved("filesystems").get("filesystems", [])
+        notes = [
+            *_made_since(osdmap, chosen, sources),
+            *filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks),
+            *_restore_config_keys(client, sources),
+        ]
+        for module in sources.saved("modules"):
+            _enable_module(client, module)
+        for entity in cephx_keys.read_all_keys(client).keys() - chosen.keys():
+            client.command("auth rm", entity=entity)  # a new mon makes client.bootstrap-*
+    stores.reduce_to_one(folder, name, addrs)
+    return chosen, notes
+
+
+def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
+    file = str(folder.with_suffix(".osdmap"))
+    stores.edit(folder, "get", "osdmap", f"full_{stores.version(folder, 'osdmap')}", "out", file)
+    dumped = program.run(["osdmaptool", file, "--dump", "json"], stores.SECONDS)
+    osdmap: Mapping[str, Any] = json.loads(dumped)
+    if osdmap["fsid"] != sources.fsid or osdmap["epoch"] < sources.epoch:
+        found = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
+        raise HostError(f"the OSD maps end with {found}, not {sources.epoch} of {sources.fsid}")
+    return osdmap
+
+
+def _uuids(osdmap: Mapping[str, Any]) -> dict[str, str]:
+    return {f"osd.{osd['osd']}": osd["uuid"] for osd in osdmap.get("osds", ())}
+
+
+def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[str, Any]]:
+    """An OSD's key counts only if it is from the disk that has this id now."""
+    now, then = _uuids(osdmap), _uuids(sources.saved("osds"))
+    saved = (
+        *sources.saved("users").get("auth_dump", ()),
+        *users.parse(sources.backup.get("mon.keyring", b"").decode()),
+    )
+    return users.choose(
+        (user for user in saved if then.get(user["entity"]) == now.get(user["entity"])),
+        (user for user in sources.held if user.get("uuid") == now.get(user["entity"])),
+        sources.caps,
+    )
+
+
+def _make_startable(
+    folder: Path, member: Sequence[str], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
+) -> None:
+    monmap, keyring = folder.with_suffix(".monmap"), folder.with_suffix(".keyring")
+    create = ["monmaptool", str(monmap), "--create", f"--fsid={sources.fsid}", "--print", *member]
+    if "auth_allowed_ciphers" in program.run(create, stores.SECONDS):
+        ciphers = _ciphers(sources.saved("mons"), (user["key"] for user in chosen.values()))
+        program.run([*create, "--clobber", *ciphers], stores.SECONDS)
+    others = [user for entity, user in chosen.items() if entity != "mon."]
+    for file, listed in ((keyring, others), (folder / "keyring", [chosen["mon."]])):
+        file.touch(mode=0o600)
+        file.write_text(users.render(listed))
+    files = ("--keyring", str(keyring), "--monmap", str(monmap))
+    program.run(["ceph-monstore-tool", str(folder), "rebuild", "--", *files], stores.SECONDS)
+
+
+def _ciphers(saved: Mapping[str, Any], keys: Iterable[str]) -> Iterator[str]:
+    allowed = sorted({*cephx_keys.accepted_types(saved), *map(cephx_keys.type_of, keys)} - {""})
+    yield f"--auth-allowed-ciphers={','.join(allowed)}"
+    for use in ("service", "preferred"):
+        yield f"--auth-{use}-cipher={saved.get(f'auth_{use}_cipher', {}).get('name', allowed[0])}"
+
+
+def _made_since(
+    osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
+) -> Iterator[str]:
+    for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
+        yield f"user {entity} is left out: a host has a key, but nothing says what it may do"
+    if not sources.backup:
+        return
+    then = sources.saved("osds")
+    pools = {pool["pool"] for pool in then["pools"]}
+    keys = {user["key"] for user in sources.saved("users")["auth_dump"]} | {chosen["mon."]["key"]}
+    newer = [
+        *(name for name, _ in sorted(_uuids(osdmap).items() - _uuids(then).items())),
+        *(f"pool {pool['pool_name']}" for pool in osdmap["pools"] if pool["pool"] not in pools),
+        *(f"the key of {entity}" for entity, user in chosen.items() if user["key"] not in keys),
+    ]
+    yield from (f"{thing} is newer than the backup, and is kept" for thing in newer)
+
+
+def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
+    """Options are config-keys too. A mon reads them at its next start."""
+    values = {key: text.encode() for key, text in sources.saved("config-keys").items()}
+    values |= {
+        key: base64.b64decode(text) for key, text in sources.saved("config-keys.base64").items()
+    }
+    if not sources.backup:
+        values[_RECLAIM] = b"false"
+    for key in [key for key in values if key.startswith(_REQUESTS)]:
+        if not json.loads(values[key]).get("done"):  # it could wipe a disk
+            del values[key]
+            what = " ".join(key[len(intents.PREFIX) :].split("/")[:2])
+            yield f"the request for {what} is left out, as it may have been canceled since"
+    commands = [("config-key set", {"key": key, "inbuf": value}) for key, value in values.items()]
+    for answer in client.together(commands):
+        if isinstance(answer, CephError):
+            raise answer
+
+
+def _enable_module(client: CephClient, module: str) -> None:
+    try:
+        client.command("mgr module enable", module=module, force=True)
+    except CephError:  # until Ceph 16, the flag is a word
+        client.command("mgr module enable", module=module, force="--force")

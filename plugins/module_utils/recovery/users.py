@@ -1,0 +1,77 @@
+"""Chooses the users of a rebuilt store, from a backup and from the keyrings on the hosts."""
+
+from __future__ import annotations
+
+import base64
+import re
+import struct
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import keyring
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Mapping
+
+    User = Mapping[str, Any]
+
+ESSENTIAL = ("mon.", "client.admin")
+_CAPS = {
+    r"mon\.": {"mon": "allow *"},
+    r"client\.admin": dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *"),
+    r"osd\.\d+": {"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
+    r"mgr\..+": {"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
+    r"mds\..+": {"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
+    r"client\.rgw\..+": {"mon": "allow rw", "osd": "allow rwx"},
+    r"client\.crash": {"mgr": "allow rw", "mon": "allow profile crash"},
+}
+"""A daemon's keyring has no caps. Other daemons get new users from the run that follows."""
+_SECTION = re.compile(r"^\s*\[([^]\n]+)\]", re.MULTILINE)
+_CAP = re.compile(r'^\s*caps (\w+)\s*=\s*"(.*)"\s*$', re.MULTILINE)
+
+
+def parse(text: str) -> Iterator[dict[str, Any]]:
+    """Yield the users of a keyring, as `ceph auth ls` has them."""
+    parts = _SECTION.split(text)
+    for entity, lines in zip(parts[1::2], parts[2::2]):
+        key = keyring.key_of(f"[{entity}]{lines}", entity)
+        if _made(key):
+            caps = {name: cap.replace('\\"', '"') for name, cap in _CAP.findall(lines)}
+            yield {"entity": entity, "key": key, "caps": caps}
+
+
+def choose(
+    saved: Iterable[User], held: Iterable[User], wanted_caps: Mapping[str, Mapping[str, str]]
+) -> dict[str, User]:
+    """Give each user its newest key. A user whose caps nobody knows is left out."""
+    saved, held = list(saved), list(held)
+    known = {user["entity"]: user["caps"] for user in (*held, *saved) if user["caps"]}
+    chosen: dict[str, User] = {}
+    for user in sorted((*saved, *held), key=lambda user: _made(user["key"])):
+        entity = user["entity"]
+        if caps := wanted_caps.get(entity) or known.get(entity) or _usual_caps(entity):
+            chosen[entity] = {"entity": entity, "key": user["key"], "caps": caps}
+    for entity in set(ESSENTIAL) - chosen.keys():
+        chosen[entity] = {"entity": entity, "key": keyring.new_key(), "caps": _usual_caps(entity)}
+    return chosen
+
+
+def render(users: Iterable[User]) -> str:
+    return "".join(
+        keyring.render(user["entity"], user["key"], _quoted(user["caps"])) for user in users
+    )
+
+
+def _quoted(caps: Mapping[str, str]) -> dict[str, str]:
+    return {name: re.sub(r'(["\\])', r"\\\1", cap) for name, cap in caps.items()}
+
+
+def _usual_caps(entity: str) -> Mapping[str, str]:
+    return next((caps for pattern, caps in _CAPS.items() if re.fullmatch(pattern, entity)), {})
+
+
+def _made(key: str) -> tuple[int, ...]:
+    """A key begins with its type, and the seconds and nanoseconds of its making."""
+    with suppress(ValueError, struct.error):
+        return struct.unpack_from("<II", base64.b64decode(key, validate=True), 2)
+    return ()

@@ -1,0 +1,90 @@
+"""Says what a host still has of a cluster whose mons do not answer."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_recovery_info
+short_description: Read how new the mon stores and the OSDs of a host are
+version_added: 0.2.0
+description:
+  - It reads a copy of each mon store, asks running OSDs, and opens the disks of stopped ones.
+  - It waits for a step of M(ceph_orchestrator.ceph.ceph_recovery) that still runs on this host.
+extends_documentation_fragment: [ceph_orchestrator.ceph.reading]
+options:
+  fsid:
+    description: The cluster.
+    type: str
+    required: true
+  read:
+    description: V(stores) and disks, the V(keys) in keyrings, or whether a recovery was V(begun).
+    type: str
+    choices: [stores, keys, begun]
+    default: stores
+  passphrases:
+    description: Those of encrypted OSDs, by uuid.
+    type: dict
+    default: {}
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Find the newest mon store
+  ceph_orchestrator.ceph.ceph_recovery_info:
+    fsid: "{{ ceph_fsid }}"
+"""
+
+RETURN = r"""
+recovery:
+  description:
+    - C(epoch) is that of the newest OSD map, and C(version) that of Paxos.
+      In their place, there may be a C(problem).
+    - An OSD is C(locked) if it is encrypted and none of O(passphrases) opens it.
+  returned: unless O(read=keys)
+  type: dict
+  sample:
+    begun: false
+    mons: [{name: a, version: 512, epoch: 70}]
+    osds: [{id: 0, uuid: "…", runs: true, locked: false, epoch: 70}]
+    users: [client.admin, mon., osd.0]
+held:
+  description: The users and their keys, for M(ceph_orchestrator.ceph.ceph_recovery). Use C(no_log).
+  returned: with O(read=keys)
+  type: str
+  sample: "…"
+"""
+
+
+import json
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.common import managed_file
+from ..module_utils.recovery import host_state
+
+
+def _read(module: AnsibleModule) -> dict[str, Any]:
+    fsid, wanted = module.params["fsid"], module.params["read"]
+    if wanted == "keys":
+        return {"changed": False, "held": json.dumps(list(host_state.held_users()))}
+    with host_state.scratch_folder() as scratch:
+        found = {"begun": bool(host_state.begun(fsid))}
+        if wanted == "stores":
+            found |= host_state.describe(fsid, module.params["passphrases"], scratch)
+    return {"changed": False, "recovery": found}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            "fsid": {"type": "str", "required": True},
+            "read": {"type": "str", "choices": ["stores", "keys", "begun"], "default": "stores"},
+            "passphrases": {"type": "dict", "default": {}, "no_log": True},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.run_and_exit(module, _read)
+
+
+if __name__ == "__main__":
+    main()

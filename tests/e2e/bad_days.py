@@ -1,0 +1,44 @@
+"""Takes mons from a cluster, and runs `orchestrator recover`."""
+
+import subprocess
+import time
+from pathlib import Path
+
+from tests.e2e import cuts
+from tests.e2e.site import BIN, Site, call, checked
+
+HOSTS = ("ceph-1", "ceph-2", "ceph-3")
+STOP = "systemctl stop 'ceph-mon@*'"
+REMOVE = f"{STOP}; rm -rf /var/lib/ceph/mon/*"
+EMPTY = f"{STOP}; rm /var/lib/ceph/mon/ceph-*/store.db/*"
+
+
+def back_up(site: Site, folder: Path) -> tuple[str, ...]:
+    """Return the options with which `recover` uses the backup."""
+    key, file = folder / "key", folder / "backup.age"
+    checked(call(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(key)]))
+    install = "apt-get update -qq -o Acquire::Check-Valid-Until=false; apt-get install -qq age"
+    site.ssh("ceph-1", f"type age || {{ {install}; }}")
+    checked(site.orchestrator("backup", "-o", str(file), "-r", f"{key}.pub"))
+    return "--from", str(file), "--identity", str(key)
+
+
+def recover(site: Site, *words: str, killed_at: tuple[tuple[str, float], ...] = ()) -> str:
+    """Kill the command some seconds after each of these steps begins. Then let it end."""
+    files = ("-f", str(site.manifest), "-i", str(site.inventory))
+    command = [str(BIN / "orchestrator"), "recover", *files, "--yes", *words]
+    said = ""
+    for step, seconds in killed_at:
+        pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+        with subprocess.Popen(command, env=site.environment(), text=True, **pipes) as run:
+            for line in run.stdout:
+                said += line
+                if step in line and not line.startswith(" "):
+                    time.sleep(seconds)
+                    run.kill()
+                    break
+        assert run.returncode < 0, said
+        cuts.end_all(cuts.processes(site))
+    done = site.orchestrator("recover", "--yes", *words)
+    assert done.code == 0, said + done.text
+    return said + done.text

@@ -1,0 +1,169 @@
+"""The worst days, one after the other. After each, applications compare all that they had stored.
+
+With LAB_KEEP=1, the lab stays for the next run.
+"""
+
+import json
+import os
+import re
+from contextlib import nullcontext
+from dataclasses import replace
+from functools import partial
+
+import boto3
+import pytest
+from botocore.config import Config
+
+from lab.keys import known_hosts
+from lab.settings import Lab
+from tests.applications.belongings import Belongings
+from tests.e2e import bad_days, mons
+from tests.e2e.bad_days import EMPTY, HOSTS, REMOVE, STOP, recover
+from tests.e2e.site import BLOCKED, ROOT, checked, lab_of, thrown_away
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+KEYRING = "  name: app\n  annotations: {ceph-orchestrator/keyring-hosts: ceph-2}\n"
+
+
+@pytest.fixture(scope="module", params=("20", "16"), ids=lambda major: f"release{major}")
+def cluster(request):
+    kept = nullcontext(lab_of("recovery", ceph=request.param))
+    with kept if os.environ.get("LAB_KEEP") else thrown_away("recovery", ceph=request.param) as lab:
+        lab.lab("up", "--ceph", request.param)
+        site = replace(lab, manifest=lab.folder / "demo.yaml")
+        demo = (ROOT / "examples" / "demo.yaml").read_text()
+        site.manifest.write_text(demo.replace("  name: app\n", KEYRING))
+        checked(site.orchestrator("run"))
+        yield site
+
+
+@pytest.fixture(scope="module")
+def compare(cluster):
+    def credentials():
+        asked = cluster.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json")
+        return json.loads(checked(asked))
+
+    def s3(endpoint):
+        keys = {"aws_access_key_id": old["access_key"], "aws_secret_access_key": old["secret_key"]}
+        plain = Config(proxies={}, request_checksum_calculation="when_required")
+        return boto3.client("s3", endpoint_url=endpoint, config=plain, **keys)
+
+    def compare_all():
+        kept = s3(credentials()["endpoint"]).get_object(Bucket="kept", Key="picture")
+        assert kept["Body"].read() == picture
+        assert len(mons.mons(cluster)) == 3
+        checked(cluster.settled_plan())
+        return belongings.compare()
+
+    old, picture = credentials(), os.urandom(5 << 20)
+    key = cluster.ssh("ceph-1", "ceph auth print-key client.app")
+    belongings = Belongings(partial(cluster.ssh, "ceph-2"), "app", key)
+    belongings.write()
+    s3(old["endpoint"]).create_bucket(Bucket="kept")
+    s3(old["endpoint"]).put_object(Bucket="kept", Key="picture", Body=picture)
+    return compare_all
+
+
+def everywhere(cluster, command):
+    return [cluster.ssh(host, command) for host in HOSTS]
+
+
+def until_plan_says(cluster, words):
+    eventually(lambda: cluster.orchestrator("plan").text, 120, good=lambda text: words in text)
+
+
+def test_a_killed_recovery_of_the_quorum_goes_on(cluster, compare):
+    cluster.ssh("ceph-1", EMPTY)
+    cluster.ssh("ceph-2", REMOVE)
+    until_plan_says(cluster, "QuorumLost")
+    recover(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("has a quorum", 10)))
+    compare()
+    assert cluster.orchestrator("recover", "--yes").code == BLOCKED
+
+
+def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
+    for host in HOSTS[1:]:
+        cluster.lab("kill", host)
+    until_plan_says(cluster, "gone for good, run `orchestrator recover`")
+    refused = cluster.orchestrator("recover", "--yes")
+    assert (refused.code, "NotKnownLost" in refused.out) == (BLOCKED, True), refused.text
+    done = cluster.orchestrator("recover", "-y", "--lost=ceph-2", "--lost=ceph-3", "--timeout=20")
+    assert len(first := mons.mons(cluster)) == 1, done.text
+    for host in HOSTS[1:]:
+        cluster.lab("start", host)
+    for host in HOSTS[1:]:
+        log = partial(cluster.ssh, host, "cat /var/log/ceph/ceph-mon.*.log | tail -300")
+        eventually(log, 120, good=lambda text: "must have been removed" in text, pause=2)
+    assert mons.mons(cluster) == first
+    checked(cluster.orchestrator("run"))
+    compare()
+
+
+def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
+    cluster.ssh("ceph-1", "ceph config-key set test/early yes")
+    cluster.ssh("ceph-3", STOP)
+    cluster.ssh("ceph-1", "ceph osd pool create late 1 && rbd pool init late")
+    for host in HOSTS[:2]:
+        cluster.ssh(host, REMOVE)
+    said = recover(cluster)
+    assert "the OSDs have newer maps" in said
+    assert cluster.ssh("ceph-1", "ceph config-key get test/early") == "yes"
+    assert "late" in cluster.ceph("osd", "pool", "ls")
+    compare()
+
+
+def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
+    client, filesystem = compare(), cluster.ceph("fs", "get", "files")["id"]
+    everywhere(cluster, REMOVE)
+    until_plan_says(cluster, "`orchestrator recover`")
+    said = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
+    assert "unless a host has it: client.admin, client.app" in said
+    assert compare() > client
+    assert cluster.ceph("fs", "get", "files")["id"] == filesystem
+    assert cluster.ceph("config", "get", "mon", "auth_allow_insecure_global_id_reclaim") is False
+
+
+def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp_path):
+    def known():
+        options = {(o["section"], o["name"], o["value"]) for o in cluster.ceph("config", "dump")}
+        return cluster.ceph("auth", "ls"), options, cluster.ceph("mgr", "dump")["modules"]
+
+    cluster.ssh(
+        "ceph-1",
+        """set -e; ceph auth get-or-create client.far mon 'allow command "osd tree"'
+        ceph config set client.far rbd_cache false; ceph mgr module enable stats
+        printf '\\377\\0a' | ceph config-key set test/binary -i -""",
+    )
+    saved, before = bad_days.back_up(cluster, tmp_path), known()
+    cluster.ssh("ceph-1", "ceph osd pool create newer 1 && rbd pool init newer")
+    # The first mon's host lacks the newest map, so the maps must travel.
+    cluster.ssh("ceph-1", "systemctl stop 'ceph-osd@*'; rbd pool init newer")
+    everywhere(cluster, EMPTY)
+    until_plan_says(cluster, "QuorumLost")
+    said = recover(cluster, *saved, killed_at=(("stop all", 3), ("make a new store", 8)))
+    assert re.search(r"read the maps of osd\.\d on ceph-[23]", said)
+    assert "pool newer is newer than the backup" in said
+    assert known() == before
+    assert "ff 00 61" in cluster.ssh("ceph-1", "ceph config-key get test/binary | od -tx1")
+    compare()
+    kept = [path.read_text("latin-1") for path in cluster.state.rglob("*") if path.is_file()]
+    logs = "".join((said, *kept, *everywhere(cluster, "journalctl --grep ansible- || true")))
+    assert [user["entity"] for user in before[0]["auth_dump"] if user["key"] in logs] == []
+    assert "H4sI" not in logs  # how an archive begins in base64
+
+
+def test_all_mons_get_new_addresses(cluster, compare):
+    network = re.search(r"ansible_host: (\S+)\.11", cluster.inventory.read_text())[1]
+    cluster.ssh("ceph-1", f"ceph config set global public_network {network}.0/25")
+    for number, host in enumerate(HOSTS, 11):
+        old, new = f"{network}.{number}", f"{network}.2{number}"
+        move = f"ip addr del {old}/24 dev eth0; ip addr add {new}/24 dev eth0"
+        cluster.ssh(host, f"systemd-run sh -c 'sleep 2; {move}'")
+        for file in (cluster.inventory, known_hosts(Lab.at(cluster.folder))):
+            file.write_text(file.read_text().replace(old, new))
+    until_plan_says(cluster, "its host has another address")
+    recover(cluster, killed_at=(("stop all", 3), ("copy the", 3), ("start the other", 1)))
+    assert all(f"{network}.21" in mon["v2"] for mon in mons.mons(cluster).values())
+    compare()

@@ -1,0 +1,45 @@
+"""The only mon of a cluster with encrypted OSDs is lost. The host is a VM."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.e2e import bad_days, volumes
+from tests.e2e.retirement import DISK
+from tests.e2e.site import BLOCKED, checked
+
+pytestmark = pytest.mark.long
+
+ENCRYPTED = {f"{DISK}a": {"encryptedDevice": "true", "metadataDevice": f"{DISK}b"}}
+COMPARE = "rados -p kept get kept - | cmp - /usr/bin/bash"
+PROCESS = "systemctl show --property MainPID,ActiveState ceph-osd@0"
+
+
+@pytest.fixture(scope="module")
+def guest():
+    with volumes.guest("recovery-encrypted", "--disks", "3") as lab:
+        site = replace(lab, manifest=volumes.manifest(lab, ENCRYPTED))
+        checked(site.orchestrator("run"))
+        site.ssh("ceph-1", "ceph osd pool create kept 1 && rados -p kept put kept /usr/bin/bash")
+        yield site
+
+
+def test_a_backup_opens_the_disks_after_a_power_cut(guest, tmp_path):
+    saved = bad_days.back_up(guest, tmp_path)
+    guest.ssh("ceph-1", f"{bad_days.REMOVE}; sync")
+    refused = guest.orchestrator("recover", "--yes")
+    assert (refused.code, "Bring a backup" in refused.out) == (BLOCKED, True), refused.text
+    guest.lab("kill", "ceph-1")
+    guest.lab("start", "ceph-1")
+    bad_days.recover(guest, *saved, killed_at=(("read the maps", 6),))
+    guest.ssh("ceph-1", COMPARE)
+
+
+def test_without_a_backup_an_encrypted_osd_keeps_running(guest):
+    volumes.manifest(guest, {**ENCRYPTED, f"{DISK}c": {}})
+    checked(guest.orchestrator("run"))
+    before = guest.ssh("ceph-1", f"{bad_days.REMOVE}; {PROCESS}")
+    done = guest.orchestrator("recover", "--yes", "--timeout=120")
+    assert "stop all other daemons except osd.0" in done.out, done.text
+    assert "PassphraseLost" in done.text
+    assert guest.ssh("ceph-1", PROCESS) == before

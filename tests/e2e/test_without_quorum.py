@@ -1,0 +1,30 @@
+"""Two of three mons lose their stores. They get new names, so this is the last test of its lab."""
+
+import pytest
+
+from tests.e2e import bad_days, mons
+from tests.e2e.site import BLOCKED, Site, checked
+from tests.waiting import eventually
+
+RADOS = "rados --id kept --keyring /root/kept.keyring --pool kept"
+
+
+@pytest.mark.usefixtures("built")
+def test_a_lost_quorum_comes_back(site: Site) -> None:
+    site.ssh(
+        "ceph-1",
+        f"""set -e; ceph osd pool create kept 1; ceph osd pool application enable kept rbd
+        ceph auth get-or-create client.kept mon 'allow r' osd 'allow rw' -o /root/kept.keyring
+        {RADOS} put kept /usr/bin/bash""",
+    )
+    assert site.orchestrator("recover", "--yes").code == BLOCKED
+    site.ssh("ceph-2", bad_days.EMPTY)
+    site.ssh("ceph-3", bad_days.REMOVE)
+    eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)
+    assert site.orchestrator("recover", "--check").code == 10
+
+    said = checked(site.orchestrator("recover", "--yes"))
+
+    site.ssh("ceph-1", f"{RADOS} get kept - | cmp - /usr/bin/bash")
+    site.ssh("ceph-1", f"test -s {said.partition('was copied to ')[2].split()[0]}/store.db/CURRENT")
+    assert len(mons.mons(site)) == 3

@@ -1,0 +1,155 @@
+"""Which recovery is chosen, and when there is none."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import DaemonType, LvmOsd, PutAside, Store
+from orchestrator.model.mons.recovery import Act, Given, Left, LeftOsd, LeftStore
+from orchestrator.planning.osds import osd_restarts
+from orchestrator.planning.recovery import way_back, whose
+from tests.fakes import facts
+
+SPEC = facts.spec(mgr={"count": 2})
+UNREAD = {"fsid": "", "monmap": (), "monmap_epoch": -1, "active": "failed", "mon_state": ""}
+STATES = {
+    "whole": {"mon_state": "probing"},
+    "moved": {"mon_state": ""},
+    "damaged": {**UNREAD, "store": Store.BROKEN, "problem": "Corruption"},
+    "full": {**UNREAD, "store": Store.REFUSED, "problem": "no space left"},
+    "gone": {**UNREAD, "data": False},
+}
+
+
+def day(states):
+    found = replace(facts.healthy(), cluster=None)
+    for number, (name, state) in enumerate(zip(list(found.hosts), states.split(), strict=True), 1):
+        if state == "silent":
+            found = facts.changed(found, facts.silent(name))
+            continue
+        found = facts.with_daemon(found, name, DaemonType.MON, **STATES[state])
+        if state == "moved":
+            new = f"198.51.100.{number}"
+            host = replace(found.hosts[name], address=new, addresses=(f"{new}/24",))
+            found = facts.changed(found, host)
+    return found
+
+
+def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False):  # noqa: FBT002
+    left = {
+        name: Left(
+            begun=begun,
+            mons=(LeftStore(name=name[-1], version=versions[number], epoch=70),),
+            osds=(LeftOsd(id=number, uuid=f"u{number}", **{"epoch": 70, **osds[number]}),),
+        )
+        for number, (name, host) in enumerate(found.hosts.items())
+        if host.reachable
+    }
+    return way_back.plan(SPEC, found, left, Given(lost=lost))
+
+
+def steps(recovery):
+    return {step.act: step.hosts for step in recovery.steps}
+
+
+def refusal(recovery):
+    assert not recovery.steps
+    return " ".join(reason.message for reason in recovery.blocked)
+
+
+@pytest.mark.parametrize(
+    "states",
+    ["whole gone damaged", "gone gone whole", "damaged damaged damaged", "moved moved moved"],
+)
+def test_a_plan_names_the_command_and_does_not_wait(states):
+    wanted = planning.plan(SPEC, day(states))
+    assert [(one.code, one.transient) for one in wanted.blocked] == [("QuorumLost", False)]
+    assert not wanted.steps
+
+
+@pytest.mark.parametrize("states", ["whole silent silent", "whole full gone", "whole whole gone"])
+def test_a_quorum_that_may_return_is_not_called_lost(states):
+    assert "QuorumLost" not in [one.code for one in planning.plan(SPEC, day(states)).blocked]
+
+
+def test_a_cluster_that_has_lost_nothing_is_refused():
+    assert "have a quorum" in refusal(plan(facts.healthy()))
+    assert "nothing is lost" in refusal(plan(day("whole whole gone")))
+
+
+def test_with_a_quorum_a_begun_recovery_stops_nothing():
+    assert set(steps(plan(facts.healthy(), begun=True))) == {Act.NETWORKS, Act.START, Act.SERVE}
+
+
+def test_a_survivor_is_enough_and_no_other_daemon_stops():
+    assert steps(plan(day("damaged gone whole"))) == {
+        Act.ASIDE: {"store-a": {"mons": ["a"]}},
+        Act.REDUCE: {"store-c": {}},
+    }
+
+
+def test_the_newest_store_gets_the_new_address():
+    first = plan(day("moved moved moved"), versions=(5, 7, 6)).first
+    assert (first.name, first.address) == ("b", "198.51.100.2")
+
+
+def test_a_killed_move_needs_no_word_about_the_mons_that_it_has_put_aside():
+    found = day("moved moved moved")
+    for name in "bc":
+        aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS),)
+        host = replace(found.hosts[f"store-{name}"], daemons=(), put_aside=aside)
+        found = facts.changed(found, host)
+    assert Act.REDUCE in steps(plan(found))
+
+
+@pytest.mark.parametrize("state", ["silent", "full"])
+def test_a_mon_is_lost_only_when_the_admin_says_so(state):
+    found = day(f"whole {state} gone")
+    assert refusal(plan(found)).endswith(": --lost mon.b")
+    assert Act.REDUCE in steps(plan(found, lost=["mon.b"]))
+
+
+@pytest.mark.parametrize("name", ["mon.a", "b", "store-a", "osd.0"])
+def test_a_wrong_name_is_refused(name):
+    assert f"--lost {name}: no mon" in refusal(plan(day("whole gone gone"), lost=[name]))
+
+
+def test_a_mon_behind_the_osds_is_only_a_backup():
+    found = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
+    assert found[Act.EXPORT] == {"store-b": {"osd": "u1"}}
+    assert found[Act.REBUILD]["store-a"]["from_store"]
+
+
+def test_a_rebuild_needs_each_host_and_osd():
+    found, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
+    assert refusal(plan(found, osds=osds)).endswith("--lost store-c --lost osd.1")
+    assert Act.REBUILD in steps(plan(found, ["store-c", "osd.1"], osds=osds))
+
+
+def test_no_osd_stops_that_could_not_be_opened_again():
+    locked = {"locked": True, "runs": True}
+    found = steps(plan(day("gone gone gone"), osds=(locked, {}, {})))
+    assert found[Act.STOP]["store-a"]["kept_osds"] == [0]
+    assert list(found[Act.EXPORT]) == ["store-b"]
+    assert "Bring a backup" in refusal(plan(day("gone gone gone"), osds=(locked,) * 3))
+
+
+def test_no_later_run_restarts_such_an_osd():
+    found = facts.healthy()
+    volume = LvmOsd(id=0, uuid=facts.uuid(0), fsid=facts.OURS, encrypted=True)
+    found = facts.changed(found, replace(found.hosts["store-a"], osds_lvm=(volume,)))
+    waiting = osd_restarts.plan_round(facts.context(found), [0], 3, None)
+    assert ([one.code for one in waiting.blocked], waiting.batch.osds) == (["PassphraseLost"], ())
+
+
+def test_two_quorums_stop_all_work():
+    found = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MON, mon_state="leader")
+    alone = {"mon_state": "leader", "monmap_epoch": 1002, "monmap": facts.MONMAP[:1]}
+    wanted = planning.plan(SPEC, facts.with_daemon(found, "store-a", DaemonType.MON, **alone))
+    assert ([one.code for one in wanted.blocked], wanted.steps) == (["TwoQuorums"], ())
+
+
+def test_the_cluster_is_known_without_a_mon():
+    assert whose.fsid(day("gone gone gone")) == facts.OURS
+    assert whose.fsid(facts.empty("store-a")).code == "RecoveryRefused"
