@@ -64,7 +64,7 @@ class Errand:
         station.world.review = consent.hold_steps
         with self.view.showing():
             result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
-        if not (result.outcome and result.outcome.canceled):
+        if not (result.failed or (result.outcome and result.outcome.canceled)):
             first = plan.first and plan.first.host
             begun = [host for host, one in left.items() if one.begun or host == first]
             self._tell(rescuer.run(plan, RecoveryStep(Act.END, {host: {} for host in begun})))

@@ -40,5 +40,7 @@ def recover(site: Site, *words: str, killed_at: tuple[tuple[str, float], ...] = 
         assert run.returncode < 0, said
         cuts.end_all(cuts.processes(site))
     done = site.orchestrator("recover", "--yes", *words)
+    with (site.folder / "recoveries.log").open("a") as log:
+        log.write(said + done.text)
     assert done.code == 0, said + done.text
     return said + done.text

@@ -74,6 +74,21 @@ def until_plan_says(cluster, words):
     eventually(lambda: cluster.orchestrator("plan").text, 120, good=lambda text: words in text)
 
 
+def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
+    """It comes first, while the logs of the OSDs still have the writes of the first MDS."""
+    client, filesystem = compare(), cluster.ceph("fs", "get", "files")
+    everywhere(cluster, REMOVE)
+    until_plan_says(cluster, "`orchestrator recover`")
+    said = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
+    assert "unless a host has it: client.admin, client.app" in said
+    assert compare() > client + 10**9
+    recovered = cluster.ceph("fs", "get", "files")
+    assert recovered["id"] == filesystem["id"]
+    (active,) = (mds for mds in recovered["mdsmap"]["info"].values() if mds["state"] == "up:active")
+    assert active["incarnation"] > filesystem["mdsmap"]["epoch"]
+    assert cluster.ceph("config", "get", "mon", "auth_allow_insecure_global_id_reclaim") is False
+
+
 def test_a_killed_recovery_of_the_quorum_goes_on(cluster, compare):
     cluster.ssh("ceph-1", EMPTY)
     cluster.ssh("ceph-2", REMOVE)
@@ -112,17 +127,6 @@ def test_a_mon_that_has_missed_maps_gives_only_its_keys(cluster, compare):
     assert cluster.ssh("ceph-1", "ceph config-key get test/early") == "yes"
     assert "late" in cluster.ceph("osd", "pool", "ls")
     compare()
-
-
-def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
-    client, filesystem = compare(), cluster.ceph("fs", "get", "files")["id"]
-    everywhere(cluster, REMOVE)
-    until_plan_says(cluster, "`orchestrator recover`")
-    said = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
-    assert "unless a host has it: client.admin, client.app" in said
-    assert compare() > client
-    assert cluster.ceph("fs", "get", "files")["id"] == filesystem
-    assert cluster.ceph("config", "get", "mon", "auth_allow_insecure_global_id_reclaim") is False
 
 
 def test_an_older_backup_brings_all_back_and_takes_nothing(cluster, compare, tmp_path):

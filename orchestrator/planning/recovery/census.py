@@ -62,7 +62,7 @@ def _count(facts: Facts, mon: PlacedMon) -> Counted:
     if not found:
         return Counted(mon, Fate.GONE)
     if found[0].store is Store.BROKEN:
-        return Counted(mon, Fate.DAMAGED)
+        return Counted(mon, Fate.DAMAGED, found[0].problem)
     if not found[0].fsid:
         return Counted(mon, Fate.UNREAD, found[0].problem)
     ips = set(addresses.host_ips(host))

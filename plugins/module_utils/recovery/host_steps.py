@@ -93,6 +93,7 @@ class Steps:
         _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
         _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])
         self._begin(notes)
+        self.notes.extend(notes)
         self._put_aside(name)
         new.rename(folder)
         self._start_mon()

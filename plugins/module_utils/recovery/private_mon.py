@@ -35,10 +35,10 @@ def free_address() -> str:
 
 
 @contextmanager
-def running(folder: Path, name: str, addrs: str, *options: str) -> Iterator[CephClient]:
+def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
     """Run the mon of a store whose monmap has only `addrs`. It dies with this process."""
     log, asok = folder.with_suffix(".log"), folder.with_suffix(".asok")
-    own = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}", *options)
+    own = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}")
     words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *own]
     with log.open("wb") as output:
         mon = subprocess.Popen(

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import base64
 import json
-import time
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
@@ -65,20 +64,18 @@ def complete(
     chosen = _users(osdmap, sources)
     private = private_mon.free_address()
     _make_startable(folder, ["--addv", name, private], chosen, sources)
-    # New mons would count their clients from the start again. An OSD takes a write for a repeat,
-    # and drops it, if its log has the same numbers of client and request.
-    unused_ids = f"--mon-globalid-prealloc={int(time.time() * 1000)}"
-    with private_mon.running(folder, name, private, unused_ids) as client:
-        saved = sources.saved("filesystems").get("filesystems", [])
-        notes = [
-            *_made_since(osdmap, chosen, sources),
-            *filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks),
-            *_restore_config_keys(client, sources),
-        ]
+    notes = list(_made_since(osdmap, chosen, sources))
+    with private_mon.running(folder, name, private) as client:
         for module in sources.saved("modules"):
             _enable_module(client, module)
         for entity in cephx_keys.read_all_keys(client).keys() - chosen.keys():
             client.command("auth rm", entity=entity)  # a new mon makes client.bootstrap-*
+        client.command("fs dump")  # it answers when the first FS map is written
+    stores.skip_fsmap_epochs(folder)
+    with private_mon.running(folder, name, private) as client:
+        saved = sources.saved("filesystems").get("filesystems", [])
+        notes += filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks)
+        notes += _restore_config_keys(client, sources)
     stores.reduce_to_one(folder, name, addrs)
     return chosen, notes
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import os
 import shutil
+import struct
 import tempfile
+import time
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from ..common import program
 from ..mon import monmap
 
-if TYPE_CHECKING:
-    from pathlib import Path
-
 SECONDS = 1800.0
+_YEAR_2020 = 1_577_836_800
 OFFLINE = ("--conf=/dev/null", "--no-mon-config", "--log-to-file=false")
 """ceph.conf may name a network that is gone, and a log of root would lock the mon out of it."""
 LEAP = 1000
@@ -26,11 +26,22 @@ def edit(folder: Path, *words: str) -> None:
     program.run(["ceph-kvstore-tool", "rocksdb", str(folder / "store.db"), *words], SECONDS)
 
 
-def version(folder: Path, service: str) -> int:
-    """Return the last version of `paxos`, `osdmap` or `monmap`. No mon may have the store open."""
+def read(folder: Path, service: str, key: object) -> bytes:
+    """No mon may have the store open."""
     with tempfile.NamedTemporaryFile() as file:
-        edit(folder, "get", service, "last_committed", "out", file.name)
-        return int.from_bytes(file.read(), "little")
+        edit(folder, "get", service, str(key), "out", file.name)
+        return file.read()
+
+
+def version(folder: Path, service: str, key: str = "last_committed") -> int:
+    return int.from_bytes(read(folder, service, key), "little")
+
+
+def _commit(folder: Path, service: str, number: int, content: bytes) -> None:
+    with tempfile.NamedTemporaryFile(buffering=0) as file:
+        file.write(content)
+        edit(folder, "set", service, str(number), "in", file.name)
+    edit(folder, "set", service, "last_committed", "ver", str(number))
 
 
 def snapshot(folder: Path, target: Path) -> None:
@@ -48,18 +59,43 @@ def _link_or_copy(source: str, target: str) -> None:
 
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
     """Make this mon the only one of its monmap. After each command, the store is whole."""
+    _skip_client_ids(folder)
+    if version(folder, "paxos", "first_committed") <= 1:
+        # Else a new mon would replay Paxos from its start, which lacks all that is done here.
+        edit(folder, "set", "paxos", "first_committed", "ver", "2")
     mon = ["ceph-mon", *OFFLINE, f"--id={name}", f"--mon-data={folder}"]
     with tempfile.TemporaryDirectory() as temporary:
         file = f"{temporary}/monmap"
         program.run([*mon, f"--extract-monmap={file}"], SECONDS)
         old = monmap.parse_monmaptool_output(program.run(["monmaptool", "--print", file], SECONDS))
         # --inject-monmap gives its map the epoch that follows the last one of the store.
-        leap = str(old.epoch + LEAP)
-        edit(folder, "set", "monmap", leap, "in", file)
-        edit(folder, "set", "monmap", "last_committed", "ver", leap)
+        _commit(folder, "monmap", old.epoch + LEAP, Path(file).read_bytes())
         program.run(["monmaptool", *(f"--rm={one.name}" for one in old.members), file], SECONDS)
         program.run(["monmaptool", "--addv", name, addrs, file], SECONDS)
         program.run([*mon, f"--inject-monmap={file}"], SECONDS)
+
+
+def _skip_client_ids(folder: Path) -> None:
+    """Go on with ids that no lost mon can have given out.
+
+    An OSD takes a write for a repeat, and drops it, if its log has the same client and request.
+    This is an `AuthMonitor::Incremental` of the type GLOBAL_ID, behind its versions and length.
+    """
+    increment = struct.pack("<BBBIIQ", 1, 2, 2, 12, 0, int(time.time() * 1000))
+    _commit(folder, "auth", version(folder, "auth") + 1, increment)
+
+
+def skip_fsmap_epochs(folder: Path) -> None:
+    """Do the same for MDS. To the OSDs, an MDS is its rank and the epoch in which it began.
+
+    An MDS that gets an old epoch again has its writes dropped, and its journal gets holes.
+    Mons make at most about one epoch in a second.
+    """
+    epoch = int(time.time()) - _YEAR_2020
+    fsmap = bytearray(read(folder, "mdsmap", version(folder, "mdsmap")))
+    struct.pack_into("<i", fsmap, 6, epoch)  # the first field, behind two versions and a length
+    _commit(folder, "mdsmap", epoch, bytes(fsmap))
+    edit(folder, "set", "mdsmap", "first_committed", "ver", str(epoch))
 
 
 def hand_to_ceph(folder: Path) -> None:

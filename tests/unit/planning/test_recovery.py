@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.facts import DaemonType, LvmOsd, PutAside, Store
+from orchestrator.model.facts import AuthEntity, DaemonType, LvmOsd, PutAside, Store
 from orchestrator.model.mons.recovery import Act, Given, Left, LeftOsd, LeftStore
 from orchestrator.planning.osds import osd_restarts
 from orchestrator.planning.recovery import way_back, whose
@@ -139,6 +139,7 @@ def test_no_later_run_restarts_such_an_osd():
     found = facts.healthy()
     volume = LvmOsd(id=0, uuid=facts.uuid(0), fsid=facts.OURS, encrypted=True)
     found = facts.changed(found, replace(found.hosts["store-a"], osds_lvm=(volume,)))
+    found = replace(found, cluster=facts.view(auth=(AuthEntity(entity="osd.0", caps={}),)))
     waiting = osd_restarts.plan_round(facts.context(found), [0], 3, None)
     assert ([one.code for one in waiting.blocked], waiting.batch.osds) == (["PassphraseLost"], ())
 

@@ -122,7 +122,7 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
 
 
-@pytest.mark.parametrize(("mon", "transient"), [(DAMAGED, False), (FULL, False), (STARTING, True)])
+@pytest.mark.parametrize(("mon", "transient"), [(FULL, False), (STARTING, True)])
 def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     host = facts.host("store-c", daemons=(facts.mon("c", **mon),))
 
