@@ -2,6 +2,6 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.secret_options import SecretOptions
+from ..plugin_utils import secret_options
 
-ActionModule = SecretOptions
+ActionModule = secret_options.action("ceph_recovery")

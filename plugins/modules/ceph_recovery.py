@@ -14,19 +14,19 @@ extends_documentation_fragment:
   - ceph_orchestrator.ceph.changing.keys
 options:
   step:
-    description: What to do.
+    description:
+      - V(aside) - Stop O(mons), and rename their folders.
+      - V(stop) - Stop the other daemons except O(kept_osds), and write O(addrs) into ceph.conf.
+      - V(export) - Write the maps of O(osd) to C(/var/lib/ceph-orchestrator/osd-maps).
+      - V(reduce) - Copy the store of O(mon), make it the only mon of its monmap, and start it.
+      - V(rebuild) - Make a store for O(mon) from that file of maps, and start it.
+      - V(networks) - Correct the networks among the options in the mons' store.
+      - V(start) - Start the enabled daemons.
+      - V(serve) - Wait for active placement groups.
+      - V(end) - Forget that a recovery was begun, and return its notes.
     type: str
     required: true
-    choices:
-      aside: Stop O(mons), and rename their folders.
-      stop: Stop the other daemons except O(kept_osds), and write O(addrs) into ceph.conf.
-      export: Write the maps of O(osd) to C(/var/lib/ceph-orchestrator/osd-maps).
-      reduce: Copy the store of O(mon), make it the only mon of its monmap, and start it.
-      rebuild: Make a store for O(mon) from that file of maps, and start it.
-      networks: Correct the networks among the options in the mons' store.
-      start: Start the enabled daemons.
-      serve: Wait for active placement groups.
-      end: Forget that a recovery was begun, and return its notes.
+    choices: [aside, stop, export, reduce, rebuild, networks, start, serve, end]
   mon:
     description: The id of the mon that makes the first quorum.
     type: str

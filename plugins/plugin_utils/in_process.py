@@ -63,7 +63,7 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
         if self.code is None or elsewhere:
             found: dict[str, Any] = super()._execute_module(*args, **options)
             return found
-        given = dict(self._task.args)
+        given = dict(options.get("module_args") or self._task.args)
         self._update_module_args(self._task.action, given, options.get("task_vars") or {})
         answer = {"stdout": self._run_in_process(given), "stderr": ""}
         result: Any = self._parse_returned_data(answer, _PROFILE)

@@ -6,18 +6,17 @@ import json
 from pathlib import Path
 from typing import Any
 
-from ansible.plugins.action import ActionBase
+from . import in_process
 
 
-class SecretOptions(ActionBase):  # type: ignore[misc]
-    """The variable `ceph_secret_options` names the file. It has the options for each host."""
-
-    def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
-        super().run(tmp, task_vars)
-        known, options = task_vars or {}, dict(self._task.args)
+class _SecretOptions:
+    def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
+        known, given = options["task_vars"], dict(self._task.args)  # type: ignore[attr-defined]
         if path := known.get("ceph_secret_options"):
-            options |= json.loads(Path(path).read_bytes()).get(known["inventory_hostname"], {})
-        try:
-            return dict(self._execute_module(module_args=options, task_vars=known))
-        finally:
-            self.cleanup()
+            given |= json.loads(Path(path).read_bytes()).get(known["inventory_hostname"], {})
+        return dict(super()._execute_module(*args, **options, module_args=given))  # type: ignore[misc]
+
+
+def action(name: str) -> type[Any]:
+    """The variable `ceph_secret_options` names the file. It has the options for each host."""
+    return type("ActionModule", (_SecretOptions, in_process.action(name)), {})

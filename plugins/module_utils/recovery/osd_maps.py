@@ -58,14 +58,14 @@ def _newest_epoch(told: Mapping[str, Any]) -> int:
     """Since Ceph 19, the superblock has ranges such as `[1~70]`: a first epoch, and a count."""
     if "newest_map" in told:
         return int(told["newest_map"])
-    first, _, count = told["maps"].strip("[]").rpartition(",")[2].partition("~")
+    first, _tilde, count = told["maps"].strip("[]").rpartition(",")[2].partition("~")
     return int(first) + int(count) - 1 if count else 0
 
 
 def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path) -> None:
     """Write the maps of a stopped OSD into an archive. It has no key."""
     with _opened(osd, passphrase) as tool:
-        for _ in range(2):  # after the first time, the store claims all maps from epoch 1
+        for _turn in range(2):  # after the first time, the store claims all maps from epoch 1
             program.run([*tool, "--op=update-mon-db", f"--mon-store-path={folder}"], stores.SECONDS)
     stores.edit(folder, "rm-prefix", "auth")  # entries without a key
     with tarfile.open(archive, "w") as packed:

@@ -143,7 +143,7 @@ def _made_since(
     pools = {pool["pool"] for pool in then["pools"]}
     keys = {user["key"] for user in sources.saved("users")["auth_dump"]} | {chosen["mon."]["key"]}
     newer = [
-        *(name for name, _ in sorted(_uuids(osdmap).items() - _uuids(then).items())),
+        *(name for name, _uuid in sorted(_uuids(osdmap).items() - _uuids(then).items())),
         *(f"pool {pool['pool_name']}" for pool in osdmap["pools"] if pool["pool"] not in pools),
         *(f"the key of {entity}" for entity, user in chosen.items() if user["key"] not in keys),
     ]

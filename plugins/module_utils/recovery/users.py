@@ -6,6 +6,7 @@ import base64
 import re
 import struct
 from contextlib import suppress
+from fnmatch import fnmatchcase
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
@@ -17,17 +18,17 @@ if TYPE_CHECKING:
 
 ESSENTIAL = ("mon.", "client.admin")
 _CAPS = {
-    r"mon\.": {"mon": "allow *"},
-    r"client\.admin": dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *"),
-    r"osd\.\d+": {"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
-    r"mgr\..+": {"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
-    r"mds\..+": {"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
-    r"client\.rgw\..+": {"mon": "allow rw", "osd": "allow rwx"},
-    r"client\.crash": {"mgr": "allow rw", "mon": "allow profile crash"},
+    "mon.": {"mon": "allow *"},
+    "client.admin": dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *"),
+    "osd.*": {"mgr": "allow profile osd", "mon": "allow profile osd", "osd": "allow *"},
+    "mgr.*": {"mds": "allow *", "mon": "allow profile mgr", "osd": "allow *"},
+    "mds.*": {"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
+    "client.rgw.*": {"mon": "allow rw", "osd": "allow rwx"},
+    "client.crash": {"mgr": "allow rw", "mon": "allow profile crash"},
 }
 """A daemon's keyring has no caps. Other daemons get new users from the run that follows."""
-_SECTION = re.compile(r"^\s*\[([^]\n]+)\]", re.MULTILINE)
-_CAP = re.compile(r'^\s*caps (\w+)\s*=\s*"(.*)"\s*$', re.MULTILINE)
+_SECTION = re.compile(r"^[ \t]*\[([^]\n]+)\]", re.MULTILINE)
+_CAP = re.compile(r'^[ \t]*caps (\w+) ?= ?"(.*)"', re.MULTILINE)
 
 
 def parse(text: str) -> Iterator[dict[str, Any]]:
@@ -67,7 +68,7 @@ def _quoted(caps: Mapping[str, str]) -> dict[str, str]:
 
 
 def _usual_caps(entity: str) -> Mapping[str, str]:
-    return next((caps for pattern, caps in _CAPS.items() if re.fullmatch(pattern, entity)), {})
+    return next((caps for pattern, caps in _CAPS.items() if fnmatchcase(entity, pattern)), {})
 
 
 def _made(key: str) -> tuple[int, ...]:

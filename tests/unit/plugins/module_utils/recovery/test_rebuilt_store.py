@@ -1,0 +1,91 @@
+"""What goes into a rebuilt store when the backup is older than the OSDs and the hosts."""
+
+import base64
+import json
+import struct
+from unittest.mock import Mock
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.recovery import (
+    filesystems,
+    osd_maps,
+    rebuild,
+    users,
+)
+
+
+def user(entity, made, caps=None, **more):
+    key = base64.b64encode(struct.pack("<HIIH16x", 1, made, 0, 16)).decode()
+    return {"entity": entity, "key": key, "caps": caps or {}, **more}
+
+
+ESSENTIAL = [user(entity, 1) for entity in users.ESSENTIAL]
+READS = {"mon": 'allow command "osd tree"'}
+
+
+def sources(held=(), **files):
+    backup = {f"{name}.json": json.dumps(content).encode() for name, content in files.items()}
+    return rebuild.Sources("fsid", 1, backup, [*ESSENTIAL, *held], {}, ())
+
+
+@pytest.mark.parametrize(("saved", "held"), [(5, 9), (9, 5)])
+def test_the_newer_key_wins_and_keeps_the_saved_caps(saved, held):
+    chosen = users.choose(
+        [user("client.a", saved, READS)], [*ESSENTIAL, user("client.a", held)], {}
+    )
+    assert chosen["client.a"] == user("client.a", 9, READS)
+
+
+def test_a_key_without_known_caps_makes_no_user():
+    assert set(users.choose([], [*ESSENTIAL, user("client.a", 1)], {})) == set(users.ESSENTIAL)
+
+
+def test_quotes_in_caps_survive_a_keyring():
+    listed = [user("client.a", 1, READS), user("client.b", 2)]
+    assert list(users.parse(users.render(listed) + "[client.c]\nkey = junk\n")) == listed
+
+
+def test_an_osd_has_only_the_key_of_its_present_disk():
+    given = sources(
+        [user("osd.0", 2, uuid="new"), user("osd.0", 8, uuid="retired")],
+        osds={"osds": [{"osd": 0, "uuid": "old"}, {"osd": 1, "uuid": "removed"}]},
+        users={"auth_dump": [user("osd.0", 9, READS), user("osd.1", 9, READS)]},
+    )
+    chosen = rebuild._users({"osds": [{"osd": 0, "uuid": "new"}]}, given)
+    assert (chosen["osd.0"]["key"], "osd.1" in chosen) == (user("", 2)["key"], False)
+
+
+def test_an_old_request_to_remove_a_disk_is_not_restored():
+    client = Mock(together=Mock(return_value=[]))
+    keys = {"ceph-orchestrator/intents/osd/3/uuid": "{}", "other": "x"}
+    (note,) = rebuild._restore_config_keys(client, sources(**{"config-keys": keys}))
+    assert "request for osd 3 is left out" in note
+    assert [given["key"] for _, given in client.together.call_args.args[0]] == ["other"]
+
+
+def restored(ranks):
+    pools = [
+        {"pool": number, "pool_name": f"p{number}", "application_metadata": {"cephfs": {use: "f"}}}
+        for number, use in enumerate(("data", "metadata", "data"))
+    ]
+    settings = dict.fromkeys(filesystems._SETTINGS, 1)
+    saved = {"id": 7, "mdsmap": {"metadata_pool": 1, "data_pools": [2], "in": ranks, **settings}}
+    list(filesystems.restore(client := Mock(), pools, [saved], ()))
+    return {call.args[0]: call.kwargs for call in client.command.call_args_list}
+
+
+def test_a_filesystem_keeps_its_id_and_its_first_data_pool():
+    sent = restored([0])
+    assert sent["fs new"].items() >= {"fscid": 7, "data": "p2", "recover": True}.items()
+    assert sent["fs add_data_pool"]["pool"] == "p0"
+
+
+def test_a_filesystem_with_two_ranks_is_left_alone():
+    assert restored([0, 1]) == {}
+
+
+@pytest.mark.parametrize(
+    "told", [{"newest_map": "70"}, {"maps": "[1~70]"}, {"maps": "[1~5,61~10]"}]
+)
+def test_the_newest_map_of_each_release(told):
+    assert osd_maps._newest_epoch(told) == 70
