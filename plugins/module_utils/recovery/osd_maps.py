@@ -48,10 +48,20 @@ def describe(osd: Mapping[str, Any], passphrase: str) -> dict[str, Any]:
     try:
         if not told:
             with _opened(osd, passphrase) as tool:
-                told = json.loads(program.run([*tool, "--op=dump-super"], stores.SECONDS))
+                told = _superblock(tool)
     except (HostError, ValueError) as error:
         return {**known, "problem": str(error).rpartition("\n")[2]}
     return {**known, "epoch": _newest_epoch(told)}
+
+
+def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
+    try:
+        said = program.run([*tool, "--op=dump-super"], stores.SECONDS)
+    except program.ProgramError as error:  # after a success, its exit code is a count of bytes
+        said = error.output
+        if not said.startswith("{"):
+            raise
+    return json.JSONDecoder().raw_decode(said)[0]
 
 
 def _newest_epoch(told: Mapping[str, Any]) -> int:
