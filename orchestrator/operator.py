@@ -7,17 +7,18 @@ import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
 import structlog
 
 from orchestrator import condition_times, status
-from orchestrator.ansible.kubernetes import ClusterRunner
+from orchestrator.ansible.kubernetes import ClusterRunner, backups
 from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller import logs, server
 from orchestrator.controller.announcements import Tell, announce_plan
+from orchestrator.controller.backups import Backups
 from orchestrator.controller.guard import Beside, ClusterAnsible, Guarded, UntilCanceled
 from orchestrator.controller.informers import RESYNC_SECONDS
 from orchestrator.controller.leadership import Leadership
@@ -173,6 +174,12 @@ def manager_inputs(
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
         resync_seconds=settings.resync_seconds,
+        backups=Backups(
+            environment=settings.environment,
+            ask=partial(backups.ask, settings.kubeconfig),
+            tell=event_writer(connection),
+            metrics=metrics,
+        ),
     )
 
 

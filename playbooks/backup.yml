@@ -20,4 +20,6 @@
         fsid: "{{ ceph_fsid | default('') }}"
         intents:
           backup/last: "{{ _backup.summary }}"
-      when: backup_recorded | default(true) | bool
+      when:
+        - backup_recorded | default(true) | bool
+        - _backup.file | default('') != '' or not _backup.recorded

@@ -95,6 +95,8 @@ def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
         yield Item("filesystem", mds["fs_name"]), shape
     for module in parsed["modules.json"]:
         yield Item("module", module), True
+    for body in parsed.get("kubernetes.json", {}).get("items", ()):
+        yield Item(body["kind"], body["metadata"]["name"]), (body.get("data"), body.get("spec"))
     yield from _config_keys(parsed)
 
 

@@ -16,8 +16,8 @@ from orchestrator.cli import ending, options
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from orchestrator import app
     from orchestrator.backups.contents import Backup
+    from orchestrator.model.names import ClusterKey
 
 
 @click.group(invoke_without_command=True)
@@ -38,9 +38,10 @@ if TYPE_CHECKING:
 )
 @ending.report_user_errors
 def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...]) -> None:
-    """Save the keys, options and maps of a cluster on hosts in an encrypted file.
+    """Save the keys, options and maps of a cluster in an encrypted file.
 
-    A mon's host encrypts the file with age. Only the private keys of the recipients open it.
+    A mon's host, or the operator's pod, encrypts the file with age. Only the private keys of the
+    recipients open it.
     """
     if click.get_current_context().invoked_subcommand:
         if file or recipients or _names_cluster(target):
@@ -53,9 +54,8 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
     if not (file.parent.is_dir() and os.access(file.parent, os.W_OK)):
         raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
     keys = [key for given in recipients for key in _public_keys(given)]
-    station = _workstation(target)
-    _save(station, file, keys, recorded=True)
-    click.echo(f"{station.cluster.key}: saved in {file}; keep it outside the cluster")
+    cluster = _save(target, file, keys, recorded=True)
+    click.echo(f"{cluster}: saved in {file}; keep it outside the cluster")
 
 
 @backup.command()
@@ -68,7 +68,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
 def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     """Say whether a backup opens, is whole, and is still enough for the cluster.
 
-    Without -f and -i, only the file is checked.
+    Without -f and -i, or --kubeconfig, only the file is checked.
 
     Exit codes: 0 it is good, 1 it cannot be used, 3 the cluster does not answer, 10 the cluster has
     changed since.
@@ -76,16 +76,15 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     from orchestrator.backups import contents
     from orchestrator.model.formats.wording import pluralize
 
-    station = _workstation(target) if _names_cluster(target) else None
     try:
         saved = contents.read(age.decrypt(file, identity))
         counts = sorted(Counter(item.kind for item in saved.items).items())
         click.echo(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
         click.echo(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
-        if station is None:
-            click.echo("it was not compared with the cluster; for that, add -f and -i")
+        if not _names_cluster(target):
+            click.echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
             sys.exit(ending.CONVERGED)
-        present = _read_cluster(station)
+        present = _read_cluster(target)
     except BackupError as error:
         _refuse(file, str(error))
     if present.fsid != saved.fsid:
@@ -103,7 +102,7 @@ def _refuse(file: Path, why: str) -> NoReturn:
 
 
 def _names_cluster(target: options.Target) -> bool:
-    return bool(target.manifest or target.inventories or target.kubeconfig)
+    return bool(target.manifest or target.inventories or target.kubeconfig or target.namespace)
 
 
 def _public_keys(given: str) -> list[str]:
@@ -118,30 +117,29 @@ def _public_keys(given: str) -> list[str]:
         raise click.UsageError(str(error)) from error
 
 
-def _read_cluster(station: app.Workstation) -> Backup:
+def _read_cluster(target: options.Target) -> Backup:
     """Make a backup for a key that only this process has, so that Ansible never sees a secret."""
     from orchestrator.ansible import private
     from orchestrator.backups import contents
 
     identity, recipient = age.new_key()
     with private.directory() as folder:
-        _save(station, folder / "backup", [recipient], recorded=False)
+        _save(target, folder / "backup", [recipient], recorded=False)
         return contents.read(age.decrypt(folder / "backup", identity))
 
 
-def _workstation(target: options.Target) -> app.Workstation:
-    from orchestrator.cli import kubernetes, reading, stations
+def _save(
+    target: options.Target, file: Path, recipients: Sequence[str], *, recorded: bool
+) -> ClusterKey:
+    from orchestrator.cli import kubernetes, mon_errands, reading, stations
 
     if kubernetes.is_meant(target):
-        raise click.UsageError("backups are only for clusters on hosts; name one with -f and -i")
-    return stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+        kubernetes.refuse_options_for_hosts(target)
+        kubernetes.import_operator()
+        from orchestrator.cli import backup_kubernetes
 
-
-def _save(
-    station: app.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
-) -> None:
-    from orchestrator.cli import mon_errands
-
+        return backup_kubernetes.save(target, file, recipients, recorded=recorded)
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     mon_errands.run_or_exit(
         station,
         "backup.yml",
@@ -152,3 +150,4 @@ def _save(
         },
         without_quorum="the mons do not answer; `orchestrator plan` says why",
     )
+    return station.cluster.key

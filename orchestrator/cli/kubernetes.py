@@ -37,6 +37,13 @@ def is_meant(target: Target) -> bool:
     return bool(target.kubeconfig) or (at_home and not target.inventories)
 
 
+def refuse_options_for_hosts(target: Target) -> None:
+    if target.inventories:
+        raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
+    if target.asked:
+        raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
+
+
 def served_namespace(operator_namespace: str) -> str:
     """Return the only namespace that the operator looks after, or "" if it looks after all."""
     own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
@@ -87,14 +94,21 @@ def _announce_job(name: str) -> None:
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     """Return the name of the CephCluster and its current status in Kubernetes."""
+    raw = stored_cluster(target)
+    from orchestrator.stores.kubernetes import clusters
+
+    return clusters.key_of(raw), dict(raw.get("status") or {})
+
+
+def stored_cluster(target: Target) -> dict[str, Any]:
+    """Return the CephCluster as Kubernetes has it."""
     import_operator()
     from orchestrator import station as stations
-    from orchestrator.stores.kubernetes import clusters, connection
+    from orchestrator.stores.kubernetes import connection
 
     manifest = _manifest(target, warn=False)
     wanted = stations.Wanted(key=manifest.cluster.key if manifest else _key(target))
-    raw = wanted.object(connection.connect(target.kubeconfig), _namespace(target))
-    return clusters.key_of(raw), dict(raw.get("status") or {})
+    return wanted.object(connection.connect(target.kubeconfig), _namespace(target))
 
 
 def annotate(target: Target, name: str, value: str | None) -> ClusterKey:

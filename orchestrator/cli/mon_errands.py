@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from orchestrator import app, reconcile
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.cli import ending
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.outcome import Outcome
 
 
 def run_or_exit(
@@ -18,22 +19,31 @@ def run_or_exit(
             station.cluster.key, station.world, station.cluster
         )
         ending.exit_if_no_facts(station, seen)
-        cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
-        hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
-        if cluster is None or not hosts:
-            ending.print_to_stderr(f"Error: {without_quorum}")
-            sys.exit(ending.BLOCKED)
-        where = {
-            "ceph_targets": "ceph_targets",
-            "ceph_admin_host": str(hosts[0]),
-            "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
-        }
-        run = Variables(
-            playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
-        )
-        outcome = station.world.ansible.apply(run)
+        outcome = run(station, facts, playbook, extra)
+    if outcome is None:
+        ending.print_to_stderr(f"Error: {without_quorum}")
+        sys.exit(ending.BLOCKED)
     if outcome.canceled:
         sys.exit(ending.INTERRUPTED + station.interruption.number)
     if not outcome.ok:
         ending.print_to_stderr(ending.failure_text(outcome))
         sys.exit(ending.FAILED)
+
+
+def run(
+    station: app.Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
+) -> Outcome | None:
+    """Return None if no such mon answers."""
+    cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
+    hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
+    if cluster is None or not hosts:
+        return None
+    where = {
+        "ceph_targets": "ceph_targets",
+        "ceph_admin_host": str(hosts[0]),
+        "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
+    }
+    variables = Variables(
+        playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
+    )
+    return station.world.ansible.apply(variables)

@@ -17,10 +17,7 @@ def build_workstation(
     `preview` is ignored.
     """
     if kubernetes.is_meant(target):
-        if target.inventories:
-            raise click.UsageError("-i is for hosts, --kubeconfig is for Kubernetes; use only one")
-        if target.asked:
-            raise click.UsageError("passwords are for hosts, and not for --kubeconfig")
+        kubernetes.refuse_options_for_hosts(target)
         return kubernetes.build_workstation(target, view, preview=preview)
     if target.manifest is None:
         raise click.UsageError("Missing option '-f' / '--filename'.")

@@ -14,8 +14,10 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
+from orchestrator.ansible.inventories.inventory import InventoryError
 from orchestrator.ansible.passwords import Passwords
-from orchestrator.cli import ending, passwords, reading, texts
+from orchestrator.backups import BackupError, automatic
+from orchestrator.cli import ending, mon_errands, passwords, reading, texts
 from orchestrator.cli.options import Target
 from orchestrator.cli.sources import Sources
 from orchestrator.console import documents
@@ -25,6 +27,7 @@ from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
+from orchestrator.stores import StoreError
 from orchestrator.watching.loop import Conclusion, UnusableError, Watch, Ways
 from orchestrator.watching.pace import Pace
 from orchestrator.watching.systemd import Notifier
@@ -111,6 +114,7 @@ def watch(
             station=lambda cluster: reader.station(cluster, view, given),
             run=run,
             conclude=_summarize_run,
+            back_up=_back_up,
             tell=_message_printer(output),
         ),
     )
@@ -127,6 +131,23 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
         return sources.files()
     except click.UsageError:
         return ()  # this counts as a change, and the reading that follows reports the error
+
+
+def _back_up(station: app.Workstation, result: Result) -> str:
+    """Keep a backup if the environment asks for it. A failure is only a warning."""
+    if result.facts is None or station.interruption.event.is_set():
+        return ""
+    try:
+        wanted = automatic.read(os.environ)
+        if wanted is None:
+            return ""
+        extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}
+        outcome = mon_errands.run(station, result.facts, "backup.yml", extra)
+    except (BackupError, InventoryError, StoreError, OSError) as error:
+        return f"Warning: BackupFailed: {error}"
+    if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum
+        return ""
+    return f"Warning: BackupFailed: {'; '.join(map(str, outcome.failures))}"
 
 
 def _summarize_run(station: app.Workstation, result: Result) -> Conclusion:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 from orchestrator.controller import csi_drivers, object_changes
+from orchestrator.controller.backups import Backups
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
@@ -116,6 +117,7 @@ class ManagerInputs:
     turns: Turns = field(default_factory=Turns)
     settings_changed: Callable[[], None] = lambda: None
     awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
+    backups: Backups | None = None
 
 
 @dataclass(slots=True)
@@ -156,6 +158,9 @@ class Manager:
             on_installed=self._on_drivers,
         )
         threading.Thread(target=drivers.run, args=(self._stopped,), name="csi", daemon=True).start()
+        if self.inputs.backups:
+            keep = partial(self.inputs.backups.run, drivers.clusters, self._stopped)
+            threading.Thread(target=keep, name="backups", daemon=True).start()
 
     def stop(self, reason: str) -> bool:
         """Cancel all reconcile passes and stop all threads.

@@ -49,7 +49,8 @@ class Conclusion:
 class Ways:
     """The callbacks that the watch loop gets from the command-line code.
 
-    `files` lists the files of the manifest. They come and go in a folder.
+    `files` lists the files of the manifest. They come and go in a folder. `back_up` follows each
+    run, and returns what went wrong.
     """
 
     files: Callable[[], tuple[Path, ...]]
@@ -58,6 +59,7 @@ class Ways:
     run: Callable[[Workstation], Result]
     conclude: Callable[[Workstation, Result], Conclusion]
     tell: Callable[[str], None]
+    back_up: Callable[[Workstation, Result], str] = lambda _station, _result: ""
     pause: Callable[[float], None] = time.sleep
     clock: Callable[[], float] = time.monotonic
     chance: Callable[[], float] = random.random
@@ -122,6 +124,7 @@ class Watch:
             station = self.ways.station(cluster)
             with self._poll_in_background(_CurrentRun(station=station, cluster=cluster)):
                 result = self.ways.run(station)
+                warning = self.ways.back_up(station, result)
         except UnusableError as error:
             self._stuck = True
             self._report_error_once(f"{error}; waiting for a change")
@@ -131,6 +134,8 @@ class Watch:
         else:
             self._complaint = ""
             self._handle_result(station, result)
+            if warning:
+                self._report_status(warning)
             return mon_failover.pause_before_next_run(
                 cluster.spec,
                 result.facts,

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 from typing import Any
 
+from ..module_utils.cluster import backup_folder
 from ..plugin_utils import in_process
 
 
@@ -18,19 +18,14 @@ class ActionModule(in_process.action("ceph_backup_info")):  # type: ignore[misc]
         archive = result.pop("archive", "") if dest else ""
         if archive and not self._task.check_mode:
             try:
-                _write_new(Path(dest).expanduser(), archive)
+                result["file"] = self._write(dest, archive, result["summary"])
             except OSError as error:
                 return {"failed": True, "msg": f"cannot write {dest}: {error.strerror}"}
         return result
 
-
-def _write_new(path: Path, text: str) -> None:
-    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    try:
-        with os.fdopen(descriptor, "w", encoding="ascii") as file:
-            file.write(text)
-            file.flush()
-            os.fsync(descriptor)
-    except OSError:
-        path.unlink()
-        raise
+    def _write(self, dest: str, archive: str, summary: dict[str, Any]) -> str:
+        path = Path(dest).expanduser()
+        if dest.endswith("/"):
+            return backup_folder.keep(path, archive, summary, self._task.args["recipients"])
+        backup_folder.write_new(path, archive)
+        return str(path)

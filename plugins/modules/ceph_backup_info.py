@@ -20,6 +20,8 @@ options:
   dest:
     description:
       - A new file on the machine that runs Ansible. It gets the backup, except in check mode.
+      - With a C(/) at its end, it is a folder. That gets a file only if its newest backup differs,
+        and its old backups are thinned out.
     type: str
     default: ""
 author: The ceph-orchestrator authors (@ceph-orchestrator)
@@ -38,11 +40,21 @@ archive:
   returned: without O(dest)
   type: str
   sample: "-----BEGIN AGE ENCRYPTED FILE-----"
+file:
+  description: The new file. Empty if the folder has needed none.
+  returned: with O(dest), except in check mode
+  type: str
+  sample: /srv/backups/ceph.age
+recorded:
+  description: Whether the last backup that the mons know of has the same content.
+  returned: success
+  type: bool
+  sample: false
 summary:
   description: Its format, cluster and time, and the uuids of the OSDs whose passphrases it has.
   returned: success
   type: dict
-  sample: {format: 1, fsid: "…", made: "2026-01-01T12:00:00Z", encryptedOsds: []}
+  sample: {format: 1, fsid: "…", made: "2026-01-01T12:00:00Z", encryptedOsds: [], digest: "…"}
 """
 
 
@@ -59,11 +71,12 @@ from ..module_utils.common.managed_file import HostError
 def _read(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         files, summary = backup_archive.collect(client)
+        recorded = backup_archive.is_recorded(client, summary)
     try:
         archive = backup_archive.encrypt(backup_archive.pack(files), module.params["recipients"])
     except HostError as error:
         raise CephError(errno.EIO, str(error)) from error
-    return {"changed": False, "archive": archive, "summary": summary}
+    return {"changed": False, "archive": archive, "summary": summary, "recorded": recorded}
 
 
 def main() -> None:

@@ -19,6 +19,9 @@ config:
   ROOK_ENFORCE_HOST_NETWORK: "false"
   ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS: maxObjects,maxSize
 
+# The source of a volume at /backups, such as `nfs: {server: …, path: …}`. See docs/backups.md.
+backupVolume: {}
+
 csi:
   # Ceph's CSI drivers, after `make chart`. auto: a new release brings them, unless the cluster has some.
   installCsiOperator: auto

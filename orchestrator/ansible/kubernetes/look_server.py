@@ -43,7 +43,8 @@ def _look(caller: Connection, module: str) -> None:
     os.environ.clear()
     os.environ.update(environment)
     try:
-        answer = json.dumps(import_module(module).answer(json.loads(parameters)))
+        asked = json.loads(parameters)
+        answer = json.dumps(import_module(asked.get("module", module)).answer(asked))
     except Exception as error:  # noqa: BLE001 - the caller reports it
         answer = json.dumps({"error": f"{type(error).__name__}: {error}"})
     caller.send(answer)

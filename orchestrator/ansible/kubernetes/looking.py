@@ -110,6 +110,12 @@ class Looker:
         return answer
 
 
+def call(module: str, kubeconfig: Path | None, parameters: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Like a look, with the function `answer` of another module."""
+    environment = {"K8S_AUTH_KUBECONFIG": str(kubeconfig.resolve())} if kubeconfig else {}
+    return Looker(environment).look({**parameters, "module": module})
+
+
 def _receive(process: Connection, seconds: float, canceled: Callable[[], bool]) -> Any:  # noqa: ANN401
     until = time.monotonic() + seconds
     while not process.poll(PAUSE_SECONDS):

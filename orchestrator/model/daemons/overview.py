@@ -104,6 +104,8 @@ def with_counts(
 
 
 def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
+    if FIELD in status and (made := last_backup.made(cluster)):
+        status = {**status, FIELD: {**status[FIELD], "lastBackup": made}}
     return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
 
 

@@ -1,7 +1,8 @@
-"""Warns of encrypted OSDs whose passphrases are only in the mons' store."""
+"""Warns of encrypted OSDs whose passphrases are only in the mons' store, or only in Secrets."""
 
 from collections.abc import Iterator
 
+from orchestrator.model.disks import key_stores
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import last_backup
@@ -10,15 +11,23 @@ from orchestrator.model.plan import Reason
 
 def notices(facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
-    if cluster is None or cluster.intents is None or not facts.platform.runs_tasks_on_hosts:
-        return  # a backup is a task of a mon's host
+    if cluster is None or cluster.intents is None:
+        return
     encrypted = {
         osd.uuid for host in facts.hosts.values() for osd in host.osds_lvm if osd.encrypted
     }
-    unsaved = encrypted - last_backup.encrypted_osds(cluster)
-    if names := [f"osd.{osd.id}" for osd in cluster.osds if osd.uuid in unsaved]:
-        text = (
-            f"only the mons can open the encrypted {join_limited(names)}: if their stores are "
-            "lost, so is this data. Run `orchestrator backup`"
-        )
-        yield Reason(code="BackupMissing", message=text)
+    on_claims = (claim.osd for claim in facts.claims or () if claim.osd)
+    in_secrets = {
+        osd.uuid for osd in on_claims if osd.key_store.get("provider") == key_stores.SECRETS
+    }
+    for uuids, keeper, place in (
+        (encrypted, "the mons", "their stores are"),
+        (in_secrets, "Secrets", "the namespace is"),
+    ):
+        unsaved = uuids - last_backup.encrypted_osds(cluster)
+        if names := [f"osd.{osd.id}" for osd in cluster.osds if osd.uuid in unsaved]:
+            text = (
+                f"only {keeper} can open the encrypted {join_limited(names)}: if {place} "
+                "lost, so is this data. Run `orchestrator backup`"
+            )
+            yield Reason(code="BackupMissing", message=text)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import errno
+import hashlib
 import io
 import json
 import subprocess
@@ -17,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph.ceph_client import CephError
 from ..common import program
 from ..common.managed_file import HostError
-from . import locks
+from . import intents, locks
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -25,6 +26,18 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 FORMAT = 1
+RECORD = "backup/last"
+EVER_CHANGING = (
+    "ceph-orchestrator/intents/backup/",
+    "device/",
+    "mgr/crash/",
+    "mgr/dashboard/jwt_token_block_list",
+    "mgr/devicehealth/",
+    "mgr/insights/",
+    "mgr/progress/",
+    "mgr/telemetry/",
+)
+"""Config-keys that tell of the past. They are no reason for a new backup."""
 _AS_JSON = {
     "users.json": "auth ls",
     "options.json": "config dump",
@@ -44,26 +57,56 @@ _PASSPHRASES = "dm-crypt/osd/"
 _AGE_SECONDS = 60
 
 
-def collect(client: CephClient) -> tuple[dict[str, bytes], dict[str, Any]]:
-    """Return the files of a backup, and a summary that has no secret."""
+def collect(
+    client: CephClient, objects: Sequence[Mapping[str, Any]] = (), osds: Sequence[str] = ()
+) -> tuple[dict[str, bytes], dict[str, Any]]:
+    """Return the files of a backup, and a summary that has no secret.
+
+    `objects` are those of Kubernetes, and `osds` the uuids of the OSDs whose keys these have.
+    """
     documents = {name: client.command(prefix) for name, prefix in _AS_JSON.items()}
     documents["modules.json"] = client.command("mgr dump")["modules"]
     texts, binaries = _config_keys(client)
     documents |= {"config-keys.json": texts, "config-keys.base64.json": binaries}
+    if objects:
+        documents["kubernetes.json"] = {"apiVersion": "v1", "kind": "List", "items": objects}
+    mon_keyring = client.read_bytes("auth get", entity="mon.")
     passphrases = (key for key in (*texts, *binaries) if key.startswith(_PASSPHRASES))
     summary = {
         "format": FORMAT,
         "fsid": documents["mons.json"]["fsid"],
         "made": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
-        "encryptedOsds": sorted({key.split("/")[2] for key in passphrases}),
+        "encryptedOsds": sorted({key.split("/")[2] for key in passphrases} | set(osds)),
+        "digest": _digest(documents, mon_keyring),
     }
     files = {
         name: json.dumps(document, indent=1).encode()
         for name, document in {"backup.json": summary, **documents}.items()
     }
     files |= {name: client.read_bytes(prefix) for name, prefix in _AS_CEPH_READS_THEM.items()}
-    files["mon.keyring"] = client.read_bytes("auth get", entity="mon.")
-    return files, summary
+    return {**files, "mon.keyring": mon_keyring}, summary
+
+
+def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
+    """Sum up what `backup verify` compares. With the keys in it, it betrays no password."""
+    keys = documents["config-keys.json"] | documents["config-keys.base64.json"]
+    shape = ("fs_name", "metadata_pool", "data_pools", "max_mds")
+    filesystems = documents["filesystems.json"]["filesystems"]
+    objects = documents.get("kubernetes.json", {}).get("items", ())
+    lasting = (
+        documents["users.json"],
+        documents["mons.json"]["mons"],
+        documents["modules.json"],
+        {key: value for key, value in keys.items() if not key.startswith(EVER_CHANGING)},
+        [(fs["id"], [fs["mdsmap"][field] for field in shape]) for fs in filesystems],
+        [(body["metadata"]["name"], body.get("data"), body.get("spec")) for body in objects],
+    )
+    return hashlib.sha256(mon_keyring + json.dumps(lasting, sort_keys=True).encode()).hexdigest()
+
+
+def is_recorded(client: CephClient, summary: Mapping[str, Any]) -> bool:
+    """Return whether the last backup that the mons know of has the same content."""
+    return summary["digest"] in intents.dump(client).get(intents.PREFIX + RECORD, "")
 
 
 def _config_keys(client: CephClient) -> tuple[dict[str, str], dict[str, str]]:

@@ -23,7 +23,11 @@ _UNPACK = "cat > code.zip && python3 -m zipfile -e code.zip ."
 def call(place: Mapping[str, str], program: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
     """Give JSON to the program, and return its JSON. `place` has namespace, pod and container."""
     _output(place, _UNPACK, _packed_sources())
-    script = f"python3 -m {_SOURCES.name}.{program}"
+    return ask(place, f"python3 -m {_SOURCES.name}.{program}", parameters)
+
+
+def ask(place: Mapping[str, str], script: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
+    """Like `call`, for a script whose programs the pod has already."""
     answer: dict[str, Any] = json.loads(_output(place, script, json.dumps(parameters).encode()))
     if answer.get("error"):
         raise api.KubernetesError(answer["error"])

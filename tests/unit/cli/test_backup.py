@@ -104,7 +104,7 @@ def test_a_file_that_cannot_be_used_gets_its_reason(built, public):
         ("-o new -r age1short", "not a whole public key"),
         ("-o new -r missing.pub", "names no file"),
         ("-o new -r I", "has no public key"),
-        ("-o new -r {public} --kubeconfig I", "only for clusters on hosts"),
+        ("-o new -r {public} --kubeconfig I", "use only one"),
         ("verify key --identity key", "after `verify`"),
     ],
 )

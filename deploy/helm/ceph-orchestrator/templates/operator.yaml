@@ -118,7 +118,15 @@ spec:
             # `kubectl rook-ceph ceph` reads the same here.
             - name: tools
               mountPath: /var/lib/rook
+            {{- if .Values.backupVolume }}
+            - name: backups
+              mountPath: /backups
+            {{- end }}
       volumes:
+        {{- with .Values.backupVolume }}
+        - name: backups
+          {{- toYaml . | nindent 10 }}
+        {{- end }}
         - name: state
           emptyDir:
             sizeLimit: 2Gi

@@ -1,0 +1,32 @@
+"""Has a backup made in the operator's pod, so that no key leaves Kubernetes in the clear."""
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from orchestrator.ansible.kubernetes import looking
+from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.disks import is_running
+from orchestrator.stores import StoreError
+
+OPERATOR = "rook-ceph-operator"
+_PROGRAM = "module_utils.views.kubernetes_backup"
+
+
+def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
+    """Raise StoreError if the mons do not answer, and LookError after any other failure."""
+    answer = looking.call(_PROGRAM, kubeconfig, parameters)
+    if "silent" in answer:
+        raise StoreError(
+            f"the mons do not answer ({answer['silent']}); `orchestrator plan` says why"
+        )
+    return answer
+
+
+def operators_pod(api: Api) -> dict[str, str]:
+    for pod in filter(is_running, api.pods(f"app={OPERATOR}")):
+        return {"namespace": api.namespace, "pod": pod["metadata"]["name"], "container": OPERATOR}
+    raise StoreError(
+        f"the operator's pod makes the backup, and none runs in the namespace {api.namespace}; "
+        "start it, or name its namespace with --operator-namespace"
+    )

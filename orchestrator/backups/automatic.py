@@ -1,0 +1,32 @@
+"""Reads the two settings with which `run --watch` and the operator keep backups."""
+
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+
+from orchestrator.backups import BackupError, age
+
+FOLDER = "CEPH_ORCHESTRATOR_BACKUP_FOLDER"
+RECIPIENTS = "CEPH_ORCHESTRATOR_BACKUP_RECIPIENTS"
+
+
+@dataclass(frozen=True, slots=True)
+class Destination:
+    folder: Path
+    recipients: tuple[str, ...]
+
+
+def read(environment: Mapping[str, str]) -> Destination | None:
+    """Return None if no backups are wanted. The folder is never made: a mount may be missing."""
+    folder, keys = environment.get(FOLDER), environment.get(RECIPIENTS)
+    if not (folder or keys):
+        return None
+    if not (folder and keys):
+        raise BackupError(f"set both {FOLDER} and {RECIPIENTS}, or neither")
+    recipients = age.recipients(keys.replace(",", "\n"), RECIPIENTS)
+    if not (os.access(folder, os.W_OK) and Path(folder).is_dir()):
+        raise BackupError(
+            f"{FOLDER}: {folder} is not a folder that user {os.getuid()} may write to"
+        )
+    return Destination(Path(folder).absolute(), tuple(recipients))

@@ -1,0 +1,81 @@
+"""Writes backups to files, and thins out a folder that gets one after each change.
+
+The name of a file says all that is needed for that, so no private key is.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from datetime import datetime, timedelta
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+    from pathlib import Path
+
+NEWEST = 10
+GRACE = timedelta(days=14)
+"""How long a backup stays after the next one was made. A bad change may be noticed late."""
+_TIME = "%Y%m%dT%H%M%SZ"
+_NAME = re.compile(r"-(\d{8}T\d{6}Z)-[0-9a-f]{12}\.age")
+
+
+def write_new(path: Path, text: str) -> None:
+    descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    try:
+        with os.fdopen(descriptor, "w", encoding="ascii") as file:
+            file.write(text)
+            file.flush()
+            os.fsync(descriptor)
+    except OSError:
+        path.unlink()
+        raise
+
+
+def keep(folder: Path, archive: str, summary: Mapping[str, Any], recipients: Sequence[str]) -> str:
+    """Add a backup, unless the newest has the same for the same people. Return the new file."""
+    prefix = f"ceph-{summary['fsid']}"
+    mark = hashlib.sha256(repr((summary["digest"], sorted(recipients))).encode()).hexdigest()[:12]
+    files = _by_time(folder, prefix)
+    made = _parse_time(re.sub("[-:]", "", summary["made"]))
+    if files:
+        if files[max(files)].name.endswith(f"-{mark}.age"):
+            return ""
+        made = max(made, max(files) + timedelta(seconds=1))  # a clock may have been set back
+    files[made] = folder / f"{prefix}-{made:{_TIME}}-{mark}.age"
+    _write_atomically(files[made], folder / f".{prefix}.partial", archive)
+    for moment in _surplus(sorted(files)):
+        files[moment].unlink(missing_ok=True)
+    return str(files[made])
+
+
+def _surplus(times: Sequence[datetime]) -> list[datetime]:
+    """The last backup of each month stays for ever."""
+    return [
+        made
+        for made, replaced in zip(times[:-NEWEST], times[1:])
+        if times[-1] - replaced > GRACE and f"{made:%Y%m}" == f"{replaced:%Y%m}"
+    ]
+
+
+def _by_time(folder: Path, prefix: str) -> dict[datetime, Path]:
+    ours = (path for path in folder.iterdir() if path.name.startswith(prefix))
+    named = ((_NAME.fullmatch(path.name, len(prefix)), path) for path in ours)
+    return {_parse_time(name[1]): path for name, path in named if name}
+
+
+def _parse_time(text: str) -> datetime:
+    return datetime.strptime(text, "%Y%m%dT%H%M%S%z")
+
+
+def _write_atomically(path: Path, partial: Path, text: str) -> None:
+    partial.unlink(missing_ok=True)
+    write_new(partial, text)
+    partial.rename(path)
+    descriptor = os.open(path.parent, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

@@ -1,0 +1,63 @@
+"""Chooses the objects of a namespace that belong into a backup."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+from . import cluster, identity
+from .volumes import osd_encryption, volume_claims
+
+if TYPE_CHECKING:
+    from .api import Api
+
+    Object = dict[str, Any]
+
+_MONS = "app=rook-ceph-mon"
+_NAMES = (identity.MON, "rook-ceph-dashboard-password", "rook-ceph-osd-encryption-key-")
+_MAPS = (identity.ENDPOINTS, identity.OVERRIDE, "rook-ceph-osd-env-override")
+
+
+def read(api: Api) -> tuple[list[Object], list[str]]:
+    """Return the objects, and the uuids of the OSDs on claims whose Secrets are among them."""
+    secrets = [secret for secret in api.list("Secret") if _is_of_ceph(secret)]
+    maps = api.list("ConfigMap", "app notin (ceph-orchestrator-devices,rook-discover)")
+    claims = api.list(volume_claims.KIND, volume_claims.SET)
+    by_kind = {
+        "Secret": secrets,
+        "ConfigMap": [body for body in maps if _name(body).startswith(_MAPS)],
+        "Service": api.list("Service", _MONS),
+        volume_claims.KIND: [*api.list(volume_claims.KIND, _MONS), *claims],
+    }
+    filled = {_name(secret) for secret in secrets if secret.get("data")}
+    return (
+        [_portable(kind, body) for kind, bodies in by_kind.items() for body in bodies],
+        [_uuid(claim) for claim in claims if osd_encryption.secret_name(_name(claim)) in filled],
+    )
+
+
+def _name(body: Object) -> str:
+    return str(body["metadata"]["name"])
+
+
+def _is_of_ceph(secret: Object) -> bool:
+    """A Secret that was restored by hand may lack the type."""
+    return secret.get("type") == cluster.SECRET_TYPE or _name(secret).startswith(_NAMES)
+
+
+def _uuid(claim: Object) -> str:
+    described = (claim["metadata"].get("annotations") or {}).get(volume_claims.OSD) or "{}"
+    return str(json.loads(described).get("uuid") or claim["metadata"]["uid"])
+
+
+def _portable(kind: str, body: Object) -> Object:
+    """Leave out what only holds in this Kubernetes, such as the note that a claim is bound."""
+    live = body["metadata"]
+    metadata = {key: live[key] for key in ("name", "namespace", "labels") if key in live}
+    metadata["annotations"] = {
+        key: text
+        for key, text in (live.get("annotations") or {}).items()
+        if "kubernetes.io/" not in key and key != cluster.APPLIED
+    }
+    content = {key: body[key] for key in ("type", "data", "spec") if key in body}
+    return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **content}
