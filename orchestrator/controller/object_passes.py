@@ -111,8 +111,10 @@ class ObjectPasses:
 
     def _run(self, managed: ManagedCluster) -> float | None:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
-        if raw is None or uid_of(raw) != managed.uid or cluster_view(raw).skipped:
+        if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
+        if cluster_view(raw).skipped:
+            return WAITING_SECONDS  # nothing wakes this thread when the label goes
         try:
             source = f"CephCluster {managed.key}"
             cluster = parse_object(managed.source.counts_as(raw), source=source).cluster
