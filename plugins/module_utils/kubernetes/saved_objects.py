@@ -59,5 +59,5 @@ def _portable(kind: str, body: Object) -> Object:
         for key, text in (live.get("annotations") or {}).items()
         if "kubernetes.io/" not in key and key != cluster.APPLIED
     }
-    content = {key: body[key] for key in ("type", "data", "spec") if key in body}
+    content: Object = {key: body[key] for key in ("type", "data", "spec") if key in body}
     return {"apiVersion": "v1", "kind": kind, "metadata": metadata, **content}

@@ -4,11 +4,15 @@ import base64
 import json
 import os
 import shlex
+import signal
+import subprocess
 from pathlib import Path
 
 import pytest
 
+from orchestrator.backups import automatic
 from tests.e2e.site import BIN, call, checked
+from tests.waiting import eventually
 
 BINARY = "test/not-ascii"
 DISK_KEY = "c2Vzb3JpZ2h0c2VjcmV0"
@@ -103,3 +107,35 @@ def test_a_backup_that_fails_leaves_no_file_and_no_record(east, file):
     finally:
         east.ssh("mv /root/age /usr/bin")
     assert (failed.exists(), east.ssh(record)) == (False, before)
+
+
+@pytest.mark.long
+def test_a_watch_keeps_a_backup_of_each_change_and_outlives_a_failure(east, file):
+    folder, log = file.with_name("kept"), file.with_name("log")
+    environment = os.environ | {
+        "XDG_STATE_HOME": str(east.state),
+        automatic.FOLDER: str(folder),
+        automatic.RECIPIENTS: file.with_name("key.pub").read_text(),
+    }
+    words = ("run", "--watch", "-o", "json", "-f", east.write_manifest(), "-i", east.inventory)
+    with log.open("w") as output:
+        watch = subprocess.Popen([BIN / "orchestrator", *words], env=environment, stdout=output)
+
+    def files_after_a_run():
+        before = log.read_text().count('"watch"')
+        watch.send_signal(signal.SIGHUP)
+        eventually(lambda: log.read_text().count('"watch"') > before, 300)
+        return sorted(folder.iterdir())
+
+    try:
+        eventually(lambda: "BackupFailed" in log.read_text(), 300)
+        folder.mkdir()
+        (first,) = files_after_a_run()
+        assert files_after_a_run() == [first]
+        east.ssh("ceph auth caps client.saved mon 'allow rw'")
+        _, second = files_after_a_run()
+    finally:
+        watch.terminate()
+        watch.wait()
+    record = json.loads(east.ssh("ceph config-key get ceph-orchestrator/intents/backup/last"))
+    assert record["made"] in checked(verify(east, second.rename(file.with_name("newest"))))

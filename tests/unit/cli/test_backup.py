@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import backup_archive
 
-from orchestrator.backups import age
+from orchestrator.backups import BackupError, age, automatic, contents
 from orchestrator.model.outcome import Outcome
 
 HOSTS = ("-f", "F", "-i", "I")
@@ -119,3 +119,33 @@ def test_a_mistake_is_told_before_any_host_is_asked(orchestrator, fake, public, 
 def test_without_mons_nothing_is_called_saved(orchestrator, public):
     result = orchestrator("backup", "-o", "new", "-r", public, *HOSTS)
     assert (result.exit_code, result.stdout, Path("new").exists()) == (3, "", False)
+
+
+def test_a_backup_is_due_for_the_changes_that_verify_names():
+    answers = copy.deepcopy(ANSWERS)
+    client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
+    secret = {"kind": "Secret", "metadata": {"name": "key"}, "data": {}}
+    for part, key, counts in (
+        *((answers["config-key dump"], key, False) for key in backup_archive.EVER_CHANGING),
+        (answers["fs dump"]["filesystems"][0]["mdsmap"], "epoch", False),
+        (answers["fs dump"]["filesystems"][0]["mdsmap"], "max_mds", True),
+        (answers["config-key dump"], "config/global/a", True),
+        (answers["auth ls"]["auth_dump"][0], "key", True),
+        (secret["data"], "key", True),
+    ):
+        old, before = backup_archive.collect(client, [secret])
+        part[key] = "other"
+        new, after = backup_archive.collect(client, [secret])
+        named = contents.differences(*(contents.read(backup_archive.pack(f)) for f in (old, new)))
+        assert (before["digest"] != after["digest"], bool(named)) == (counts, counts), key
+
+
+def test_wrong_settings_for_automatic_backups_are_explained(public):
+    assert automatic.read({}) is None
+    for folder, keys, words in (
+        (".", "", "set both"),
+        ("missing", f"{public}, {public}", "missing is not a folder"),
+        (".", Path("key").read_text(), "is a private key"),
+    ):
+        with pytest.raises(BackupError, match=words):
+            automatic.read({automatic.FOLDER: folder, automatic.RECIPIENTS: keys})
