@@ -86,6 +86,7 @@ nav:
       - When things go badly wrong: recovery.md
       - Failures and backups: reliability.md
       - Backups of keys and options: backups.md
+      - Recovery in Kubernetes: recovery-kubernetes.md
       - Security: security.md
       - Troubleshooting: troubleshooting.md
   - Kubernetes:

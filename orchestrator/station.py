@@ -332,8 +332,13 @@ def _is_free(lease: Lease) -> bool:
 
 def _with_stored_settings(settings: Settings, connection: Connection) -> Settings:
     """Add the operator's settings, so that a command plans as the operator does."""
+    stored = stored_settings(connection, settings.operator_namespace)
+    return replace(settings, environment={**stored, **settings.environment})
+
+
+def stored_settings(connection: Connection, operator_namespace: str) -> dict[str, str]:
     try:
-        stored = connection.get(CONFIG_MAP, settings.operator_namespace, SETTINGS) or {}
+        stored = connection.get(CONFIG_MAP, operator_namespace, SETTINGS) or {}
     except ForbiddenError:
-        return settings
-    return replace(settings, environment={**(stored.get("data") or {}), **settings.environment})
+        return {}
+    return stored.get("data") or {}

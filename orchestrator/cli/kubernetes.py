@@ -111,6 +111,20 @@ def stored_cluster(target: Target) -> dict[str, Any]:
     return wanted.object(connection.connect(target.kubeconfig), _namespace(target))
 
 
+def stored_or_given_cluster(target: Target) -> dict[str, Any]:
+    """If Kubernetes lacks the CephCluster of -f, return that one. It has no uid."""
+    from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, connect
+
+    manifest = _manifest(target, warn=False)
+    if manifest is None:
+        return stored_cluster(target)
+    key, spec = manifest.cluster.key, manifest.cluster.spec
+    return connect(target.kubeconfig).get(CEPH_CLUSTER, key.namespace, key.name) or {
+        "metadata": {"namespace": key.namespace, "name": key.name},
+        "spec": spec.model_dump(mode="json", by_alias=True, exclude_unset=True),
+    }
+
+
 def annotate(target: Target, name: str, value: str | None) -> ClusterKey:
     """Set an annotation of the CephCluster, or remove it if the value is None."""
     if target.inventories:

@@ -5,7 +5,7 @@ The user's keys are in the environment.
 
 `s3_client.py URL BUCKET write` uploads objects until a line arrives on stdin, and then
 reads all objects back. `s3_client.py URL BUCKET empty` deletes the objects and the
-bucket.
+bucket. `read` compares what an earlier `write` has left.
 """
 
 import select
@@ -41,6 +41,12 @@ def _tell(what: object) -> None:
     sys.stdout.flush()
 
 
+def read(store: boto3.client, bucket: str) -> None:
+    for number, _ in enumerate(store.list_objects_v2(Bucket=bucket)["Contents"]):
+        text = store.get_object(Bucket=bucket, Key=f"{number}.txt")["Body"].read()
+        assert text == f"picture {number}".encode()
+
+
 def empty(store: boto3.client, bucket: str) -> None:
     for page in store.get_paginator("list_objects_v2").paginate(Bucket=bucket):
         keys = [{"Key": one["Key"]} for one in page.get("Contents", [])]
@@ -57,4 +63,4 @@ if __name__ == "__main__":
         s3={"addressing_style": "path"},
     )
     client = boto3.client("s3", endpoint_url=url, region_name="us-east-1", config=retried)
-    {"write": write, "empty": empty}[what](client, name)
+    {"write": write, "read": read, "empty": empty}[what](client, name)

@@ -80,6 +80,9 @@ class S3:
         assert writer.returncode == 0
         assert int(written) > 1
 
+    def read_again(self) -> None:
+        subprocess.run(self._command("read"), env=self.keys, check=True)
+
     def delete_bucket(self) -> None:
         subprocess.run(self._command("empty"), env=self.keys, check=True)
 

@@ -115,7 +115,7 @@ def test_a_new_cluster_on_old_data_is_refused_with_a_reason(
     for place in {name.partition("/")[0] for name in stores}:
         node, _, folder = place.partition(":")
         assert f"{node}:{footprint.DATA}/{folder}" in message
-    assert "rook-ceph-mon-endpoints" in message
+    assert "`orchestrator recover`" in message
     assert built.names("deployments", ALL) == []
     assert "rook-ceph-mon" not in built.names("secrets")
     until(lambda: built.works() == [], 60, "no pod of the look is left")

@@ -110,7 +110,7 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
             "name": kube_names.job_name(purpose.template, node),
             "namespace": metadata["namespace"],
             "labels": labels,
-            "ownerReferences": [ownership.reference(metadata)],
+            "ownerReferences": [ownership.reference(metadata)] if "uid" in metadata else [],
         },
         "spec": {
             "backoffLimit": 0,

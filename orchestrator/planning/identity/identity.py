@@ -246,8 +246,9 @@ def _secret_lost_reason(fsid: Fsid) -> Reason:
     return Reason(
         code="MonsLost",
         message=f"this CephCluster had the cluster {fsid}, and nothing of its mons is left in the "
-        "namespace. Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints; "
-        f"the mons' data is still on their nodes. {_annotation_hint(fsid)}",
+        "namespace. Restore the Secret rook-ceph-mon and the ConfigMap rook-ceph-mon-endpoints "
+        "with `orchestrator recover`; the mons' data is still on their nodes. "
+        f"{_annotation_hint(fsid)}",
     )
 
 

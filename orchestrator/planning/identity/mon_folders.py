@@ -51,8 +51,8 @@ def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
     places = join_limited([one.where for one in folders], SHOWN)
     text = (
         f"nodes hold mons of another Ceph cluster: {fsid or 'its fsid cannot be read'} ({places}); "
-        "nothing of it is touched. To go on with that cluster, restore its Secret rook-ceph-mon "
-        "and its ConfigMap rook-ceph-mon-endpoints. If it is gone, move these folders away. If a "
+        "nothing of it is touched. To go on with that cluster, run `orchestrator recover`. "
+        "If it is gone, move these folders away. If a "
         "new cluster is meant beside it, make the CephCluster anew with another "
         "spec.dataDirHostPath"
     )

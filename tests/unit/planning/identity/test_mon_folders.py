@@ -42,7 +42,7 @@ def test_a_store_in_the_place_of_a_new_mon_has_to_go_whatever_the_manifest_allow
     assert text == (
         f"nodes hold mons of another Ceph cluster: {facts.OTHER} (store-a:/var/lib/rook/mon-a, "
         "store-b:/var/lib/rook/mon-b); nothing of it is touched. To go on with that cluster, "
-        "restore its Secret rook-ceph-mon and its ConfigMap rook-ceph-mon-endpoints. If it is "
+        "run `orchestrator recover`. If it is "
         "gone, move these folders away. If a new cluster is meant beside it, make the CephCluster "
         "anew with another spec.dataDirHostPath"
     )

@@ -1,0 +1,182 @@
+"""Looks for the mons' stores on the nodes, and makes the namespace lead to them again.
+
+The operator then starts all daemons as usual. Keys pass through here, so no playbook is used.
+"""
+
+import base64
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from orchestrator.ansible.kubernetes import inventory, looking, nodes
+from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.disks import Disks
+from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.model.formats.raw import Raw, mapping_at
+from orchestrator.model.mons import mon_objects
+from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.planning.mons.surviving_stores import Recovery, RefusedError, Store
+from orchestrator.stores.kubernetes.connection import Kind
+
+_PROGRAM = "module_utils.views.kubernetes_recovery"
+_CEPH_SECONDS = 100
+_NOT_IN_CEPH = (
+    "rook-ceph-dashboard-password",
+    "rook-ceph-osd-encryption-key-",
+    "rook-ceph-osd-env-override",
+    "rook-config-override",
+)
+"""The objects that come from a backup. The operator makes the others from Ceph, which is newer."""
+
+
+@dataclass(kw_only=True)
+class Rescue:
+    """One recovery. `cluster` has no uid if it is not applied yet. `saved` is from the backup."""
+
+    api: Api
+    kubeconfig: Path | None
+    cluster: Raw
+    settings: OperatorSettings
+    saved: Sequence[Raw] = field(repr=False)
+    stores: list[Store] = field(default_factory=list)
+    damaged: list[tuple[str, str]] = field(default_factory=list)
+    silent: dict[str, str] = field(default_factory=dict)
+    _pods: dict[str, str] = field(default_factory=dict)
+
+    @cached_property
+    def known(self) -> Raw:
+        return self._step("read", self._saved(mon_objects.ENDPOINTS))
+
+    @property
+    def listed(self) -> Raw:
+        return self.known["mons"] if self.known["has_endpoints"] else {}
+
+    @contextmanager
+    def looking(self) -> Iterator[None]:
+        """Keep a pod on each node of a mon, or on all nodes if these are not known."""
+        homes = {mon["node"] for mon in self.listed.values()} or set(self._nodes)
+        wanted = [node for name, node in self._nodes.items() if name in homes]
+        anywhere = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
+        cluster = {**self.cluster, "spec": {**self.cluster["spec"], **anywhere}}
+        disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
+        with disks.reached(node.member.name for node in wanted if not node.trouble) as pods:
+            self._pods = {str(name): pod for name, pod in pods.items()}
+            self.silent = {
+                node.member.name: node.trouble or "no pod has started there"
+                for node in wanted
+                if node.member.name not in pods
+            }
+            with ThreadPoolExecutor(max_workers=8) as pool:
+                list(pool.map(self._look_at, self._pods))
+            yield
+
+    def _look_at(self, node: str) -> None:
+        try:
+            report = self._on_node(node, task="look")
+        except LookError as error:
+            self.silent[node] = str(error)
+            return
+        self.stores.extend([Store(node=node, **store) for store in report["stores"]])
+        self.damaged.extend([(mon, node) for mon in report["damaged"]])
+
+    def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
+        """Return those objects of the backup that the namespace lacks."""
+        get, namespace = self.api.connection.get, self.api.namespace
+        return [
+            body
+            for body in filter(wanted, self.saved)
+            if not get(Kind("v1", body["kind"]), namespace, body["metadata"]["name"])
+        ]
+
+    @cached_property
+    def to_restore(self) -> list[Raw]:
+        return self.missing(lambda body: body["metadata"]["name"].startswith(_NOT_IN_CEPH))
+
+    def services(self, recovery: Recovery) -> dict[str, str]:
+        """Return the address of each mon that is behind a Service."""
+        network = mapping_at(self.cluster, "spec", "network")
+        mons = [mon for mon in self._mons(recovery) if mon["address"] != mon["node_address"]]
+        if not (network.get("provider") == "host" or network.get("hostNetwork")):
+            return {mon["name"]: mon["address"] for mon in mons}
+        for mon in mons:  # it may be on a second network of its node
+            before = mapping_at(self.known, "mons", mon["name"]).get("node_address")
+            if before != mon["node_address"]:
+                raise RefusedError(
+                    f"mon.{mon['name']} has the address {mon['address']}, and its node has "
+                    f"{mon['node_address']} now. In Kubernetes this command cannot move mons"
+                )
+        return {}
+
+    def keys(self, newest: Store, warn: Callable[[str], None]) -> Raw:
+        """Return the keys for the lost Secret, or nothing if it is there."""
+        if self.known["fsid"]:
+            return {}
+        try:
+            return self._on_node(newest.node, task="keys", mon=newest.mon)
+        except LookError as error:
+            data = self._saved(mon_objects.SECRET).get("data", {})
+            if "ceph-secret" not in data:
+                raise
+            warn(f"Warning: the keys are those of the backup, as the store tells none: {error}")
+        fields = {"mon_key": "mon-secret", "admin_key": "ceph-secret"}
+        return {key: base64.b64decode(data[name]).decode() for key, name in fields.items()}
+
+    def reserve_addresses(self, recovery: Recovery) -> None:
+        try:
+            self._step("reserve", self.services(recovery))
+        except LookError as error:
+            raise LookError(
+                f"{error}\nThe mons need their old addresses: these must be in the range of "
+                "Kubernetes' Services, and no other Service may have them"
+            ) from error
+
+    def carry_out(self, recovery: Recovery, keys: Raw, copy: str) -> None:
+        self._step("stop", {"kept": [store.mon for store in recovery.kept]})
+        for store in recovery.kept:
+            self._on_node(
+                store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
+            )
+        folders = (*(store.mon for store in self.stores), *(mon for mon, _ in self.damaged))
+        wanted = {
+            "objects": self.to_restore,
+            "mons": self._mons(recovery),
+            "used": [*self.known["used"], *self.known["mons"], *recovery.others, *folders],
+            "fsid": recovery.kept[0].fsid,
+            "keys": keys,
+        }
+        self._step("restore", wanted)
+
+    def _mons(self, recovery: Recovery) -> list[dict[str, Any]]:
+        members = recovery.kept[0].members
+        return [
+            {
+                **self.known["mons"].get(store.mon, {}),
+                "name": store.mon,
+                "address": members[store.mon][0],
+                "port": members[store.mon][1],
+                "node": store.node,
+                "node_address": self._nodes[store.node].member.address,
+            }
+            for store in recovery.kept
+        ]
+
+    @cached_property
+    def _nodes(self) -> Mapping[str, nodes.Node]:
+        return {node.member.name: node for node in nodes.read(self.api.nodes(), self.settings)}
+
+    def _saved(self, name: str) -> Raw:
+        return next((body for body in self.saved if body["metadata"]["name"] == name), {})
+
+    def _on_node(self, node: str, **given: object) -> Raw:
+        place = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
+        return self._call(pod={**place, "pod": self._pods[node]}, given=given)
+
+    def _step(self, name: str, given: Raw) -> Raw:
+        return self._call(cluster=self.cluster, step=name, given=given)
+
+    def _call(self, **parameters: object) -> Raw:
+        return looking.call(_PROGRAM, self.kubeconfig, {**parameters, "timeout": _CEPH_SECONDS})

@@ -1,0 +1,92 @@
+"""The steps of `orchestrator recover` in Kubernetes. Each of them can be repeated."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import TYPE_CHECKING, Any
+
+from ..common import letters
+from ..kubernetes import api as kubernetes_api
+from ..kubernetes import cluster as kubernetes_cluster
+from ..kubernetes import identity
+from ..kubernetes.pods import mon as mon_pods
+from . import in_pod
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from ..kubernetes.api import Api
+    from ..kubernetes.cluster import Cluster
+
+    Object = dict[str, Any]
+
+_MONS = "app=rook-ceph-mon"
+_STOP_SECONDS = 120.0
+
+
+def answer(parameters: Mapping[str, Any]) -> Object:
+    try:
+        if "pod" in parameters:
+            return in_pod.call(parameters["pod"], "views.node_mon_stores", parameters["given"])
+        cluster = kubernetes_cluster.parse(parameters["cluster"])
+        step = _STEPS[parameters["step"]]
+        return step(kubernetes_api.Api(cluster.namespace), cluster, parameters["given"])
+    except kubernetes_api.KubernetesError as error:
+        return {"error": str(error)}
+
+
+def _read(api: Api, _cluster: Cluster, given: Object) -> Object:
+    """Return what the namespace knows of its mons, or else the backup's ConfigMap."""
+    endpoints = api.get("ConfigMap", identity.ENDPOINTS)
+    listed = identity.parse_mon_map((endpoints or given).get("data"))
+    return {
+        "fsid": identity.read_identity(api.get("Secret", identity.MON)).fsid,
+        "has_endpoints": endpoints is not None,
+        "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
+        "used": [letters.letter(place) for place in range(listed.highest + 1)],
+    }
+
+
+def _reserve_addresses(api: Api, cluster: Cluster, given: Object) -> Object:
+    for mon, address in given.items():
+        service = mon_pods.service(cluster, mon, address)
+        name = service["metadata"]["name"]
+        live = api.get("Service", name) or api.create(service)
+        if live["spec"]["clusterIP"] != address:
+            return {"error": f"the Service {name} has another address than {address}; delete it"}
+    return {}
+
+
+def _stop_mons(api: Api, _cluster: Cluster, given: Object) -> Object:
+    """Without its Service, a mon that comes back cannot be reached at its address."""
+
+    def are_gone() -> bool:
+        deployments = api.list("Deployment", _MONS)  # the operator's last task may make one
+        for deployment in deployments:
+            api.delete("Deployment", deployment["metadata"]["name"])
+        return not (deployments or api.list("Pod", f"{_MONS},mon in ({','.join(given['kept'])})"))
+
+    if not kubernetes_api.wait_until(are_gone, _STOP_SECONDS):
+        return {"error": f"the pods of the mons have not ended after {_STOP_SECONDS:g} s"}
+    for service in api.list("Service", f"{_MONS},mon,mon notin ({','.join(given['kept'])})"):
+        api.delete("Service", service["metadata"]["name"])
+    return {}
+
+
+def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
+    """The Secret with the fsid is last: with it, the namespace counts as whole."""
+    for body in given["objects"]:
+        api.create_if_missing(body)
+    mons = identity.MonMap(
+        mons={mon["name"]: identity.Mon(**mon) for mon in given["mons"]},
+        highest=max(map(letters.place, given["used"])),
+    )
+    api.ensure(identity.mon_host_secret(cluster, mons))
+    api.ensure(identity.endpoints_config_map(cluster, mons))
+    if given["keys"]:
+        for secret in reversed(identity.identity_secrets(cluster, given["fsid"], **given["keys"])):
+            api.ensure(secret)
+    return {}
+
+
+_STEPS = {"read": _read, "reserve": _reserve_addresses, "stop": _stop_mons, "restore": _restore}
