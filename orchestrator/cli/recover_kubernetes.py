@@ -15,7 +15,7 @@ from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import Rescue
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
-from orchestrator.cli import ending, kubernetes
+from orchestrator.cli import consent, ending, kubernetes
 from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import Raw, value_at
@@ -72,7 +72,7 @@ def _recover(
             if yes or plan == confirmed:
                 _carry_out(rescue, recovery, copy)
                 return
-        _confirm()
+        consent.require_name(target, key_of(rescue.cluster).name)
         confirmed = plan
 
 
@@ -191,13 +191,6 @@ def _set_label(rescue: Rescue, value: str | None) -> None:
     if uid_of(rescue.cluster):
         key, body = key_of(rescue.cluster), {"metadata": {"labels": {SKIP_LABEL: value}}}
         rescue.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)
-
-
-def _confirm() -> None:
-    if not sys.stdin.isatty():
-        raise click.UsageError("there is no terminal to ask at; use --yes to go on without asking")
-    if click.prompt("Type yes to go on", default="", err=True).strip() != "yes":
-        _exit(ending.FAILED, "nothing was changed")
 
 
 def _exit(code: int, text: str) -> NoReturn:

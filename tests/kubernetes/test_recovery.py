@@ -155,11 +155,12 @@ def test_one_mon_gives_a_quorum_again(built: Site, lab: Cluster, read_all: Check
     built.kill(*built.names("pods", f"mon={damaged}"))
     hosts.kill(lab.lab, placed[away])
     until(lambda: "NotReady" in built.kubectl("get", "nodes"), 120, "the node is missed")
+    until(lambda: "quorum" in str(built.status()), 120, "the status tells of it")
     said = orchestrator(built, f"recover --yes --lost {damaged}", (3,))
     assert f"mon.{damaged} cannot be read" in said
     assert f"none was found of mon.{away}" in said
 
-    line = f"recover --yes --lost {damaged} --lost {away}"
+    line = f"recover --yes --lost mon.{damaged} --lost mon.{away}"
     before = copies(lab, placed[good])
     kill_when(built, line, lambda: len(mons(built)) < len(placed))
     kill_when(built, line, lambda: copies(lab, placed[good]) != before)

@@ -94,6 +94,8 @@ class Rescue:
 
     @cached_property
     def to_restore(self) -> list[Raw]:
+        if self.known["fsid"]:
+            return []  # the namespace was not lost, so what it lacks was deleted on purpose
         return self.missing(lambda body: body["metadata"]["name"].startswith(_NOT_IN_CEPH))
 
     def services(self, recovery: Recovery) -> dict[str, str]:
