@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from collections import Counter
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
@@ -14,8 +15,9 @@ from orchestrator.backups import BackupError, age
 from orchestrator.cli import ending, options
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
+    from orchestrator import app
     from orchestrator.backups.contents import Backup
     from orchestrator.model.names import ClusterKey
 
@@ -54,7 +56,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
     if not (file.parent.is_dir() and os.access(file.parent, os.W_OK)):
         raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
     keys = [key for given in recipients for key in _public_keys(given)]
-    cluster = _save(target, file, keys, recorded=True)
+    cluster = _saver(target)(file, keys, recorded=True)
     click.echo(f"{cluster}: saved in {file}; keep it outside the cluster")
 
 
@@ -76,15 +78,16 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     from orchestrator.backups import contents
     from orchestrator.model.formats.wording import pluralize
 
+    save = _saver(target) if _names_cluster(target) else None
     try:
         saved = contents.read(age.decrypt(file, identity))
         counts = sorted(Counter(item.kind for item in saved.items).items())
         click.echo(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
         click.echo(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
-        if not _names_cluster(target):
+        if save is None:
             click.echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
             sys.exit(ending.CONVERGED)
-        present = _read_cluster(target)
+        present = _read_cluster(save)
     except BackupError as error:
         _refuse(file, str(error))
     if present.fsid != saved.fsid:
@@ -117,29 +120,35 @@ def _public_keys(given: str) -> list[str]:
         raise click.UsageError(str(error)) from error
 
 
-def _read_cluster(target: options.Target) -> Backup:
+def _read_cluster(save: Callable[..., ClusterKey]) -> Backup:
     """Make a backup for a key that only this process has, so that Ansible never sees a secret."""
     from orchestrator.ansible import private
     from orchestrator.backups import contents
 
     identity, recipient = age.new_key()
     with private.directory() as folder:
-        _save(target, folder / "backup", [recipient], recorded=False)
+        save(folder / "backup", [recipient], recorded=False)
         return contents.read(age.decrypt(folder / "backup", identity))
 
 
-def _save(
-    target: options.Target, file: Path, recipients: Sequence[str], *, recorded: bool
-) -> ClusterKey:
-    from orchestrator.cli import kubernetes, mon_errands, reading, stations
+def _saver(target: options.Target) -> Callable[..., ClusterKey]:
+    from orchestrator.cli import kubernetes, reading, stations
 
     if kubernetes.is_meant(target):
         kubernetes.refuse_options_for_hosts(target)
         kubernetes.import_operator()
         from orchestrator.cli import backup_kubernetes
 
-        return backup_kubernetes.save(target, file, recipients, recorded=recorded)
+        return partial(backup_kubernetes.save, target)
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    return partial(_save_from_host, station)
+
+
+def _save_from_host(
+    station: app.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
+) -> ClusterKey:
+    from orchestrator.cli import mon_errands
+
     mon_errands.run_or_exit(
         station,
         "backup.yml",

@@ -93,6 +93,7 @@ def told_in_conditions_and_events():
         r'"(ReplicationWorks)"', (SOURCES / "model/applications/replication.py").read_text()
     )
     yield from re.findall(r'"(\w*Drivers\w*)"', (SOURCES / "controller/csi_drivers.py").read_text())
+    yield from re.findall(r'"(Backup\w+)"', (SOURCES / "controller/backups.py").read_text())
     yield from Cause
 
 

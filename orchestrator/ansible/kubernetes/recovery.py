@@ -45,7 +45,7 @@ class Rescue:
     stores: list[Store] = field(default_factory=list)
     damaged: list[tuple[str, str]] = field(default_factory=list)
     silent: dict[str, str] = field(default_factory=dict)
-    _pods: dict[str, str] = field(default_factory=dict)
+    _pod_names: dict[str, str] = field(default_factory=dict)
 
     @cached_property
     def known(self) -> Raw:
@@ -64,14 +64,14 @@ class Rescue:
         cluster = {**self.cluster, "spec": {**self.cluster["spec"], **anywhere}}
         disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
         with disks.reached(node.member.name for node in wanted if not node.trouble) as pods:
-            self._pods = {str(name): pod for name, pod in pods.items()}
+            self._pod_names = {str(name): pod for name, pod in pods.items()}
             self.silent = {
                 node.member.name: node.trouble or "no pod has started there"
                 for node in wanted
                 if node.member.name not in pods
             }
             with ThreadPoolExecutor(max_workers=8) as pool:
-                list(pool.map(self._look_at, self._pods))
+                list(pool.map(self._look_at, self._pod_names))
             yield
 
     def _look_at(self, node: str) -> None:
@@ -175,7 +175,7 @@ class Rescue:
 
     def _on_node(self, node: str, **given: object) -> Raw:
         place = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
-        return self._call(pod={**place, "pod": self._pods[node]}, given=given)
+        return self._call(pod={**place, "pod": self._pod_names[node]}, given=given)
 
     def _step(self, name: str, given: Raw) -> Raw:
         return self._call(cluster=self.cluster, step=name, given=given)
