@@ -109,8 +109,8 @@ def test_mons_that_were_called_lost_make_no_second_quorum(cluster, compare):
     for host in HOSTS[1:]:
         cluster.lab("start", host)
     for host in HOSTS[1:]:
-        log = partial(cluster.ssh, host, "cat /var/log/ceph/ceph-mon.*.log | tail -300")
-        eventually(log, 120, good=lambda text: "must have been removed" in text, pause=2)
+        log = partial(cluster.ssh, host, "tail --lines 20 /var/log/ceph/ceph-mon.*.log")
+        eventually(log, 120, good=lambda text: "removed from monmap, suicide" in text, pause=2)
     assert mons.mons(cluster) == first
     checked(cluster.orchestrator("run"))
     compare()

@@ -67,7 +67,7 @@ class Steps:
         stores.hand_to_ceph(copy)
         saved = copy.rename(removal.aside_path(folder, self.given["fsid"]))
         self.notes.append(f"the store of mon.{name} was copied to {saved}")
-        self._begin([])
+        self._begin(self.notes)
         try:
             stores.reduce_to_one(folder, name, self.given["addrs"])
         finally:
@@ -136,7 +136,10 @@ class Steps:
 
     def _begin(self, notes: Sequence[str]) -> None:
         fsid = self.given["fsid"]
-        record = {"fsid": fsid, "notes": notes or host_state.begun(fsid).get("notes", [])}
+        record = {
+            "fsid": fsid,
+            "notes": list(dict.fromkeys((*host_state.begun(fsid).get("notes", ()), *notes))),
+        }
         managed_file.write(ManagedFile(str(host_state.BEGUN), json.dumps(record)))
 
     def _put_aside(self, name: str) -> None:
