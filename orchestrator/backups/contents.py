@@ -46,6 +46,10 @@ class Backup:
     archive: bytes = field(repr=False)
 
     @property
+    def as_text(self) -> str:
+        return base64.b64encode(self.archive).decode()
+
+    @property
     def passphrases(self) -> dict[str, str]:
         """Those of the encrypted OSDs, by uuid."""
         keys = json.loads(self.files["config-keys.json"])

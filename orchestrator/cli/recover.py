@@ -50,10 +50,12 @@ def recover(  # noqa: PLR0913 - one for each option
 
     if (file is None) != (identity is None):
         raise click.UsageError("name the backup with --from, and its private key with --identity")
-    if kubernetes.is_meant(target):
-        raise click.UsageError("only a cluster on hosts is recovered; name it with -f and -i")
     try:
         saved = contents.read(age.decrypt(file, identity)) if file and identity else None
+        if kubernetes.is_meant(target):
+            from orchestrator.cli import recover_kubernetes
+
+            recover_kubernetes.recover(target, saved, check=check, yes=yes, lost=lost)
         errand = recover_hosts.Errand(target, saved, lost, patience, lock_seconds)
         errand.recover(check=check, yes=yes)
     except BackupError as error:

@@ -1,6 +1,5 @@
 """`orchestrator recover` on hosts: looks, asks, does the steps, and ends with a usual run."""
 
-import base64
 import sys
 import time
 from collections.abc import Mapping, Sequence
@@ -12,12 +11,11 @@ import click
 
 from orchestrator import app, reconcile
 from orchestrator.ansible.recovery import Rescuer
-from orchestrator.backups import BackupError
+from orchestrator.backups import BackupError, given
 from orchestrator.backups.contents import Backup
 from orchestrator.cli import consent, ending, options, reading, stations
 from orchestrator.console import recoveries
 from orchestrator.console.progress import ProgressView
-from orchestrator.kinds.clients.access import ceph_user_name
 from orchestrator.model.facts import Facts
 from orchestrator.model.mons.recovery import Act, Given, Left, Recovery, RecoveryStep
 from orchestrator.model.names import HostName
@@ -94,7 +92,7 @@ class Errand:
                 fsid=fsid,
                 file=station.home.runs(station.cluster.key).with_name("osd-maps"),
                 wait=self.patience,
-                backup=base64.b64encode(backup.archive).decode() if backup else "",
+                backup=backup.as_text if backup else "",
                 passphrases=backup.passphrases if backup else {},
             )
             left, outcome = rescuer.look("begun" if census.has_quorum(facts) else "stores")
@@ -106,16 +104,7 @@ class Errand:
     def _given(self) -> Given:
         cluster = self.station.cluster
         objects = Objects(cluster=cluster, children=self.station.world.children(cluster))
-        return Given(
-            lost=self.lost,
-            backup_made=self.backup.made if self.backup else "",
-            caps={ceph_user_name(one): dict(one.spec.caps) for one in objects.of("CephClient")},
-            several_ranks=tuple(
-                one.key.name
-                for one in objects.of("CephFilesystem")
-                if one.spec.metadata_server.active_count > 1
-            ),
-        )
+        return given.gather(objects, self.backup, self.lost)
 
     def _ask(self, plan: Recovery) -> None:
         asked = time.monotonic()

@@ -1,10 +1,11 @@
-"""`orchestrator recover` in Kubernetes: after a lost namespace, or a lost quorum."""
+"""`orchestrator recover` in Kubernetes: after a lost namespace, a lost quorum, or lost mons."""
 
 from __future__ import annotations
 
 import json
 import sys
 import time
+from functools import partial
 from typing import TYPE_CHECKING, NoReturn
 
 import click
@@ -15,18 +16,22 @@ from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import Rescue
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
+from orchestrator.backups.given import gather
 from orchestrator.cli import consent, ending, kubernetes
 from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import Raw, value_at
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.planning.mons import surviving_stores
-from orchestrator.planning.mons.surviving_stores import Recovery, RefusedError, Remains, names
+from orchestrator.model.manifest import parse_object
+from orchestrator.model.objects import Objects
+from orchestrator.planning.recovery import losses, node_rebuild, surviving_stores
+from orchestrator.planning.recovery.surviving_stores import Recovery, RefusedError, Remains, names
+from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind, connect
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Callable, Iterator, Sequence
 
     from orchestrator.backups.contents import Backup
     from orchestrator.cli import options
@@ -44,9 +49,8 @@ def recover(
     kubernetes.refuse_options_for_hosts(target)
     if not target.kubeconfig:
         raise click.UsageError("the operator's account may not recover; use --kubeconfig")
-    mons = [mon.removeprefix("mon.") for mon in lost]
     try:
-        _recover(target, backup, mons, check=check, yes=yes)
+        _recover(target, backup, lost, check=check, yes=yes)
     except RefusedError as error:
         _exit(ending.BLOCKED, f"refused: {error}\nnothing was changed")
     except LookError as error:
@@ -63,17 +67,67 @@ def _recover(
         rescue = _build_rescue(target, backup)
         click.echo(f"{key_of(rescue.cluster)}: looking for the stores of its mons on the nodes")
         with rescue.looking():
-            click.echo("\n".join(sorted(_findings(rescue))))
-            recovery = surviving_stores.decide(_remains(rescue, backup), lost)
-            plan = "\n".join(_plan(rescue, recovery, copy))
+            plan, carry_out = _choose(rescue, backup, lost, copy)
             click.echo(plan)
             if check:
                 return
             if yes or plan == confirmed:
-                _carry_out(rescue, recovery, copy)
+                carry_out()
                 return
         consent.require_name(target, key_of(rescue.cluster).name)
         confirmed = plan
+
+
+def _choose(
+    rescue: Rescue, backup: Backup | None, lost: Sequence[str], copy: str
+) -> tuple[str, Callable[[], None]]:
+    """Return the plan, and the function that carries it out."""
+    fsid = _remains(rescue, backup).fsid
+    fsids = {fsid} if fsid else {store.fsid for store in rescue.stores}
+    if len(fsids) == 1 and not any(one.answers and not one.is_blank for one in rescue.stores):
+        rescue.look_at_osds(fsids.pop())
+    click.echo("\n".join(sorted(_findings(rescue))))
+    others = {osd.name for left in rescue.left.values() for osd in left.osds if osd.problem}
+    mons = [name.removeprefix("mon.") for name in lost if name not in {*others, *rescue.silent}]
+    mons += [name for name, mon in rescue.listed.items() if mon["node"] in lost]
+    try:
+        recovery = surviving_stores.decide(_remains(rescue, backup), mons)
+    except surviving_stores.StoresLostError as why:
+        click.echo(why)
+        return _choose_rebuild(rescue, backup, lost, copy)
+    return "\n".join(_plan(rescue, recovery, copy)), partial(_carry_out, rescue, recovery, copy)
+
+
+def _choose_rebuild(
+    rescue: Rescue, backup: Backup | None, lost: Sequence[str], copy: str
+) -> tuple[str, Callable[[], None]]:
+    raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster"}
+    own = {key: rescue.cluster[key] for key in ("metadata", "spec")}
+    cluster = parse_object(raw | own, source="the CephCluster").cluster
+    found = children.list_valid_resources(rescue.api.connection, cluster, rescue.settings)
+    given = gather(Objects(cluster=cluster, children=found), backup, lost)
+    remains, unread = _remains(rescue, backup), [mon for mon, _ in rescue.damaged]
+    homes = {name: mon["node"] for name, mon in rescue.known["mons"].items()}
+    plan = node_rebuild.decide(remains, rescue.left, homes, unread, given)
+
+    def carry_out() -> None:
+        _set_label(rescue, PAUSED)
+        store, notes = rescue.rebuild(plan, remains.fsid, given, copy)
+        click.echo("".join(f"note: {note}\n" for note in notes), nl=False)
+        _carry_out(rescue, Recovery(kept=(store,), others=(), forced=False), "")
+
+    but = f" except {join_limited([osd.name for osd in plan.kept])}" if plan.kept else ""
+    folder = f"{plan.node}:{jobs.data_dir(rescue.cluster['spec'])}/mon-{plan.mon}"
+    warnings = losses.of_rebuild(rescue.left, given, outdated=plan.outdated)
+    lines = (
+        f"cluster {remains.fsid} comes back from its OSDs:",
+        f"  stop     all daemons{but}, and the operator's work on this cluster",
+        f"  read     the maps of {plan.source.name} on {plan.source_node}",
+        f"  make     a new store for mon.{plan.mon}; an old one becomes {folder}/{copy}",
+        "  start    the daemons; the operator replaces the other mons",
+        *(f"warning: {warning}" for warning in warnings),
+    )
+    return "\n".join(lines), carry_out
 
 
 def _build_rescue(target: options.Target, backup: Backup | None) -> Rescue:
@@ -90,6 +144,8 @@ def _build_rescue(target: options.Target, backup: Backup | None) -> Rescue:
         cluster={**cluster, "operator": settings.told},
         settings=settings,
         saved=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),
+        backup=backup.as_text if backup else "",
+        passphrases=backup.passphrases if backup else {},
     )
     for obstacle in _obstacles(rescue, backup):
         raise RefusedError(obstacle)
@@ -133,6 +189,7 @@ def _remains(rescue: Rescue, backup: Backup | None) -> Remains:
         is_whole=bool(rescue.known["fsid"] and rescue.listed) and _label(rescue.cluster) != PAUSED,
         is_stretched=bool(value_at(rescue.cluster, "spec", "mon", "stretchCluster")),
         saved_epochs=(epoch("mons.json"), epoch("osds.json")),
+        osd_epoch=max((osd.epoch for left in rescue.left.values() for osd in left.osds), default=0),
         silent=rescue.silent,
     )
 
@@ -140,9 +197,14 @@ def _remains(rescue: Rescue, backup: Backup | None) -> Remains:
 def _findings(rescue: Rescue) -> Iterator[str]:
     for store in rescue.stores:
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
+        state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
     for mon, node in rescue.damaged:
         yield f"  {node}: the store of mon.{mon} cannot be read"
+    for node, left in rescue.left.items():
+        if whole := [osd.name for osd in left.osds if not osd.problem]:
+            yield f"  {node}: the data of {join_limited(whole)} is there"
+        yield from (f"  {node}: {osd.name}: {osd.problem}" for osd in left.osds if osd.problem)
     for node, why in rescue.silent.items():
         yield f"  {node}: unknown; {why}"
 

@@ -189,6 +189,7 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
         yield Reason(code="NoHosts", message="there is no host, or no node")
     if not deleting:
         yield from census.second_quorum_reasons(facts)
+        yield from census.blank_quorum_reasons(facts)
         yield from unbuilt.blocking_reasons(spec, facts)
         yield from data_dir.blocking_reasons(spec, facts)
         yield from osd_networks.blocking_reasons(spec, facts)

@@ -220,3 +220,37 @@ def test_it_also_comes_back_without_a_backup_and_without_one_store(
     assert len(in_quorum(built)) == 3
     for name in ("secret/rook-ceph-mon", "configmap/rook-ceph-mon-endpoints"):
         assert built.get(name)["metadata"]["ownerReferences"]
+
+
+def lose_all_stores(site: Site, lab: Cluster) -> None:
+    """The pods of the mons start again, with empty folders."""
+    placed = mons(site)
+    for node in placed.values():
+        footprint.on(lab, node, f"rm -rf {footprint.DATA}/mon-*/data/*")
+    site.kubectl("delete", "pods", "--selector=app=rook-ceph-mon")
+    until(lambda: "`orchestrator recover`" in str(site.status()), 180, "the status names it")
+
+
+def test_the_mons_are_rebuilt_with_a_backup(
+    built: Site, lab: Cluster, tmp_path: Path, read_all: Check
+):
+    private, public = age.new_key()
+    (tmp_path / "key").write_bytes(private)
+    built.ceph("auth", "get-or-create", "client.far", "mon", "allow r")
+    users = built.ceph("auth", "ls")
+    orchestrator(built, f"backup -o {tmp_path}/saved -r {public}")
+    lose_all_stores(built, lab)
+    line = f"recover --yes --from {tmp_path}/saved --identity {tmp_path}/key"
+    kill_when(built, line, lambda: not mons(built))
+    kill_when(built, line, lambda: not built.names("pods", "app=rook-ceph-osd"))
+    assert "comes back from its OSDs" in orchestrator(built, line)
+    read_all()
+    assert built.ceph("auth", "ls") == users
+
+
+def test_the_mons_are_rebuilt_with_the_keys_in_secrets(built: Site, lab: Cluster, read_all: Check):
+    drivers = built.ceph("auth", "get", "client.csi-cephfs-node")
+    lose_all_stores(built, lab)
+    assert "without a backup" in orchestrator(built, "recover --yes")
+    read_all()
+    assert built.ceph("auth", "get", "client.csi-cephfs-node") == drivers

@@ -18,12 +18,15 @@ from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.mons import mon_objects
+from orchestrator.model.mons.recovery import Given, Left, LeftOsd
+from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
-from orchestrator.planning.mons.surviving_stores import Recovery, RefusedError, Store
+from orchestrator.planning.recovery.node_rebuild import Rebuild
+from orchestrator.planning.recovery.surviving_stores import Recovery, RefusedError, Store
 from orchestrator.stores.kubernetes.connection import Kind
 
 _PROGRAM = "module_utils.views.kubernetes_recovery"
-_CEPH_SECONDS = 100
+_CEPH_SECONDS = 200
 _NOT_IN_CEPH = (
     "rook-ceph-dashboard-password",
     "rook-ceph-osd-encryption-key-",
@@ -42,6 +45,9 @@ class Rescue:
     cluster: Raw
     settings: OperatorSettings
     saved: Sequence[Raw] = field(repr=False)
+    backup: str = field(default="", repr=False)
+    passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
+    left: dict[HostName, Left] = field(default_factory=dict)
     stores: list[Store] = field(default_factory=list)
     damaged: list[tuple[str, str]] = field(default_factory=list)
     silent: dict[str, str] = field(default_factory=dict)
@@ -57,8 +63,10 @@ class Rescue:
 
     @contextmanager
     def looking(self) -> Iterator[None]:
-        """Keep a pod on each node of a mon, or on all nodes if these are not known."""
-        homes = {mon["node"] for mon in self.listed.values()} or set(self._nodes)
+        """Keep a pod on each node of a mon or an OSD, or on all nodes if these are not known."""
+        homes = {one["node"] for one in (*self.listed.values(), *self.known["osds"])}
+        if not self.listed or "" in homes:
+            homes = set(self._nodes)
         wanted = [node for name, node in self._nodes.items() if name in homes]
         anywhere = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
         cluster = {**self.cluster, "spec": {**self.cluster["spec"], **anywhere}}
@@ -82,6 +90,55 @@ class Rescue:
             return
         self.stores.extend([Store(node=node, **store) for store in report["stores"]])
         self.damaged.extend([(mon, node) for mon in report["damaged"]])
+
+    def look_at_osds(self, fsid: str) -> None:
+        on_claims = [osd["id"] for osd in self.known["osds"] if osd["on_claim"]]
+        given = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": on_claims}
+        users = tuple(self._users["names"])
+
+        def look(node: str) -> tuple[HostName, Left]:
+            osds = (LeftOsd(**osd) for osd in self._on_node(node, task="osds", **given)["osds"])
+            return HostName(node), Left(osds=tuple(osds), users=users)
+
+        with ThreadPoolExecutor(max_workers=8) as pool:
+            self.left = dict(pool.map(look, sorted(self._pods.keys() - self.silent.keys())))
+        seen = {osd.id for left in self.left.values() for osd in left.osds}
+        idle = (number for number in on_claims if number not in seen)
+        if unread := tuple(
+            LeftOsd(id=number, uuid="", problem="it does not run") for number in idle
+        ):
+            self.left[HostName("claims")] = Left(osds=unread)
+
+    @cached_property
+    def _users(self) -> Raw:
+        return self._step("users", {})
+
+    def rebuild(self, plan: Rebuild, fsid: str, given: Given, copy: str) -> tuple[Store, list[str]]:
+        """Return the new store, and notes. All daemons stay stopped until `carry_out`."""
+        lost = [node.member.address for node in self._nodes.values() if node.trouble]
+        self._step("stop", {"kept": [plan.mon]})
+        self._step("stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost})
+        source = {
+            "uuid": plan.source.uuid,
+            "passphrase": self.passphrases.get(plan.source.uuid, ""),
+        }
+        maps = self._on_node(plan.source_node, task="export", fsid=fsid, **source)
+        for start in maps["starts"] if plan.source_node != plan.node else ():
+            piece = self._on_node(plan.source_node, task="give", start=start)
+            self._on_node(plan.node, task="take", **piece)
+        options = {
+            "fsid": fsid,
+            "epoch": plan.source.epoch,
+            "backup": self.backup,
+            "from_store": plan.outdated and not self.backup,
+            "keys": [self._users["keys"]],
+            "caps": given.caps,
+            "several_ranks": given.several_ranks,
+        }
+        mon = {"mon": plan.mon, "addrs": self.known["addrs"][plan.mon]}
+        notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
+        found = {one["mon"]: one for one in self._on_node(plan.node, task="look")["stores"]}
+        return Store(node=plan.node, **found[plan.mon]), notes
 
     def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
         """Return those objects of the backup that the namespace lacks."""
@@ -137,8 +194,9 @@ class Rescue:
             ) from error
 
     def carry_out(self, recovery: Recovery, keys: Raw, copy: str) -> None:
+        """`copy` is empty for a store that was just made."""
         self._step("stop", {"kept": [store.mon for store in recovery.kept]})
-        for store in recovery.kept:
+        for store in recovery.kept if copy else ():
             self._on_node(
                 store.node, task="prepare", mon=store.mon, copy=copy, alone=recovery.forced
             )

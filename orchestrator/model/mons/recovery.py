@@ -27,6 +27,7 @@ class LeftOsd:
     epoch: int = 0
     runs: bool = False
     locked: bool = False
+    on_claim: bool = False
     problem: str = ""
 
     @property

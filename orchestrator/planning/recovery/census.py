@@ -111,3 +111,17 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
                 "the right monmap. Stop these mons and the OSDs of their hosts at once"
             )
             yield Reason(code="TwoQuorums", host=host.name, message=text)
+
+
+def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report mons that have begun again in empty folders. Work would replace the old keys."""
+    cluster = facts.cluster
+    if cluster is None or cluster.osds or not cluster.auth or not facts.platform.has_secrets:
+        return
+    knows_daemons = any(user.entity.startswith(("mgr.", "osd.")) for user in cluster.auth)
+    if not knows_daemons and any(facts.daemons(DaemonType.OSD)):
+        text = (
+            "the mons know none of the OSDs and mgrs, so they have lost their stores and begun "
+            "again. The data is still on the OSDs. Run `orchestrator recover`"
+        )
+        yield Reason(code="MonsLost", message=text)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from orchestrator.model.facts import Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons.recovery import Given, Left
 from orchestrator.model.names import HostName
@@ -12,6 +11,12 @@ ALL_LOCKED = (
     "an OSD must stop to give its maps, but each one with the newest map is encrypted, and no "
     "passphrase at hand opens it. Do not stop or reboot them. Bring a backup with --from"
 )
+
+
+def not_known_lost(names: Sequence[str]) -> str:
+    flags = " ".join(f"--lost {name}" for name in names)
+    text = f"{', '.join(names)} may come back, and know more than the rest. Mend that first"
+    return f"{text}; or, if it is gone for good: {flags}"
 
 
 def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
@@ -34,19 +39,17 @@ def of_reduction(
         yield f"the backup is not used, because mon.{first.name} has all that is needed"
 
 
-def of_rebuild(
-    facts: Facts, left: Mapping[HostName, Left], given: Given, *, outdated: bool
-) -> Iterator[str]:
+def of_rebuild(left: Mapping[HostName, Left], given: Given, *, outdated: bool) -> Iterator[str]:
     if outdated:
         yield "the OSDs have newer maps than each mon that is left, so its store is not enough"
     if given.backup_made or outdated:
         then = f"the backup of {given.backup_made}" if given.backup_made else "that store"
         yield (
             f"options and users become as in {then}: a user that you have removed since comes "
-            "back, and a newer one only if a host has its keyring"
+            "back, and a newer one only if its key is found"
         )
     else:
-        yield from _without_backup(facts, left, given)
+        yield from _without_backup(left, given)
     if locked := [osd.name for one in left.values() for osd in one.osds if osd.locked]:
         yield (
             f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
@@ -57,7 +60,7 @@ def of_rebuild(
     yield "clients that run must restart, and filesystems must be mounted again"
 
 
-def _without_backup(facts: Facts, left: Mapping[HostName, Left], given: Given) -> Iterator[str]:
+def _without_backup(left: Mapping[HostName, Left], given: Given) -> Iterator[str]:
     held = sorted(
         {user for one in left.values() for user in one.users if user.startswith("client.")}
     )
@@ -65,8 +68,6 @@ def _without_backup(facts: Facts, left: Mapping[HostName, Left], given: Given) -
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
         "manifest, the dashboard's users, peers of mirroring, and open requests"
     )
-    yield f"each client loses its key, unless a host has it: {', '.join(held) or 'none does'}"
+    yield f"each client loses its key, unless it is found: {', '.join(held) or 'none is'}"
     if renewed := sorted(given.caps.keys() - set(held)):
         yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"
-    if aside := [host.name for host in facts.hosts.values() if host.removed_mons]:
-        yield f"/var/lib/ceph/mon/removed-* on {join_limited(aside)} may have an older store"

@@ -149,11 +149,7 @@ class _BadDay:
             if said.isdisjoint((name, host)) and host not in needed
         ]
         if names:
-            flags = " ".join(f"--lost {name}" for name in names)
-            text = f"{', '.join(names)} may come back, and know more than the rest. Mend that first"
-            yield Reason(
-                code="NotKnownLost", message=f"{text}; or, if it is gone for good: {flags}"
-            )
+            yield Reason(code="NotKnownLost", message=losses.not_known_lost(names))
 
     def _readdressed(self, places: Places, one: Counted) -> PlacedMon | None:
         if one.fate is Fate.WHOLE:
@@ -215,7 +211,10 @@ class _BadDay:
             ),
             *self._start_steps(first),
         )
-        warnings = losses.of_rebuild(self.facts, self.left, self.given, outdated=outdated)
+        warnings = list(losses.of_rebuild(self.left, self.given, outdated=outdated))
+        aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
+        if aside and not also:
+            warnings.append(f"/var/lib/ceph/mon/removed-* on {aside} may have an older store")
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _aside_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import fcntl
 import json
+import os
 import shutil
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -23,16 +24,16 @@ if TYPE_CHECKING:
 BEGUN = records.FOLDER / "recovery"
 """It has the notes of a recovery that has not ended. It is on the host of the first mon."""
 MAPS = records.FOLDER / "osd-maps"
-_LOCK = Path("/run/ceph-orchestrator-recovery.lock")
 _DISKS_AT_ONCE = 4
 
 
 @contextmanager
-def scratch_folder() -> Iterator[Path]:
+def scratch_folder(parent: Path = mon_store.DATA) -> Iterator[Path]:
     """Yield an empty folder beside the mons. A killed command's task may still run: wait for it."""
-    parent = mon_store.DATA if mon_store.DATA.is_dir() else Path("/var/lib")
+    parent = parent if parent.is_dir() else Path("/var/lib")
     folder = parent / ".ceph-recovery"
-    with _LOCK.open("w") as lock:
+    with ExitStack() as stack:
+        stack.callback(os.close, lock := os.open(parent, os.O_RDONLY))
         fcntl.flock(lock, fcntl.LOCK_EX)
         shutil.rmtree(folder, ignore_errors=True)
         try:
@@ -46,6 +47,13 @@ def scratch_folder() -> Iterator[Path]:
 
 def osds(fsid: str) -> list[dict[str, Any]]:
     return osd_listing.collect({"fsid": fsid, "devices": []}, ())
+
+
+def osd_with(fsid: str, uuid: str) -> dict[str, Any]:
+    for osd in osds(fsid):
+        if osd["uuid"] == uuid:
+            return osd
+    raise managed_file.HostError(f"no disk of this host holds the OSD {uuid}")
 
 
 def begun(fsid: str) -> dict[str, Any]:

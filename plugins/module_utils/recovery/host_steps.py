@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
 from ..ceph.ceph_client import CephError
-from ..cluster import backup_archive, cluster
+from ..cluster import cluster
 from ..common import daemon_types, managed_file, program
 from ..common.managed_file import HostError, ManagedFile
 from ..conf import ceph_conf
@@ -50,12 +50,10 @@ class Steps:
 
     def export(self) -> None:
         uuid = self.given["osd"]
-        found = [osd for osd in host_state.osds(self.given["fsid"]) if osd["uuid"] == uuid]
-        if not found:
-            raise HostError(f"no disk of this host holds the OSD {uuid}")
+        osd = host_state.osd_with(self.given["fsid"], uuid)
         passphrase = self.given["passphrases"].get(uuid, "")
         managed_file.make_folder(str(host_state.MAPS.parent), "root", 0o755)
-        osd_maps.export(found[0], passphrase, self.scratch, host_state.MAPS)
+        osd_maps.export(osd, passphrase, self.scratch, host_state.MAPS)
         host_state.MAPS.chmod(0o644)  # Ansible streams a file only if it needs no sudo for it
 
     def reduce(self) -> None:
@@ -79,16 +77,8 @@ class Steps:
         folder, new = found_daemons.data_dir("mon", name), self.scratch / "new"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
-        backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
-        if given["from_store"]:
-            backup = rebuild.backup_of(folder, name, self.scratch / "old")
-        new.mkdir(mode=0o750)
-        program.run(["tar", "-xf", str(host_state.MAPS), "-C", str(new)], stores.SECONDS)
-        held = [user for text in given["keys"] for user in json.loads(text)]
-        sources = rebuild.Sources(
-            given["fsid"], given["epoch"], backup, held, given["caps"], given["several_ranks"]
-        )
-        chosen, notes = rebuild.complete(new, name, given["addrs"], sources)
+        sources = rebuild.sources_from(given, folder, self.scratch)
+        chosen, notes = rebuild.complete(host_state.MAPS, new, name, given["addrs"], sources)
         stores.hand_to_ceph(new)
         _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
         _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])

@@ -30,28 +30,27 @@ _LINKS = {"block": "path", "block.db": "metadata_device", "block.wal": "wal_devi
 _MAPPED = "ceph-recovery-"
 
 
-def status(osd: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Return what the OSD's process says of itself, or {} if it has none that has read its disk."""
+def status(number: int, sockets: Path) -> Mapping[str, Any]:
+    """Return what an OSD's process says of itself, or {} if it has none that has read its disk."""
     with suppress(CephError):
-        path = str(monmap.RUN / f"ceph-osd.{osd['id']}.asok")
-        told: Mapping[str, Any] = admin_socket.send_command(path, {"prefix": "status"}, 10)
-        if told["osd_fsid"] == osd["uuid"]:
-            return told
+        path = str(sockets / f"ceph-osd.{number}.asok")
+        return dict(admin_socket.send_command(path, {"prefix": "status"}, 10))
     return {}
 
 
-def describe(osd: Mapping[str, Any], passphrase: str) -> dict[str, Any]:
+def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = monmap.RUN) -> dict[str, Any]:
     """`osd` is an entry of `osd_listing.osds`."""
     locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
-    told = status(osd)
-    known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": bool(told)}
+    told = status(osd["id"], sockets)
+    runs = told.get("osd_fsid") == osd["uuid"]
+    known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
     try:
-        if not told:
+        if not runs:
             with _opened(osd, passphrase) as tool:
                 told = _superblock(tool)
     except (HostError, ValueError) as error:
         return {**known, "problem": str(error).rpartition("\n")[2]}
-    return {**known, "epoch": _newest_epoch(told)}
+    return {**known, "epoch": newest_epoch(told)}
 
 
 def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
@@ -64,7 +63,7 @@ def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
     return json.JSONDecoder().raw_decode(said)[0]
 
 
-def _newest_epoch(told: Mapping[str, Any]) -> int:
+def newest_epoch(told: Mapping[str, Any]) -> int:
     """Since Ceph 19, the superblock has ranges such as `[1~70]`: a first epoch, and a count."""
     if "newest_map" in told:
         return int(told["newest_map"])

@@ -48,7 +48,18 @@ class Sources:
         return json.loads(self.backup.get(f"{name}.json", b"{}"))
 
 
-def backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
+def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
+    """`given` has options of the module `ceph_recovery`."""
+    backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
+    if given["from_store"]:
+        backup = _backup_of(old_store, given["mon"], scratch / "old")
+    held = [user for text in given["keys"] for user in json.loads(text)]
+    return Sources(
+        given["fsid"], given["epoch"], backup, held, given["caps"], given["several_ranks"]
+    )
+
+
+def _backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
     """Return the files of a backup from a store that is too old to be used itself."""
     stores.snapshot(folder, scratch)
     stores.reduce_to_one(scratch, name, addrs := private_mon.free_address())
@@ -57,9 +68,11 @@ def backup_of(folder: Path, name: str, scratch: Path) -> dict[str, bytes]:
 
 
 def complete(
-    folder: Path, name: str, addrs: str, sources: Sources
+    maps: Path, folder: Path, name: str, addrs: str, sources: Sources
 ) -> tuple[Mapping[str, Mapping[str, Any]], list[str]]:
-    """Make the OSD maps in `folder` the store of a single mon. Return its users, and notes."""
+    """Make the store of a single mon in a new folder. Return its users, and notes."""
+    folder.mkdir(mode=0o750)
+    program.run(["tar", "-xf", str(maps), "-C", str(folder)], stores.SECONDS)
     osdmap = _newest_osdmap(folder, sources)
     chosen = _users(osdmap, sources)
     private = private_mon.free_address()
@@ -106,6 +119,7 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
         (user for user in saved if then.get(user["entity"]) == now.get(user["entity"])),
         (user for user in sources.held if user.get("uuid") == now.get(user["entity"])),
         sources.caps,
+        (f"osd.{osd['osd']}" for osd in osdmap["osds"] if "destroyed" not in osd.get("state", ())),
     )
 
 
@@ -136,7 +150,7 @@ def _made_since(
     osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
     for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
-        yield f"user {entity} is left out: a host has a key, but nothing says what it may do"
+        yield f"user {entity} is left out: its key is known, but nothing says what it may do"
     if not sources.backup:
         return
     then = sources.saved("osds")

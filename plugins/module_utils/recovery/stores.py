@@ -15,10 +15,10 @@ from ..mon import monmap
 
 SECONDS = 1800.0
 _YEAR_2020 = 1_577_836_800
-OFFLINE = ("--conf=/dev/null", "--no-mon-config", "--log-to-file=false")
+OFFLINE = ("--conf=/dev/null", "--no-mon-config", "--log-to-file=false", "--mon-data-avail-crit=0")
 """ceph.conf may name a network that is gone, and a log of root would lock the mon out of it."""
 LEAP = 1000
-"""How far the epoch of the monmap jumps. Of two monmaps, mons and clients believe the one with the
+"""The least jump of the monmap's epoch. Of two monmaps, mons and clients believe the one with the
 higher epoch, and a lost mon may have seen epochs that this one has missed."""
 
 
@@ -57,22 +57,30 @@ def _link_or_copy(source: str, target: str) -> None:
     shutil.copy2(source, target)
 
 
+def extract_monmap(folder: Path, file: str) -> monmap.MonView:
+    _run_mon(folder, f"--extract-monmap={file}")
+    return monmap.parse_monmaptool_output(program.run(["monmaptool", "--print", file], SECONDS))
+
+
+def _run_mon(folder: Path, task: str) -> None:
+    program.run(
+        ["ceph-mon", *OFFLINE, "--admin-socket=", "--id=any", f"--mon-data={folder}", task], SECONDS
+    )
+
+
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
     """Make this mon the only one of its monmap. After each command, the store is whole."""
     _skip_client_ids(folder)
     if version(folder, "paxos", "first_committed") <= 1:
         # Else a new mon would replay Paxos from its start, which lacks all that is done here.
         edit(folder, "set", "paxos", "first_committed", "ver", "2")
-    mon = ["ceph-mon", *OFFLINE, f"--id={name}", f"--mon-data={folder}"]
     with tempfile.TemporaryDirectory() as temporary:
-        file = f"{temporary}/monmap"
-        program.run([*mon, f"--extract-monmap={file}"], SECONDS)
-        old = monmap.parse_monmaptool_output(program.run(["monmaptool", "--print", file], SECONDS))
+        old = extract_monmap(folder, file := f"{temporary}/monmap")
         # --inject-monmap gives its map the epoch that follows the last one of the store.
-        _commit(folder, "monmap", old.epoch + LEAP, Path(file).read_bytes())
+        _commit(folder, "monmap", max(old.epoch + LEAP, _unused_epoch()), Path(file).read_bytes())
         program.run(["monmaptool", *(f"--rm={one.name}" for one in old.members), file], SECONDS)
         program.run(["monmaptool", "--addv", name, addrs, file], SECONDS)
-        program.run([*mon, f"--inject-monmap={file}"], SECONDS)
+        _run_mon(folder, f"--inject-monmap={file}")
 
 
 def _skip_client_ids(folder: Path) -> None:
@@ -89,13 +97,17 @@ def skip_fsmap_epochs(folder: Path) -> None:
     """Do the same for MDS. To the OSDs, an MDS is its rank and the epoch in which it began.
 
     An MDS that gets an old epoch again has its writes dropped, and its journal gets holes.
-    Mons make at most about one epoch in a second.
     """
-    epoch = int(time.time()) - _YEAR_2020
+    epoch = _unused_epoch()
     fsmap = bytearray(read(folder, "mdsmap", version(folder, "mdsmap")))
     struct.pack_into("<i", fsmap, 6, epoch)  # the first field, behind two versions and a length
     _commit(folder, "mdsmap", epoch, bytes(fsmap))
     edit(folder, "set", "mdsmap", "first_committed", "ver", str(epoch))
+
+
+def _unused_epoch() -> int:
+    """Mons make at most about one epoch of a map in a second."""
+    return int(time.time()) - _YEAR_2020
 
 
 def hand_to_ceph(folder: Path) -> None:

@@ -25,6 +25,24 @@ _CAPS = {
     "mds.*": {"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
     "client.rgw.*": {"mon": "allow rw", "osd": "allow rwx"},
     "client.crash": {"mgr": "allow rw", "mon": "allow profile crash"},
+    "client.csi-rbd-node*": {"mgr": "allow rw", "mon": "profile rbd", "osd": "profile rbd"},
+    "client.csi-rbd-provisioner*": {
+        "mgr": "allow rw",
+        "mon": "profile rbd, allow command 'osd blocklist'",
+        "osd": "profile rbd",
+    },
+    "client.csi-cephfs-node*": {
+        "mds": "allow rw",
+        "mgr": "allow rw",
+        "mon": "allow r",
+        "osd": "allow rwx tag cephfs metadata=*, allow rw tag cephfs data=*",
+    },
+    "client.csi-cephfs-provisioner*": {
+        "mds": "allow *",
+        "mgr": "allow rw",
+        "mon": "allow r, allow command 'osd blocklist'",
+        "osd": "allow rw tag cephfs metadata=*",
+    },
 }
 """A daemon's keyring has no caps. Other daemons get new users from the run that follows."""
 _SECTION = re.compile(r"^[ \t]*\[([^]\n]+)\]", re.MULTILINE)
@@ -42,9 +60,12 @@ def parse(text: str) -> Iterator[dict[str, Any]]:
 
 
 def choose(
-    saved: Iterable[User], held: Iterable[User], wanted_caps: Mapping[str, Mapping[str, str]]
+    saved: Iterable[User],
+    held: Iterable[User],
+    wanted_caps: Mapping[str, Mapping[str, str]],
+    needed: Iterable[str] = (),
 ) -> dict[str, User]:
-    """Give each user its newest key. A user whose caps nobody knows is left out."""
+    """Give each user its newest key, or a new one if `needed`. Without caps, it is left out."""
     saved, held = list(saved), list(held)
     known = {user["entity"]: user["caps"] for user in (*held, *saved) if user["caps"]}
     chosen: dict[str, User] = {}
@@ -52,7 +73,7 @@ def choose(
         entity = user["entity"]
         if caps := wanted_caps.get(entity) or known.get(entity) or _usual_caps(entity):
             chosen[entity] = {"entity": entity, "key": user["key"], "caps": caps}
-    for entity in set(ESSENTIAL) - chosen.keys():
+    for entity in {*ESSENTIAL, *needed} - chosen.keys():
         chosen[entity] = {"entity": entity, "key": keyring.new_key(), "caps": _usual_caps(entity)}
     return chosen
 

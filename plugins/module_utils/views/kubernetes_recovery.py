@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
-from ..common import letters
+from ..ceph import keyring
+from ..common import daemon_types, letters
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import cluster as kubernetes_cluster
 from ..kubernetes import identity
 from ..kubernetes.pods import mon as mon_pods
+from ..kubernetes.volumes import volume_claims
+from ..recovery import users
 from . import in_pod
 
 if TYPE_CHECKING:
@@ -21,6 +25,12 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _MONS = "app=rook-ceph-mon"
+_OSDS = "app=rook-ceph-osd"
+_OTHERS = (
+    f"app in ({','.join(f'rook-ceph-{kind}' for kind in daemon_types.TYPES if kind != 'mon')})"
+)
+_OSD_ID = "ceph-osd-id"
+_REPLICAS = "ceph-orchestrator/replicas-before-recovery"
 _STOP_SECONDS = 120.0
 
 
@@ -35,7 +45,7 @@ def answer(parameters: Mapping[str, Any]) -> Object:
         return {"error": str(error)}
 
 
-def _read(api: Api, _cluster: Cluster, given: Object) -> Object:
+def _read(api: Api, cluster: Cluster, given: Object) -> Object:
     """Return what the namespace knows of its mons, or else the backup's ConfigMap."""
     endpoints = api.get("ConfigMap", identity.ENDPOINTS)
     listed = identity.parse_mon_map((endpoints or given).get("data"))
@@ -43,8 +53,51 @@ def _read(api: Api, _cluster: Cluster, given: Object) -> Object:
         "fsid": identity.read_identity(api.get("Secret", identity.MON)).fsid,
         "has_endpoints": endpoints is not None,
         "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
+        "addrs": {name: mon.addrs for name, mon in listed.mons.items()},
+        "osds": [_osd(one, cluster) for one in api.list("Deployment", _OSDS)],
         "used": [letters.letter(place) for place in range(listed.highest + 1)],
     }
+
+
+def _osd(deployment: Object, cluster: Cluster) -> Object:
+    labels, pod = deployment["metadata"]["labels"], deployment["spec"]["template"]["spec"]
+    return {
+        "id": int(labels[_OSD_ID]),
+        "node": (pod.get("nodeSelector") or {}).get(cluster.hostname_label, ""),
+        "on_claim": volume_claims.OF_OSD in labels,
+    }
+
+
+def _held_users(api: Api, _cluster: Cluster, _given: Object) -> Object:
+    found: list[Object] = []
+    for secret in api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}"):
+        values = identity.secret_values(secret)
+        own = keyring.render(f"client.{values.get('userID')}", values.get("userKey", ""))
+        found += users.parse(values.get("keyring") or own)
+    return {"keys": json.dumps(found), "names": sorted({user["entity"] for user in found})}
+
+
+def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:
+    """A pod on a lost node never ends, so only the others are awaited."""
+    chosen = ",".join((_OTHERS, *(f"{_OSD_ID}!={number}" for number in given["kept"])))
+
+    def are_gone() -> bool:
+        for body in api.list("Deployment", chosen):
+            if replicas := body["spec"]["replicas"]:
+                body["metadata"].setdefault("annotations", {})[_REPLICAS] = str(replicas)
+                _scale(api, body, 0)
+        pods = api.list("Pod", chosen, "status.phase!=Failed,status.phase!=Succeeded")
+        return all(pod["status"].get("hostIP") in given["lost"] for pod in pods)
+
+    if not kubernetes_api.wait_until(are_gone, 2 * _STOP_SECONDS):
+        return {"error": f"the pods of the daemons have not ended after {2 * _STOP_SECONDS:g} s"}
+    return {}
+
+
+def _scale(api: Api, body: Object, replicas: int) -> None:
+    del body["metadata"]["resourceVersion"]  # its status changes all the time
+    body["spec"]["replicas"] = replicas
+    api.replace({**body, "apiVersion": "apps/v1", "kind": "Deployment"})
 
 
 def _reserve_addresses(api: Api, cluster: Cluster, given: Object) -> Object:
@@ -86,7 +139,17 @@ def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
     if given["keys"]:
         for secret in reversed(identity.identity_secrets(cluster, given["fsid"], **given["keys"])):
             api.ensure(secret)
+    for body in api.list("Deployment", _OTHERS):
+        if replicas := body["metadata"].get("annotations", {}).pop(_REPLICAS, ""):
+            _scale(api, body, int(replicas))
     return {}
 
 
-_STEPS = {"read": _read, "reserve": _reserve_addresses, "stop": _stop_mons, "restore": _restore}
+_STEPS = {
+    "read": _read,
+    "reserve": _reserve_addresses,
+    "stop": _stop_mons,
+    "users": _held_users,
+    "stop_others": _stop_others,
+    "restore": _restore,
+}

@@ -88,4 +88,4 @@ def test_a_filesystem_with_two_ranks_is_left_alone():
     "told", [{"newest_map": "70"}, {"maps": "[1~70]"}, {"maps": "[1~5,61~10]"}]
 )
 def test_the_newest_map_of_each_release(told):
-    assert osd_maps._newest_epoch(told) == 70
+    assert osd_maps.newest_epoch(told) == 70

@@ -6,9 +6,16 @@ The stores are the truth. A backup may be older than they are, and must not be n
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
+_FIRST_OSD = 3
+"""No OSD can be up in an earlier OSD map."""
+
 
 class RefusedError(Exception):
     """A recovery is not needed, not possible, or not safe."""
+
+
+class StoresLostError(RefusedError):
+    """No store is enough. Only the OSDs can give a new one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -29,6 +36,11 @@ class Store:
     members: Mapping[str, tuple[str, int]]
     answers: bool = False
 
+    @property
+    def is_blank(self) -> bool:
+        """Pods of mons with empty folders begin again, and make a quorum without OSDs."""
+        return self.osd_epoch < _FIRST_OSD
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Remains:
@@ -38,6 +50,7 @@ class Remains:
     - `listed`: the mons in the namespace's ConfigMap, if that is there
     - `used`: the names that mons are known to have had
     - `is_whole`: the namespace has its Secret and ConfigMap, and no recovery is unfinished
+    - `osd_epoch`: that of the newest map that an OSD has
     - `saved_epochs`: those of the backup's monmap and OSD map
     - `silent`: the nodes that could not be looked at, with the reason
     """
@@ -48,6 +61,7 @@ class Remains:
     used: Collection[str] = ()
     is_whole: bool = False
     is_stretched: bool = False
+    osd_epoch: int = 0
     saved_epochs: tuple[int, int] = (0, 0)
     silent: Mapping[str, str] = field(default_factory=dict)
 
@@ -67,7 +81,9 @@ def decide(remains: Remains, lost: Collection[str]) -> Recovery:
         raise RefusedError("the mons have a quorum; `orchestrator plan` says what is left to do")
     known = {*remains.used, *(mon for store in ours for mon in store.members)}
     if unknown := set(lost) - known:
-        raise RefusedError(f"--lost: {min(unknown)} is no mon of this cluster; name only mons")
+        raise RefusedError(
+            f"--lost: {min(unknown)} is no mon of this cluster, and no OSD or node that is missing"
+        )
     survivors = _survivors(remains, ours, lost)
     members = survivors[0].members.keys()
     missing = members - {store.mon for store in survivors}
@@ -107,6 +123,7 @@ def _remedy(missing: Collection[str]) -> str:
 def _own_stores(remains: Remains) -> list[Store]:
     """Return the newest first. A store with epoch 0 was never in a quorum, and holds nothing."""
     filled = [store for store in remains.stores if store.epoch > 0]
+    filled = [store for store in filled if not (remains.osd_epoch and store.is_blank)]
     fsids = sorted({store.fsid for store in filled})
     if remains.fsid and fsids and remains.fsid not in fsids:
         others = ", ".join(fsids)
@@ -122,12 +139,12 @@ def _survivors(remains: Remains, ours: Sequence[Store], lost: Collection[str]) -
     members = set(ours[0].members if ours else ()) - set(lost)
     found = tuple(store for store in ours if store.mon in members & set(remains.listed or members))
     if not found:
-        raise RefusedError(
-            "no node that answers has a usable store of a mon in spec.dataDirHostPath. The data is "
-            "still on the OSDs, but in Kubernetes this command cannot rebuild the mons from them"
-        )
+        raise StoresLostError("no mon has a usable store; the data is still on the OSDs")
     if len({store.mon for store in found}) < len(found):
         raise RefusedError("two nodes have a store of the same mon; move the older folder away")
+    # A majority may still commit one map that only the lost leader has given out.
+    if found[0].osd_epoch + (2 * len(found) > len(found[0].members) > 1) < remains.osd_epoch:
+        raise StoresLostError("the OSDs have newer maps than each store")
     monmap, osd_map = remains.saved_epochs
     if found[0].epoch < monmap or found[0].osd_epoch < osd_map:
         raise RefusedError(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.planning.mons.surviving_stores import RefusedError, Remains, Store, decide
+from orchestrator.planning.recovery.surviving_stores import RefusedError, Remains, Store, decide
 
 
 def store(mon, members="abc", **fields):
@@ -39,6 +39,9 @@ def test_the_newest_stores_are_kept(stores, lost, expected):
         (Remains(stores=[A]), "b", "none was found of mon.c"),
         (Remains(stores=[A]), "bx", "x is no mon of this cluster"),
         (Remains(stores=[A], is_stretched=True), "bc", "stretch"),
+        (Remains(stores=[A], osd_epoch=21), "bc", "newer maps"),
+        (Remains(stores=[A, B], osd_epoch=22), "", "newer maps"),
+        (Remains(stores=[store("a", osd_epoch=1, answers=True)], osd_epoch=20), "", "no mon has"),
         (Remains(stores=[]), "", "still on the OSDs"),
         (Remains(stores=[B, C], listed="ade"), "", "still on the OSDs"),
         (Remains(stores=[A, B], fsid="theirs"), "", "another cluster"),

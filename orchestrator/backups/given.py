@@ -1,0 +1,21 @@
+"""Gathers what the admin brings to a recovery: manifests, a backup, and what is lost."""
+
+from collections.abc import Collection
+
+from orchestrator.backups.contents import Backup
+from orchestrator.kinds.clients.access import ceph_user_name
+from orchestrator.model.mons.recovery import Given
+from orchestrator.model.objects import Objects
+
+
+def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> Given:
+    return Given(
+        lost=lost,
+        backup_made=backup.made if backup else "",
+        caps={ceph_user_name(one): dict(one.spec.caps) for one in objects.of("CephClient")},
+        several_ranks=tuple(
+            one.key.name
+            for one in objects.of("CephFilesystem")
+            if one.spec.metadata_server.active_count > 1
+        ),
+    )

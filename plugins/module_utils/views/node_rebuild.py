@@ -1,0 +1,62 @@
+"""Reads the OSDs of one node, and makes a mon's store from their maps. It runs in a pod."""
+
+from __future__ import annotations
+
+import base64
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..recovery import host_state, osd_maps, rebuild, stores
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+ROOT = Path("/rook-data")
+_SOCKETS = ROOT / "exporter"
+_MAPS = Path("osd-maps")  # in the pod's own filesystem, so that it ends with the pod
+_PIECE = 8 << 20
+
+
+def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) -> dict[str, Any]:
+    """An OSD on a claim is only asked. Its pod has devices of its own, which we must not open."""
+    found = [
+        osd_maps.describe(osd, passphrases.get(osd["uuid"], ""), _SOCKETS)
+        for osd in host_state.osds(fsid)
+        if osd["id"] not in on_claims
+    ]
+    for number in on_claims:
+        if (told := osd_maps.status(number, _SOCKETS)).get("cluster_fsid") == fsid:
+            state = {"epoch": osd_maps.newest_epoch(told), "runs": True, "on_claim": True}
+            found.append({"id": number, "uuid": told["osd_fsid"], **state})
+    return {"osds": found}
+
+
+def export(fsid: str, uuid: str, passphrase: str) -> dict[str, Any]:
+    with host_state.scratch_folder(ROOT) as scratch:
+        osd_maps.export(host_state.osd_with(fsid, uuid), passphrase, scratch, _MAPS)
+    return {"starts": list(range(0, _MAPS.stat().st_size, _PIECE))}
+
+
+def give(start: int) -> dict[str, Any]:
+    with _MAPS.open("rb") as file:
+        file.seek(start)
+        return {"start": start, "piece": base64.b64encode(file.read(_PIECE)).decode()}
+
+
+def take(start: int, piece: str) -> dict[str, Any]:
+    with _MAPS.open("ab" if start else "wb") as file:
+        file.write(base64.b64decode(piece))
+    return {}
+
+
+def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str, Any]:
+    data = ROOT / f"mon-{mon}" / "data"
+    with host_state.scratch_folder(ROOT) as scratch:
+        sources = rebuild.sources_from({**given, "mon": mon}, data, scratch)
+        notes = rebuild.complete(_MAPS, new := scratch / "new", mon, addrs, sources)[1]
+        stores.hand_to_ceph(new)
+        data.parent.mkdir(exist_ok=True)
+        if data.exists():
+            data.rename(data.with_name(copy))
+        new.rename(data)
+    return {"notes": notes}
