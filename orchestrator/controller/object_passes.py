@@ -35,6 +35,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
+from orchestrator.planning.recovery import census
 from orchestrator.reconcile import Result
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
@@ -224,7 +225,8 @@ class ObjectPasses:
         managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
         facts = upgrading.mark_daemons(wanted, managed.beside.facts())
         _write_replication(managed, replicated.collect(wanted, facts))
-        if facts.cluster is None or (valid and stretch.holds_resources(cluster.spec, facts)):
+        is_lost = facts.cluster is None or any(census.blank_quorum_reasons(facts))
+        if is_lost or (valid and stretch.holds_resources(cluster.spec, facts)):
             return WAITING_SECONDS
         free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
