@@ -29,8 +29,10 @@ def test_a_backup_opens_the_disks_after_a_power_cut(guest, tmp_path):
     guest.ssh("ceph-1", f"{bad_days.REMOVE}; sync")
     refused = guest.orchestrator("recover", "--yes")
     assert (refused.code, "Bring a backup" in refused.out) == (BLOCKED, True), refused.text
+    guest.ssh("ceph-1", "systemctl disable ceph-osd@0; sync")  # the boot would wait for a mon
     guest.lab("kill", "ceph-1")
     guest.lab("start", "ceph-1")
+    guest.ssh("ceph-1", "systemctl enable --now --no-block ceph-osd@0")
     bad_days.recover(guest, *saved, killed_at=(("read the maps", 6),))
     guest.ssh("ceph-1", COMPARE)
 
