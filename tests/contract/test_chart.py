@@ -146,3 +146,10 @@ def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():
     wanted[settings]["data"]["ROOK_CURRENT_NAMESPACE_ONLY"] = "false"
 
     assert rendered({"allNamespaces": True}) == wanted
+
+
+def test_a_volume_for_backups_is_mounted():
+    source = {"nfs": {"server": "nas.example.com", "path": "/ceph"}}
+    pod = operator({"backupVolume": source})
+    assert {"name": "backups", **source} in pod["volumes"]
+    assert {"name": "backups", "mountPath": "/backups"} in pod["containers"][0]["volumeMounts"]
