@@ -101,7 +101,7 @@ class Rescue:
             return HostName(node), Left(osds=tuple(osds), users=users)
 
         with ThreadPoolExecutor(max_workers=8) as pool:
-            self.left = dict(pool.map(look, sorted(self._pods.keys() - self.silent.keys())))
+            self.left = dict(pool.map(look, sorted(self._pod_names.keys() - self.silent.keys())))
         seen = {osd.id for left in self.left.values() for osd in left.osds}
         idle = (number for number in on_claims if number not in seen)
         if unread := tuple(
