@@ -2,7 +2,7 @@
 
 import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NoReturn
@@ -63,10 +63,20 @@ class Errand:
         with self.view.showing():
             result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
         if not (result.failed or (result.outcome and result.outcome.canceled)):
+            blocked = (*result.plan.blocked, *self._unserved(rescuer, plan))
+            result = replace(result, plan=replace(result.plan, blocked=blocked))
             first = plan.first and plan.first.host
             begun = [host for host, one in left.items() if one.begun or host == first]
             self._tell(rescuer.run(plan, RecoveryStep(Act.END, {host: {} for host in begun})))
         ending.finish(station, result)
+
+    def _unserved(self, rescuer: Rescuer, plan: Recovery) -> Iterator[Reason]:
+        """A run also converges if OSDs run, and cannot talk to the others."""
+        for step in (step for step in plan.steps if step.act is Act.SERVE):
+            self._tell(outcome := replace(rescuer, wait=min(self.patience, 60)).run(plan, step))
+            if any(answer["unserved"] for answer in outcome.recovery.values()):
+                text = "the mons are back, but some data cannot be used; see `ceph health detail`"
+                yield Reason(code="PgsNotActive", message=text)
 
     def _facts(self) -> Facts:
         station = self.station

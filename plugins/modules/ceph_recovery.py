@@ -102,7 +102,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 recovery:
-  description: Its C(notes) name the copies of stores, and what a backup lacked.
+  description:
+    - Its C(notes) name the copies of stores, and what a backup lacked.
+    - C(unserved) is true if V(serve) has waited in vain.
   returned: success
   type: dict
   sample: {notes: ["pool images is newer than the backup, and is kept"]}
@@ -129,7 +131,7 @@ def _do_step(module: AnsibleModule) -> dict[str, Any]:
                 getattr(steps, module.params["step"])()
         except CephError as error:
             raise managed_file.HostError(error.message) from error
-    return {"changed": True, "recovery": {"notes": steps.notes}}
+    return {"changed": True, "recovery": {"notes": steps.notes, "unserved": steps.unserved}}
 
 
 def main() -> None:

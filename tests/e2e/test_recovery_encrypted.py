@@ -41,7 +41,8 @@ def test_without_a_backup_an_encrypted_osd_keeps_running(guest):
     volumes.manifest(guest, {**ENCRYPTED, f"{DISK}c": {}})
     checked(guest.orchestrator("run"))
     before = guest.ssh("ceph-1", f"{bad_days.REMOVE}; {PROCESS}")
-    done = guest.orchestrator("recover", "--yes", "--timeout=120")
+    done = guest.orchestrator("recover", "--yes", "--timeout=90")
     assert "stop all other daemons except osd.0" in done.out, done.text
     assert "PassphraseLost" in done.text
+    assert (done.code, "PgsNotActive" in done.err) == (BLOCKED, True)
     assert guest.ssh("ceph-1", PROCESS) == before

@@ -53,7 +53,7 @@ def of_rebuild(left: Mapping[HostName, Left], given: Given, *, outdated: bool) -
     if locked := [osd.name for one in left.values() for osd in one.osds if osd.locked]:
         yield (
             f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
-            "stopped, and cannot start again: do not reboot its host while its data is needed"
+            "stopped, but serves no data and cannot start again. Do not reboot its host"
         )
     for name in given.several_ranks:
         yield f"filesystem {name} has several active MDS. Its pools stay, for a recovery by hand"

@@ -29,13 +29,14 @@ _STOP_SECONDS, _PAUSE = 15.0, 0.2
 _OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
 
 
-@dataclass(frozen=True)
+@dataclass
 class Steps:
     """`given` has the options of the module `ceph_recovery`, which describes the steps."""
 
     given: Mapping[str, Any] = field(repr=False)
     scratch: Path
     notes: list[str] = field(default_factory=list)
+    unserved: bool = False
 
     def aside(self) -> None:
         _refuse_quorum()
@@ -117,8 +118,7 @@ class Steps:
                     return all("active" in one["name"].split("+") for one in states)
                 return False
 
-            if not _wait(is_served, self.given["wait"]):
-                self.notes.append("not all placement groups are active yet")
+            self.unserved = not _wait(is_served, self.given["wait"])
 
     def end(self) -> None:
         self.notes.extend(host_state.begun(self.given["fsid"]).get("notes", ()))
