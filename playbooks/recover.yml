@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: lock.yml
 
 - name: Look at what is left
-  hosts: "{{ ceph_targets if recovery_step == 'look' else [] }}"
+  hosts: "{{ ceph_targets if recovery_step | default('') == 'look' else [] }}"
   gather_facts: false
   become: true
   tasks:
@@ -14,7 +14,7 @@
         read: "{{ recovery.read }}"
 
 - name: Bring keys and maps to the new mon
-  hosts: "{{ 'all' if recovery_step == 'rebuild' else [] }}"
+  hosts: "{{ 'all' if recovery_step | default('') == 'rebuild' else [] }}"
   gather_facts: false
   become: true
   any_errors_fatal: true
@@ -50,7 +50,7 @@
           when: inventory_hostname == ceph_admin_host
 
 - name: Recover
-  hosts: "{{ [] if recovery_step == 'look' else ceph_targets }}"
+  hosts: "{{ [] if recovery_step | default('look') == 'look' else ceph_targets }}"
   gather_facts: false
   become: true
   tasks:
@@ -66,6 +66,7 @@
         networks: "{{ recovery.networks | default(omit) }}"
         osd: "{{ recovery.osd | default(omit) }}"
         epoch: "{{ recovery.epoch | default(omit) }}"
+        known_osds: "{{ recovery.known_osds | default(omit) }}"
         from_store: "{{ recovery.from_store | default(omit) }}"
         caps: "{{ recovery.caps | default(omit) }}"
         several_ranks: "{{ recovery.several_ranks | default(omit) }}"

@@ -66,6 +66,10 @@ options:
     description: A decrypted backup, in base64.
     type: str
     default: ""
+  known_osds:
+    description: OSDs that were read or are lost. If that map has another one up, V(rebuild) fails.
+    type: list
+    elements: str
   from_store:
     description: Use the outdated store of O(mon) as the backup.
     type: bool
@@ -148,6 +152,7 @@ def main() -> None:
             "epoch": {"type": "int", "default": 0},
             "passphrases": {"type": "dict", "default": {}, "no_log": True},
             "backup": {"type": "str", "default": "", "no_log": True},
+            "known_osds": {"type": "list", "elements": "str"},
             "from_store": {"type": "bool", "default": False},
             "keys": {"type": "list", "elements": "str", "default": [], "no_log": True},
             "caps": {"type": "dict", "default": {}},

@@ -1,11 +1,13 @@
 """Chooses the smallest recovery that is enough."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.wording import join_limited, pluralize
+from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.recovery import (
     Act,
     Given,
@@ -19,6 +21,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons.mon_hosts import Places
+from orchestrator.planning.network import addresses
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.recovery import census, losses
 from orchestrator.planning.recovery.census import Counted, Fate
@@ -84,6 +87,17 @@ class _BadDay:
     def silent_hosts(self) -> list[HostName]:
         return [name for name in self.facts.hosts if name not in self.left]
 
+    @property
+    def strangers(self) -> list[str]:
+        """Addresses of mons that ceph.conf has, and no host. They count if no monmap is left."""
+        hosts = self.facts.hosts.values()
+        if any(one.mon.address for one in self.mons):
+            return []
+        words = (word for host in hosts for word in re.split(r"[,; ]", host.conf.mon_host))
+        named = {endpoints.parse_ip_and_ports([word])[0] or word for word in words}
+        ours = {ip for host in hosts for ip in addresses.host_ips(host)}
+        return sorted(filter(endpoints.is_address, named - ours))
+
     def findings(self) -> Iterator[str]:
         for one in self.mons:
             store = self.store(one)
@@ -92,6 +106,7 @@ class _BadDay:
         if not self.mons:
             yield "no host has a mon's store"
         yield from (f"{name} does not answer" for name in self.silent_hosts)
+        yield from (f"the mon at {ip} is on no host of the inventory" for ip in self.strangers)
         if whole := sum(not osd.problem for _, osd in self.osds):
             yield f"the data is still on {pluralize(whole, 'OSD')} (OSD map {self.epoch})"
         for host, osd in self.osds:
@@ -134,12 +149,11 @@ class _BadDay:
         """Only the admin can know that a thing is lost. A rebuild must see every OSD."""
         unknown = {one.name: one.mon.host for one in self.mons if one.fate in census.UNKNOWN}
         others: dict[str, HostName | None] = {
-            **dict.fromkeys(self.silent_hosts),
+            **dict.fromkeys((*self.silent_hosts, *self.strangers)),
             **{osd.name: None for _, osd in self.osds if osd.problem},
         }
-        dead = {one.name for one in self.mons if one.fate not in census.SURVIVED}
         said = set(self.given.lost)
-        for name in sorted(said - dead - others.keys()):
+        for name in sorted(filter(self._is_mistake, said - others.keys())):
             text = f"--lost {name}: no mon, OSD or host of this name is missing; leave it out"
             yield Reason(code="RecoveryRefused", message=text)
         needed = unknown | others if rebuilds else unknown
@@ -150,6 +164,14 @@ class _BadDay:
         ]
         if names:
             yield Reason(code="NotKnownLost", message=losses.not_known_lost(names))
+
+    def _is_mistake(self, lost: str) -> bool:
+        """A killed recovery may have removed the last trace of a lost mon or address."""
+        alive = {one.name for one in self.mons if one.fate in census.SURVIVED}
+        alive |= {osd.name for _, osd in self.osds}
+        if lost in alive:
+            return not any(one.begun for one in self.left.values())
+        return not (lost.startswith(("mon.", "osd.")) or endpoints.is_address(lost))
 
     def _readdressed(self, places: Places, one: Counted) -> PlacedMon | None:
         if one.fate is Fate.WHOLE:
@@ -194,6 +216,8 @@ class _BadDay:
             "caps": self.given.caps,
             "several_ranks": list(self.given.several_ranks),
         }
+        if not self.silent_hosts:  # nobody knows which OSDs those have
+            options["known_osds"] = [*(osd.name for _, osd in self.osds), *self.given.lost]
         also = ", its old store" if from_store else ", the backup" if self.given.backup_made else ""
         steps = (
             *self._aside_steps(first),

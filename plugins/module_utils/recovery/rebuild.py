@@ -43,6 +43,7 @@ class Sources:
     held: Sequence[Mapping[str, Any]] = field(repr=False)
     caps: Mapping[str, Mapping[str, str]]
     several_ranks: Collection[str]
+    known_osds: Collection[str] | None = None
 
     def saved(self, name: str) -> Any:  # noqa: ANN401 - JSON
         return json.loads(self.backup.get(f"{name}.json", b"{}"))
@@ -55,7 +56,13 @@ def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> So
         backup = _backup_of(old_store, given["mon"], scratch / "old")
     held = [user for text in given["keys"] for user in json.loads(text)]
     return Sources(
-        given["fsid"], given["epoch"], backup, held, given["caps"], given["several_ranks"]
+        given["fsid"],
+        given["epoch"],
+        backup,
+        held,
+        given["caps"],
+        given["several_ranks"],
+        given.get("known_osds"),
     )
 
 
@@ -101,6 +108,12 @@ def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
     if osdmap["fsid"] != sources.fsid or osdmap["epoch"] < sources.epoch:
         found = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
         raise HostError(f"the OSD maps end with {found}, not {sources.epoch} of {sources.fsid}")
+    up = [f"osd.{osd['osd']}" for osd in osdmap["osds"] if osd["up"]]
+    if unseen := [name for name in up if name not in (sources.known_osds or up)]:
+        raise HostError(
+            f"{', '.join(unseen)} ran until the end and may have newer maps, but no host has shown "
+            f"it. Add its host to the inventory, or say --lost {' --lost '.join(unseen)}"
+        )
     return osdmap
 
 

@@ -26,7 +26,7 @@ def day(states):
     found = replace(facts.healthy(), cluster=None)
     for number, (name, state) in enumerate(zip(list(found.hosts), states.split(), strict=True), 1):
         if state == "silent":
-            found = facts.changed(found, facts.silent(name))
+            found = facts.changed(found, replace(facts.silent(name), address=f"192.0.2.{number}"))
             continue
         found = facts.with_daemon(found, name, DaemonType.MON, **STATES[state])
         if state == "moved":
@@ -125,6 +125,14 @@ def test_a_rebuild_needs_each_host_and_osd():
     found, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
     assert refusal(plan(found, osds=osds)).endswith("--lost store-c --lost osd.1")
     assert Act.REBUILD in steps(plan(found, ["store-c", "osd.1"], osds=osds))
+
+
+def test_mons_that_the_inventory_lacks_may_be_well():
+    found = day("gone gone gone")
+    found = replace(found, hosts={"store-a": found.hosts["store-a"]})
+    assert refusal(plan(found)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
+    rebuilt = steps(plan(found, ["192.0.2.2", "192.0.2.3"]))[Act.REBUILD]
+    assert "osd.1" not in rebuilt["store-a"]["known_osds"]
 
 
 def test_no_osd_stops_that_could_not_be_opened_again():
