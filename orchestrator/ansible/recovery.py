@@ -52,7 +52,8 @@ class Rescuer:
             try:
                 return self.apply(replace(found, hosts=hosts))
             finally:
-                self.file.unlink(missing_ok=True)
+                if step.act is Act.REBUILD:
+                    self.file.unlink(missing_ok=True)
 
     def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))

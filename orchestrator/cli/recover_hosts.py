@@ -3,6 +3,7 @@
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NoReturn
@@ -50,7 +51,7 @@ class Errand:
         station, key = self.station, self.station.cluster.key
         if station.cluster.deleting:
             raise click.UsageError(f"{self.target.manifest}: {reading.TO_BE_DELETED}")
-        with files.FileLock(station.home).hold(key):
+        with nullcontext() if check else files.FileLock(station.home).hold(key):
             rescuer, left, plan = self._look()
             click.echo(recoveries.plan_text(key, plan))
             if plan.blocked or check:
