@@ -22,6 +22,7 @@ _EVER_CHANGING = (
     "mgr/devicehealth/",
     "mgr/insights/",
     "mgr/progress/",
+    "mgr/prometheus/health_history",
     "mgr/telemetry/",
 )
 """Config-keys that tell of the past. A backup with old values of them is still enough."""

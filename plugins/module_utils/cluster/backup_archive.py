@@ -35,6 +35,7 @@ EVER_CHANGING = (
     "mgr/devicehealth/",
     "mgr/insights/",
     "mgr/progress/",
+    "mgr/prometheus/health_history",
     "mgr/telemetry/",
 )
 """Config-keys that tell of the past. They are no reason for a new backup."""
