@@ -38,6 +38,7 @@ class DataState(NamedTuple):
     down: frozenset[int] = frozenset()
     whole: bool = True
     spare: frozenset[int] = frozenset()
+    has_osds: bool = True
 
 
 @dataclass(slots=True, kw_only=True)
@@ -139,6 +140,7 @@ class Monitor:
             down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
             whole=planning.is_whole(cluster),
             spare=frozenset(map(int, cluster.safe_to_destroy or ())),
+            has_osds=bool(cluster.osds),
         )
         if found != self._data:
             self._data = found
