@@ -54,7 +54,7 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Do the step
+    - name: Do the step {{ recovery_step }}
       ceph_orchestrator.ceph.ceph_recovery:
         fsid: "{{ ceph_fsid }}"
         step: "{{ recovery_step }}"

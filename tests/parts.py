@@ -1,7 +1,7 @@
 """The parts of `make test-long`. `python -m tests.parts NAME` prints pytest's arguments for one.
 
 A part has whole files, in the order of a whole run, because a long test often goes on with the
-cluster that a short one has left. Only the laws are split, by kind, and two files by release.
+cluster that a short one has left. Only the laws are split, by kind, and a few long files.
 """
 
 import sys
@@ -86,6 +86,8 @@ PARTS = FILES | {
 for _name, _majors in (("volume-shapes", (16, 18, 20)), ("recovery", (16, 20))):
     _whole = PARTS.pop(_name)
     PARTS |= {f"{_name}-{major}": [*_whole, "-k", f"release{major}"] for major in _majors}
+PARTS["k8s-rebuild"] = [*FILES["k8s-recovery"], "-k", "are_rebuilt"]
+PARTS["k8s-recovery"] = [*FILES["k8s-recovery"], "-k", "not are_rebuilt"]
 
 
 if __name__ == "__main__":

@@ -53,6 +53,7 @@ def recover(  # noqa: PLR0913 - one for each option
     try:
         saved = contents.read(age.decrypt(file, identity)) if file and identity else None
         if kubernetes.is_meant(target):
+            kubernetes.import_operator()
             from orchestrator.cli import recover_kubernetes
 
             recover_kubernetes.recover(target, saved, check=check, yes=yes, lost=lost)

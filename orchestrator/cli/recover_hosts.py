@@ -65,7 +65,8 @@ class Errand:
             result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
         if not (result.failed or (result.outcome and result.outcome.canceled)):
             blocked = (*result.plan.blocked, *self._unserved(rescuer, plan))
-            result = replace(result, plan=replace(result.plan, blocked=blocked))
+            notices = tuple(one for one in result.plan.notices if one.code != "RecoveryUnfinished")
+            result = replace(result, plan=replace(result.plan, blocked=blocked, notices=notices))
             first = plan.first and plan.first.host
             begun = [host for host, one in left.items() if one.begun or host == first]
             self._tell(rescuer.run(plan, RecoveryStep(Act.END, {host: {} for host in begun})))
@@ -145,7 +146,9 @@ class Errand:
             for note in answer.get("notes", ()):
                 click.echo(f"note: {host}: {note}")
         if outcome.holder:
-            self._refuse(locks.locked_reason(outcome.holder))
+            locked = locks.locked_reason(outcome.holder)
+            remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"
+            self._refuse(replace(locked, message=f"{locked.message}. {remedy} on the mons' hosts"))
         if outcome.canceled:
             ending.print_to_stderr("interrupted; the same command goes on")
             sys.exit(ending.INTERRUPTED + self.station.interruption.number)

@@ -453,6 +453,7 @@ class Host:
     adoption: HostAdoption = field(default_factory=HostAdoption)
     admin_keyring: bool = False
     put_aside: tuple[PutAside, ...] = ()
+    recovering: bool = False
     crash_dumps: int = 0
     memory_bytes: int = 0
     daemons: tuple[Daemon, ...] = ()

@@ -95,7 +95,12 @@ def plan(
     if stop:
         return Plan(blocked=stop, notices=endangered)
     doubled = () if deleting else cluster_hosts.duplicate_machine_reasons(facts)
-    noted = (*endangered, *doubled, *cluster_hosts.notices(facts))
+    noted = (
+        *endangered,
+        *doubled,
+        *cluster_hosts.notices(facts),
+        *census.unfinished_notices(facts),
+    )
     if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
         return Plan(blocked=doubled)
     facts = cluster_hosts.drop_unrelated_hosts(facts, deleting=deleting)
@@ -367,6 +372,7 @@ def _no_quorum(facts: Facts) -> Reason:
         for host, mon in facts.daemons(DaemonType.MON)
     )
     text = f"the mons have no quorum ({states}); nothing else is done until they have one"
-    if not census.are_majority(census.count(facts), census.Fate.WHOLE):
+    running = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
+    if 2 * running <= len(census.count(facts)):
         text += ". If the missing mons are gone for good, run `orchestrator recover`"
     return Reason(code="NoQuorum", message=text, transient=True)

@@ -205,6 +205,10 @@ host:
       elements: dict
       sample:
         - {type: mon, id: d, fsid: 0a1b2c3d-1111-4222-8333-444455556666}
+    recovering:
+      description: Whether a recovery has made its first mon here, and has not ended.
+      type: bool
+      sample: false
     crash_dumps:
       description: The number of crash reports, whether the cluster has received them or not.
       type: int
@@ -675,6 +679,7 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "mgr_modules": SUPERVISOR.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
         "put_aside": found_daemons.removed_with_kept_data(),
+        "recovering": file_paths.RECOVERY.exists(),
         "crash_dumps": len(file_paths.crash_dumps()),
         "memory_bytes": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"),
     }

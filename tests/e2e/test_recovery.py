@@ -80,7 +80,7 @@ def test_without_a_backup_the_keys_come_from_the_hosts(cluster, compare):
     everywhere(cluster, REMOVE)
     until_plan_says(cluster, "`orchestrator recover`")
     said = recover(cluster, killed_at=(("read the maps", 4), ("start the other", 0)))
-    assert "unless it is found: client.admin, client.app" in said
+    assert "keys are found for client.admin, client.app" in said
     assert compare() > client + 10**9
     recovered = cluster.ceph("fs", "get", "files")
     assert recovered["id"] == filesystem["id"]

@@ -125,3 +125,10 @@ def blank_quorum_reasons(facts: Facts) -> Iterator[Reason]:
             "again. The data is still on the OSDs. Run `orchestrator recover`"
         )
         yield Reason(code="MonsLost", message=text)
+
+
+def unfinished_notices(facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        if host.recovering:
+            text = "a recovery has not ended; `orchestrator recover` goes on with it"
+            yield Reason(code="RecoveryUnfinished", host=host.name, message=text)

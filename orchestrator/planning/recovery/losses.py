@@ -46,7 +46,7 @@ def of_rebuild(left: Mapping[HostName, Left], given: Given, *, outdated: bool) -
         then = f"the backup of {given.backup_made}" if given.backup_made else "that store"
         yield (
             f"options and users become as in {then}: a user that you have removed since comes "
-            "back, and a newer one only if its key is found"
+            "back, and a newer one only if its key and its caps are found"
         )
     else:
         yield from _without_backup(left, given)
@@ -68,6 +68,9 @@ def _without_backup(left: Mapping[HostName, Left], given: Given) -> Iterator[str
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
         "manifest, the dashboard's users, peers of mirroring, and open requests"
     )
-    yield f"each client loses its key, unless it is found: {', '.join(held) or 'none is'}"
+    yield (
+        f"keys are found for {', '.join(held) or 'no client'}; each is kept if its keyring or the "
+        "manifest has its caps. All other clients lose their keys"
+    )
     if renewed := sorted(given.caps.keys() - set(held)):
         yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"

@@ -13,6 +13,7 @@ TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 """Folders with programs that the roles install."""
 
 RECORDS = "/var/lib/ceph-orchestrator"
+RECOVERY = Path(RECORDS, "recovery")
 CRASHES = Path("/var/lib/ceph/crash")
 POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)

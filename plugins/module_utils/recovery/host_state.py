@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import daemon_types, managed_file, records
 from ..daemon import found_daemons
-from ..host import client_keyrings
+from ..host import client_keyrings, file_paths
 from ..mon import mon_store
 from ..osd import osd_listing
 from . import osd_maps, stores, users
@@ -21,7 +21,7 @@ from . import osd_maps, stores, users
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-BEGUN = records.FOLDER / "recovery"
+BEGUN = file_paths.RECOVERY
 """It has the notes of a recovery that has not ended. It is on the host of the first mon."""
 MAPS = records.FOLDER / "osd-maps"
 _DISKS_AT_ONCE = 4

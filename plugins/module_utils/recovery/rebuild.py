@@ -97,7 +97,7 @@ def complete(
         notes += filesystems.restore(client, osdmap["pools"], saved, sources.several_ranks)
         notes += _restore_config_keys(client, sources)
     stores.reduce_to_one(folder, name, addrs)
-    return chosen, notes
+    return chosen, [*notes, "when the cluster is back, restart its clients and make a new backup"]
 
 
 def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
@@ -163,7 +163,8 @@ def _made_since(
     osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
     for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
-        yield f"user {entity} is left out: its key is known, but nothing says what it may do"
+        remedy = f"`ceph auth add {entity} -i KEYRING mon CAPS osd CAPS` brings it back"
+        yield f"user {entity} is left out, as nothing says what it may do. {remedy}"
     if not sources.backup:
         return
     then = sources.saved("osds")
