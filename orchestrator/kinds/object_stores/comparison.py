@@ -149,7 +149,8 @@ class ComparedStore:
         return (*self.stored.changes, *self._creation(), *self.gateways.plan.changes)
 
     def _creation(self) -> Iterator[Change]:
-        if not self.gateways.present:
+        on_silent_hosts = self.gateways.all_ids and not self.gateways.plan.changes
+        if not (self.gateways.present or on_silent_hosts):
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"
             yield Change(action=Action.CREATE, subject=self.subject, reason=reason)

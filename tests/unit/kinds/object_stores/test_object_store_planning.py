@@ -162,6 +162,14 @@ def test_a_gateway_on_a_silent_host_is_not_replaced():
     assert planned(replace(found, hosts=hosts, cluster=view)).changes == ()
 
 
+def test_a_store_whose_gateways_are_all_on_silent_hosts_is_not_created_again():
+    found = room(*POOLS, a=[gateway("objects.a")])
+    users = tuple(AuthEntity(entity=f"client.rgw.objects.{name}", caps={}) for name in "ab")
+    hosts = {**found.hosts, **facts.hosts(facts.silent("store-a"), facts.silent("store-b"))}
+    silent = replace(found, hosts=hosts, cluster=replace(found.cluster, auth=users))
+    assert planned(silent).changes == ()
+
+
 def test_two_stores_on_one_port_share_no_host():
     more = {**SMALLEST, "gateway": {"port": 80, "instances": 1}}
     plan = planned(room(), others=[child("more", more)])
