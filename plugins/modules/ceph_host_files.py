@@ -153,11 +153,11 @@ def _keyrings() -> list[str]:
     - the cluster's keyrings
     - the application keyrings that we are allowed to delete
     - our index of application keyrings
-    - the files of bucket claims
+    - the files of bucket claims, and the notes of an unfinished recovery
     - the two files in which we saved the host's state before we adopted the host
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
-    own = map(str, (*records, *bucket_files.paths()))
+    own = map(str, (*records, file_paths.RECOVERY, *bucket_files.paths()))
     return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *own]
 
 

@@ -15,7 +15,7 @@ ALL_LOCKED = (
 
 def not_known_lost(names: Sequence[str]) -> str:
     flags = " ".join(f"--lost {name}" for name in names)
-    text = f"{', '.join(names)} may come back, and know more than the rest. Mend that first"
+    text = f"{', '.join(names)} may come back, and know more than the rest. Bring it back first"
     return f"{text}; or, if it is gone for good: {flags}"
 
 

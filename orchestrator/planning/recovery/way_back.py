@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.formats.wording import join_limited, pluralize
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.recovery import (
     Act,
@@ -108,7 +108,7 @@ class _BadDay:
         yield from (f"{name} does not answer" for name in self.silent_hosts)
         yield from (f"the mon at {ip} is on no host of the inventory" for ip in self.strangers)
         if whole := sum(not osd.problem for _, osd in self.osds):
-            yield f"the data is still on {pluralize(whole, 'OSD')} (OSD map {self.epoch})"
+            yield f"the data is still on the OSDs; {whole} can be read (OSD map {self.epoch})"
         for host, osd in self.osds:
             if osd.problem:
                 yield f"{osd.name} on {host} cannot be read: {osd.problem}"
@@ -154,7 +154,7 @@ class _BadDay:
         }
         said = set(self.given.lost)
         for name in sorted(filter(self._is_mistake, said - others.keys())):
-            text = f"--lost {name}: no mon, OSD or host of this name is missing; leave it out"
+            text = f"--lost {name}: no mon, OSD or host of this name is missing; see above"
             yield Reason(code="RecoveryRefused", message=text)
         needed = unknown | others if rebuilds else unknown
         names = [
