@@ -59,6 +59,15 @@ def leftover_removal_steps(
         yield replace(removal, unmapped=tuple(mon.id for _, mon in found if mon.id not in members))
 
 
+def is_leftover_in_the_way(facts: Facts, fsid: Fsid | None, mons: Mons) -> bool:
+    """Return whether one runs where a new mon needs its ports."""
+    needed = {mon.host for mon in (*mons.missing, *mons.remade)}
+    return any(
+        host.name in needed and mon.running and _is_leftover(mons, host, mon, fsid)
+        for host, mon in facts.daemons(DaemonType.MON)
+    )
+
+
 def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool:
     """Return whether `mon` on `host` is left over from the past and must be removed.
 

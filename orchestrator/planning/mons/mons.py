@@ -93,13 +93,15 @@ def _steps_needing_quorum(
     facts: Facts, fsid: Fsid | None, mons: Mons
 ) -> Iterator[MonStep | AbsentStep]:
     """Yield the steps that need a quorum: they add, remove and change mons."""
+    admin = admin_host(facts, mons.contacts)
+    leftovers = tuple(mon_removal_steps.leftover_removal_steps(facts, fsid, mons, admin))
+    early = mon_removal_steps.is_leftover_in_the_way(facts, fsid, mons)
+    yield from leftovers if early else ()
     yield from _restart_of_peer(facts, fsid, mons)
     yield from (_recreate_step(facts, fsid, mons, mon) for mon in mons.remade)
     yield from (_monmap_change_step(facts, fsid, mons, move) for move in mons.moves)
     yield from _port_change_steps(facts, fsid, mons)
-    yield from mon_removal_steps.leftover_removal_steps(
-        facts, fsid, mons, admin_host(facts, mons.contacts)
-    )
+    yield from () if early else leftovers
 
 
 Batch = list[tuple[Change, PlacedMon]]

@@ -152,6 +152,13 @@ def test_no_later_run_restarts_such_an_osd():
     assert ([one.code for one in waiting.blocked], waiting.batch.osds) == (["PassphraseLost"], ())
 
 
+def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():
+    alone = facts.view(mons=facts.view().mons[:1], quorum_names=("a",))
+    changes = planning.plan(SPEC, replace(facts.healthy(), cluster=alone)).changes
+    actions = [str(one.action) for one in changes if str(one.subject).startswith("mon.")]
+    assert actions == ["remove", "remove", "create", "create"]
+
+
 def test_two_quorums_stop_all_work():
     found = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MON, mon_state="leader")
     alone = {"mon_state": "leader", "monmap_epoch": 1002, "monmap": facts.MONMAP[:1]}
