@@ -21,7 +21,7 @@ class Fate(StrEnum):
 
 SURVIVED = (Fate.WHOLE, Fate.MOVED)
 UNKNOWN = (Fate.SILENT, Fate.UNREAD)
-_FAR = 500
+_FAR = 10
 """A recovery makes the epoch of the monmap jump by more. A usual removal of a leader does not."""
 
 

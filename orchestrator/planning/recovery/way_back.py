@@ -106,7 +106,9 @@ class _BadDay:
         if not self.mons:
             yield "no host has a mon's store"
         yield from (f"{name} does not answer" for name in self.silent_hosts)
-        yield from (f"the mon at {ip} is on no host of the inventory" for ip in self.strangers)
+        yield from (
+            f"the mon at {ip} is on no host of the inventory; add it" for ip in self.strangers
+        )
         if whole := sum(not osd.problem for _, osd in self.osds):
             yield f"the data is still on the OSDs; {whole} can be read (OSD map {self.epoch})"
         for host, osd in self.osds:
@@ -142,6 +144,8 @@ class _BadDay:
             else self._reduce(first, moved=moved, stopped=begun)
         )
         absent = [one.name for one in self.mons if one.fate is Fate.SILENT]
+        if newest is None:
+            absent += [f"any mon on {host}" for host in (*self.silent_hosts, *self.strangers)]
         fence = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
         return replace(found, warnings=(*found.warnings, *fence))
 
@@ -236,6 +240,8 @@ class _BadDay:
             *self._start_steps(first),
         )
         warnings = list(losses.of_rebuild(self.left, self.given, outdated=outdated))
+        if lost := ", ".join(name for name in self.given.lost if not name.startswith("mon.")):
+            warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
         if aside and not also:
             warnings.append(f"/var/lib/ceph/mon/removed-* on {aside} may have an older store")

@@ -17,9 +17,6 @@ SECONDS = 1800.0
 _YEAR_2020 = 1_577_836_800
 OFFLINE = ("--conf=/dev/null", "--no-mon-config", "--log-to-file=false", "--mon-data-avail-crit=0")
 """ceph.conf may name a network that is gone, and a log of root would lock the mon out of it."""
-LEAP = 1000
-"""The least jump of the monmap's epoch. Of two monmaps, mons and clients believe the one with the
-higher epoch, and a lost mon may have seen epochs that this one has missed."""
 
 
 def edit(folder: Path, *words: str) -> None:
@@ -76,8 +73,9 @@ def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
         edit(folder, "set", "paxos", "first_committed", "ver", "2")
     with tempfile.TemporaryDirectory() as temporary:
         old = extract_monmap(folder, file := f"{temporary}/monmap")
+        # Mons believe the monmap with the higher epoch, and a lost one may have seen more.
         # --inject-monmap gives its map the epoch that follows the last one of the store.
-        _commit(folder, "monmap", max(old.epoch + LEAP, _unused_epoch()), Path(file).read_bytes())
+        _commit(folder, "monmap", max(old.epoch + 1, _unused_epoch()), Path(file).read_bytes())
         program.run(["monmaptool", *(f"--rm={one.name}" for one in old.members), file], SECONDS)
         program.run(["monmaptool", "--addv", name, addrs, file], SECONDS)
         _run_mon(folder, f"--inject-monmap={file}")
