@@ -7,6 +7,10 @@ from orchestrator.model.mons.recovery import Given, Left
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
 
+BACKUP_TOO_LATE = (
+    "the mons have their store, so the backup is not read now. If the recovery began without it, "
+    "put its users back by hand: docs/backups.md#open-one"
+)
 ALL_LOCKED = (
     "an OSD must stop to give its maps, but each one with the newest map is encrypted, and no "
     "passphrase at hand opens it. Do not stop or reboot them. Bring a backup with --from"

@@ -35,7 +35,8 @@ def plan(
     begun = any(one.begun for one in left.values())
     if census.has_quorum(facts):
         return day.go_on() if begun else _refusal("the mons have a quorum; nothing is recovered")
-    if not census.are_majority(day.mons, Fate.WHOLE) or (begun and len(day.mons) == 1):
+    behind = max((store.epoch for store in day.stores.values()), default=0) + 1 < day.epoch
+    if behind or not census.are_majority(day.mons, Fate.WHOLE) or (begun and len(day.mons) == 1):
         found = day.recover(begun=begun)
     elif begun:
         found = Recovery()
@@ -120,7 +121,8 @@ class _BadDay:
         first = next((one.mon for one in self.mons if one.mon.host == host), None)
         steps = tuple(self._start_steps(first)) if first else ()
         findings = ("the mons have a quorum, from a recovery that has not ended",)
-        return Recovery(findings=findings, first=first, steps=steps)
+        warnings = (losses.BACKUP_TOO_LATE,) if self.given.backup_made else ()
+        return Recovery(findings=findings, first=first, steps=steps, warnings=warnings)
 
     def recover(self, *, begun: bool) -> Recovery:
         if self.spec.mon.stretch_cluster:
@@ -244,7 +246,7 @@ class _BadDay:
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
         if aside and not also:
-            warnings.append(f"/var/lib/ceph/mon/removed-* on {aside} may have an older store")
+            warnings.append(f"{aside} may have an older store; docs/recovery.md says how to use it")
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _aside_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:

@@ -121,6 +121,10 @@ def test_a_mon_behind_the_osds_is_only_a_backup():
     assert found[Act.REBUILD]["store-a"]["from_store"]
 
 
+def test_a_majority_of_old_stores_is_not_called_whole():
+    assert Act.REBUILD in steps(plan(day("whole whole gone"), osds=({"epoch": 90}, {}, {})))
+
+
 def test_a_rebuild_needs_each_host_and_osd():
     found, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
     assert refusal(plan(found, osds=osds)).endswith("--lost store-c --lost osd.1")
