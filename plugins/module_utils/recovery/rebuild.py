@@ -18,7 +18,7 @@ from ..common.managed_file import HostError
 from . import filesystems, private_mon, stores, users
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
     from pathlib import Path
 
     from ..ceph.ceph_client import CephClient
@@ -142,7 +142,7 @@ def _make_startable(
     monmap, keyring = folder.with_suffix(".monmap"), folder.with_suffix(".keyring")
     create = ["monmaptool", str(monmap), "--create", f"--fsid={sources.fsid}", "--print", *member]
     if "auth_allowed_ciphers" in program.run(create, stores.SECONDS):
-        ciphers = _ciphers(sources.saved("mons"), (user["key"] for user in chosen.values()))
+        ciphers = _ciphers(sources.saved("mons"), chosen)
         program.run([*create, "--clobber", *ciphers], stores.SECONDS)
     others = [user for entity, user in chosen.items() if entity != "mon."]
     for file, listed in ((keyring, others), (folder / "keyring", [chosen["mon."]])):
@@ -152,11 +152,14 @@ def _make_startable(
     program.run(["ceph-monstore-tool", str(folder), "rebuild", "--", *files], stores.SECONDS)
 
 
-def _ciphers(saved: Mapping[str, Any], keys: Iterable[str]) -> Iterator[str]:
-    allowed = sorted({*cephx_keys.accepted_types(saved), *map(cephx_keys.type_of, keys)} - {""})
+def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    """An old type of key for a client, such as a CSI driver, must not weaken the tickets."""
+    types = {entity: cephx_keys.type_of(user["key"]) for entity, user in chosen.items()}
+    allowed = sorted({*cephx_keys.accepted_types(saved), *types.values()} - {""})
     yield f"--auth-allowed-ciphers={','.join(allowed)}"
     for use in ("service", "preferred"):
-        yield f"--auth-{use}-cipher={saved.get(f'auth_{use}_cipher', {}).get('name', allowed[0])}"
+        name = saved.get(f"auth_{use}_cipher", {}).get("name", types["mon."])
+        yield f"--auth-{use}-cipher={name}"
 
 
 def _made_since(

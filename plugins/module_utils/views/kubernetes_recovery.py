@@ -141,7 +141,8 @@ def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
             api.ensure(secret)
     for body in api.list("Deployment", _OTHERS):
         if replicas := body["metadata"].get("annotations", {}).pop(_REPLICAS, ""):
-            _scale(api, body, int(replicas))
+            # An OSD's pod asks the mons once for its key. The operator starts it when they answer.
+            _scale(api, body, 0 if _OSD_ID in body["metadata"]["labels"] else int(replicas))
     return {}
 
 

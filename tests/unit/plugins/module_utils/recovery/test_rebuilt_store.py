@@ -89,3 +89,9 @@ def test_a_filesystem_with_two_ranks_is_left_alone():
 )
 def test_the_newest_map_of_each_release(told):
     assert osd_maps.newest_epoch(told) == 70
+
+
+def test_the_old_key_of_a_client_does_not_weaken_the_tickets():
+    chosen = {"mon.": {"key": base64.b64encode(b"\2\0").decode()}, "client.a": user("client.a", 1)}
+    options = set(rebuild._ciphers({}, chosen))
+    assert options >= {"--auth-allowed-ciphers=aes,aes256k", "--auth-service-cipher=aes256k"}
