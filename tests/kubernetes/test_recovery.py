@@ -17,6 +17,7 @@ from lab import hosts, podman
 from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
 from orchestrator.backups import age, automatic
+from orchestrator.planning.users import csi_users
 from tests.applications import use
 from tests.kubernetes import footprint, served
 from tests.kubernetes.outage import in_quorum, mons, node_of
@@ -252,5 +253,7 @@ def test_the_mons_are_rebuilt_with_the_keys_in_secrets(built: Site, lab: Cluster
     drivers = built.ceph("auth", "get", "client.csi-cephfs-node")
     lose_all_stores(built, lab)
     assert "without a backup" in orchestrator(built, "recover --yes")
+    for code in csi_users.WARNINGS:  # the record that the operator had muted them is lost
+        built.toolbox("ceph", "health", "mute", code, "--sticky", timeout=400)
     read_all()
     assert built.ceph("auth", "get", "client.csi-cephfs-node") == drivers
