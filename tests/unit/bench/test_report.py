@@ -28,6 +28,8 @@ OTHERS = {
     "clients_50_ratio": 1.4,
     "noop_users_exports_ratio": 1.5,
     "noop_many_ratio": 1.1,
+    "backup_ratio": 0.9,
+    "quorum_ratio": 1.5,
 }
 ROUNDS = [
     Round(floor=10, create=20, noop=2, plan=1, discovery=0.4),
