@@ -99,6 +99,21 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     sys.exit(ending.PENDING if since else ending.CONVERGED)
 
 
+def list_what_is_newer(saved: Backup, target: options.Target) -> None:
+    """Say after a recovery what the cluster has kept, although the backup lacks it."""
+    from orchestrator.backups import contents
+    from orchestrator.stores import StoreError
+
+    try:
+        since = contents.differences(saved, _read_cluster(_saver(target)))
+    except (click.ClickException, StoreError) as error:
+        click.echo(f"note: the cluster could not be compared with the backup: {error}")
+        return
+    for item, how in since.items():
+        if how != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
+            click.echo(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
+
+
 def _refuse(file: Path, why: str) -> NoReturn:
     ending.print_to_stderr(f"Error: {file}: {why}")
     sys.exit(ending.FAILED)

@@ -5,7 +5,7 @@ without Kubernetes don't have to install the client.
 """
 
 import os
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from types import ModuleType
 from typing import Any
 
@@ -67,7 +67,17 @@ def import_operator() -> ModuleType:
     return operator
 
 
-def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> Workstation:
+def _announce_job(name: str) -> None:
+    click.echo(f"note: the Job {name} looks at the cluster, and is removed afterwards", err=True)
+
+
+def build_workstation(
+    target: Target,
+    view: ProgressView,
+    *,
+    preview: bool,
+    on_job: Callable[[str], None] = _announce_job,
+) -> Workstation:
     """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes."""
     composed = import_operator()
     from orchestrator import station as stations
@@ -85,11 +95,7 @@ def build_workstation(target: Target, view: ProgressView, *, preview: bool) -> W
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.build_station(settings, wanted, view, composed.runner_for, _announce_job)
-
-
-def _announce_job(name: str) -> None:
-    click.echo(f"note: the Job {name} looks at the cluster, and is removed afterwards", err=True)
+    return stations.build_station(settings, wanted, view, composed.runner_for, on_job)
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:

@@ -56,7 +56,9 @@ def recover(  # noqa: PLR0913 - one for each option
             kubernetes.import_operator()
             from orchestrator.cli import recover_kubernetes
 
-            recover_kubernetes.recover(target, saved, check=check, yes=yes, lost=lost)
+            recover_kubernetes.recover(
+                target, saved, check=check, yes=yes, lost=lost, patience=patience
+            )
         errand = recover_hosts.Errand(target, saved, lost, patience, lock_seconds)
         errand.recover(check=check, yes=yes)
     except BackupError as error:

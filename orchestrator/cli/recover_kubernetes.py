@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import sys
 import time
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, NoReturn
 
@@ -17,7 +18,14 @@ from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import Rescue
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.backups.given import gather
-from orchestrator.cli import consent, ending, kubernetes
+from orchestrator.cli import backup as backups
+from orchestrator.cli import (
+    consent,
+    ending,
+    kubernetes,
+    reading,
+    recover_waiting,
+)
 from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import Raw, value_at
@@ -43,25 +51,55 @@ _CLAIM = Kind("v1", "PersistentVolumeClaim")
 _BY_HAND = "docs/recovery-kubernetes.md says how"
 
 
-def recover(
-    target: options.Target, backup: Backup | None, *, check: bool, yes: bool, lost: Sequence[str]
+def recover(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    backup: Backup | None,
+    *,
+    check: bool,
+    yes: bool,
+    lost: Sequence[str],
+    patience: float,
 ) -> NoReturn:
     kubernetes.refuse_options_for_hosts(target)
     if not target.kubeconfig:
         raise click.UsageError("the operator's account may not recover; use --kubeconfig")
     try:
-        _recover(target, backup, lost, check=check, yes=yes)
+        cluster = _recover(target, backup, lost, check=check, yes=yes)
     except RefusedError as error:
         _exit(ending.BLOCKED, f"refused: {error}\nnothing was changed")
     except LookError as error:
         _exit(ending.FAILED, f"Error: {error}\nthe same command goes on from here")
-    sys.exit(ending.PENDING if check else ending.CONVERGED)
+    if check:
+        sys.exit(ending.PENDING)
+    if not uid_of(cluster):
+        then = "`orchestrator status --wait 900` waits until the operator has started all daemons"
+        click.echo(f"the mons are ready to start. Apply your manifests now; {then}")
+        sys.exit(ending.CONVERGED)
+    key = key_of(cluster)
+    _await_operator(
+        replace(target, manifest=None, namespace=key.namespace, name=key.name), backup, patience
+    )
+
+
+def _await_operator(target: options.Target, backup: Backup | None, patience: float) -> NoReturn:
+    click.echo(
+        "the mons are ready to start. The operator does the rest, also if you interrupt this"
+    )
+    looker = kubernetes.build_workstation(
+        target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
+    )
+    if missing := recover_waiting.until_served(looker, patience):
+        lines = "".join(f"blocked: {text}\n" for text in missing)
+        _exit(ending.BLOCKED, f"{lines}if the operator runs, it goes on; see `orchestrator plan`")
+    if backup:
+        backups.list_what_is_newer(backup, target)
+    _exit(ending.CONVERGED, f"{looker.cluster.key}: recovered; all placement groups are active")
 
 
 def _recover(
     target: options.Target, backup: Backup | None, lost: Sequence[str], *, check: bool, yes: bool
-) -> None:
-    """An answer may take long. So a second look follows it, which must give the same plan."""
+) -> Raw:
+    """Return the CephCluster. An answer may take long, so a second look must give the same plan."""
     copy, confirmed = time.strftime("before-recovery-%Y%m%dT%H%M%SZ", time.gmtime()), ""
     while True:
         rescue = _build_rescue(target, backup)
@@ -70,10 +108,10 @@ def _recover(
             plan, carry_out = _choose(rescue, backup, lost, copy)
             click.echo(plan)
             if check:
-                return
+                return rescue.cluster
             if yes or plan == confirmed:
                 carry_out()
-                return
+                return rescue.cluster
         consent.require_name(target, key_of(rescue.cluster).name)
         confirmed = plan
 
@@ -238,11 +276,6 @@ def _carry_out(rescue: Rescue, recovery: Recovery, copy: str) -> None:
     _set_label(rescue, PAUSED)
     rescue.carry_out(recovery, keys, copy)
     _set_label(rescue, None)
-    click.echo(
-        "the mons are ready to start. "
-        f"{'The' if uid_of(rescue.cluster) else 'Apply your manifests now; the'} operator starts "
-        "all daemons, and `orchestrator status --wait 900` waits for that"
-    )
 
 
 def _label(cluster: Raw) -> object:

@@ -165,7 +165,8 @@ def test_one_mon_gives_a_quorum_again(built: Site, lab: Cluster, read_all: Check
     before = copies(lab, placed[good])
     kill_when(built, line, lambda: len(mons(built)) < len(placed))
     kill_when(built, line, lambda: copies(lab, placed[good]) != before)
-    said = orchestrator(built, line)
+    said = orchestrator(built, f"{line} --timeout 30", (3,))
+    assert "if the operator runs, it goes on" in said
     assert max(copies(lab, placed[good])) in said
 
     cluster.start(lab, placed[away])
@@ -193,7 +194,9 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     old_copies = copies(lab, lab.nodes[1])
     kill_when(built, f"{line} --yes", lambda: built.names("services"))
     kill_when(built, f"{line} --yes", lambda: copies(lab, lab.nodes[1]) != old_copies)
-    assert new_key not in orchestrator(built, f"{line} --yes")
+    said = orchestrator(built, f"{line} --yes")
+    assert new_key not in said
+    assert "user client.admin is newer than the backup" in said
 
     read_all()
     assert mons(built) == placed
@@ -245,6 +248,9 @@ def test_the_mons_are_rebuilt_with_a_backup(
     kill_when(built, line, lambda: not mons(built))
     kill_when(built, line, lambda: not built.names("pods", "app=rook-ceph-osd"))
     assert "comes back from its OSDs" in orchestrator(built, line)
+    assert all(
+        "active" in one["state_name"] for one in built.ceph("status")["pgmap"]["pgs_by_state"]
+    )
     read_all()
     assert built.ceph("auth", "ls") == users
 
