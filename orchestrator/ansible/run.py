@@ -283,7 +283,7 @@ class Runner:
             playbook=variables.playbook,
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
-            limit=[str(name) for name in variables.hosts],
+            limit=[str(name) for name in (*variables.hosts, *variables.if_listed)],
             targets=variables.targets,
             forks=fork_count(variables),
             check=check,

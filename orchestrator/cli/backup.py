@@ -164,14 +164,15 @@ def _save_from_host(
 ) -> ClusterKey:
     from orchestrator.cli import mon_errands
 
-    mon_errands.run_or_exit(
-        station,
-        "backup.yml",
-        {
-            "backup_file": str(file.absolute()),
-            "backup_recipients": list(recipients),
-            "backup_recorded": recorded,
-        },
-        without_quorum="the mons do not answer; `orchestrator plan` says why",
-    )
+    extra = {
+        "backup_file": str(file.absolute()),
+        "backup_recipients": list(recipients),
+        "backup_recorded": recorded,
+    }
+    quick = mon_errands.run_on_last_host(station, "backup.yml", extra)
+    if quick and (quick.canceled or file.exists()):
+        mon_errands.exit_unless_ok(station, quick)
+    else:
+        text = "the mons do not answer; `orchestrator plan` says why"
+        mon_errands.run_or_exit(station, "backup.yml", extra, without_quorum=text)
     return station.cluster.key

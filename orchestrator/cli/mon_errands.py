@@ -8,6 +8,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.cli import ending
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.outcome import Outcome
+from orchestrator.stores import files
 
 
 def run_or_exit(
@@ -23,6 +24,10 @@ def run_or_exit(
     if outcome is None:
         ending.print_to_stderr(f"Error: {without_quorum}")
         sys.exit(ending.BLOCKED)
+    exit_unless_ok(station, outcome)
+
+
+def exit_unless_ok(station: app.Workstation, outcome: Outcome) -> None:
     if outcome.canceled:
         sys.exit(ending.INTERRUPTED + station.interruption.number)
     if not outcome.ok:
@@ -38,12 +43,30 @@ def run(
     hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
     if cluster is None or not hosts:
         return None
+    files.remember_mon_host(station.home, station.cluster.key, hosts[0])
+    fsid = facts.identity.fsid if facts.identity else cluster.fsid
     where = {
         "ceph_targets": "ceph_targets",
         "ceph_admin_host": str(hosts[0]),
-        "ceph_fsid": str(facts.identity.fsid if facts.identity else cluster.fsid),
+        "ceph_fsid": str(fsid),
     }
     variables = Variables(
         playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
     )
     return station.world.ansible.apply(variables)
+
+
+def run_on_last_host(
+    station: app.Workstation, playbook: str, extra: Mapping[str, object]
+) -> Outcome | None:
+    """Try the host that answered last, without a look at all hosts. The modules check the fsid."""
+    host = files.last_mon_host(station.home, station.cluster.key)
+    identity = station.world.identities.remembered(station.cluster.key)
+    if not (host and identity):
+        return None
+    where = {"ceph_targets": "all", "ceph_fsid": str(identity.fsid)}
+    variables = Variables(
+        playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
+    )
+    with station.interruption.noticed():
+        return station.world.ansible.apply(variables)

@@ -15,13 +15,13 @@ import tempfile
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TextIO
 
 from orchestrator.model.facts import StoredIdentity
-from orchestrator.model.names import ClusterKey, Fsid
+from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.owner import Owner
 from orchestrator.model.spec import CephCluster
 from orchestrator.stores import BusyError, StoreError
@@ -181,6 +181,18 @@ class IdentityFile:
         A later cluster with the same name gets a new identity.
         """
         _remove(self._path(key))
+
+
+def last_mon_host(home: Home, key: ClusterKey) -> HostName:
+    """Return the host whose mon last answered a short command. It is a hint, and may be empty."""
+    with suppress(StoreError):
+        return HostName(str(_read(home.of(key) / "mon-host.json").get("host", "")))
+    return HostName("")
+
+
+def remember_mon_host(home: Home, key: ClusterKey, host: HostName) -> None:
+    with suppress(StoreError):
+        _write(home.of(key) / "mon-host.json", {"host": host})
 
 
 def read_lock_owner(home: Home, key: ClusterKey) -> Owner:

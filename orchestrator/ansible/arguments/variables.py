@@ -60,6 +60,7 @@ class Variables:
     - `hosts`: all hosts of the playbook run, each with its host variables
     - `extra`: Ansible's extra variables
     - `changes_mons`: the step works on mons, whatever its playbook is
+    - `if_listed`: more hosts, which take part only if the user's inventory has them
     """
 
     playbook: str
@@ -67,6 +68,7 @@ class Variables:
     hosts: Mapping[HostName, Mapping[str, Any]]
     extra: Mapping[str, Any]
     changes_mons: bool = False
+    if_listed: tuple[HostName, ...] = ()
 
 
 def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:

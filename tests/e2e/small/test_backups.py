@@ -96,6 +96,21 @@ def test_an_unchanged_run_does_not_outdate_a_backup(east, file):
 
 
 @pytest.mark.long
+def test_the_last_host_is_tried_first_unless_it_has_left_the_inventory(east, file):
+    (hint,) = east.state.rglob("mon-host.json")
+
+    def playbooks(name):
+        before = set(hint.parent.glob("runs/*"))
+        checked(save(east, file.with_name(name)))
+        new = set(hint.parent.glob("runs/*")) - before
+        return [run.name.partition("-")[2] for run in sorted(new)]
+
+    assert playbooks("quick") == ["backup"]
+    hint.write_text('{"host": "gone.invalid"}')
+    assert playbooks("slow") == ["backup", "facts", "backup"]
+
+
+@pytest.mark.long
 def test_a_backup_that_fails_leaves_no_file_and_no_record(east, file):
     record = "ceph config-key get ceph-orchestrator/intents/backup/last"
     before, failed = east.ssh(record), file.with_name("failed")
