@@ -26,6 +26,11 @@ RUN = Path("/run/ceph")
 DATA = Path("/var/lib/ceph/mon")
 _ASK_SECONDS = 10.0  # a mon with a slow disk answers late
 _EXTRACT_SECONDS = 30.0  # after a power cut the tool first replays the store's log
+NO_COMPACTION = (
+    "--mon-rocksdb-options=disable_auto_compactions=true,compression=kNoCompression,"
+    "level_compaction_dynamic_level_bytes=true"
+)
+"""After an offline task, ceph-mon exits with its store open. A running compaction then crashes."""
 _USER = "ceph"
 _TIME = "%Y-%m-%dT%H:%M:%S.%f%z"
 _BARE_ADDRESS = re.compile(r"^(?:v\d:|any:)?\[?([^\[\]]+?)\]?:\d+(?:/\d+)?$")
@@ -171,7 +176,7 @@ def _extract(mon_id: str, target: Path) -> None:
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
-    command = ["ceph-mon", *who, *quiet, flush, "--extract-monmap", str(target)]
+    command = ["ceph-mon", *who, *quiet, flush, NO_COMPACTION, "--extract-monmap", str(target)]
     code, out, errors = _run_tool(command)
     if code:
         number, cause = store_problem.explain_failure(

@@ -60,9 +60,8 @@ def extract_monmap(folder: Path, file: str) -> monmap.MonView:
 
 
 def _run_mon(folder: Path, task: str) -> None:
-    program.run(
-        ["ceph-mon", *OFFLINE, "--admin-socket=", "--id=any", f"--mon-data={folder}", task], SECONDS
-    )
+    own = ("--admin-socket=", "--id=any", f"--mon-data={folder}")
+    program.run(["ceph-mon", *OFFLINE, monmap.NO_COMPACTION, *own, task], SECONDS)
 
 
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
