@@ -258,7 +258,9 @@ def test_the_mons_are_rebuilt_with_a_backup(
 def test_the_mons_are_rebuilt_with_the_keys_in_secrets(built: Site, lab: Cluster, read_all: Check):
     drivers = built.ceph("auth", "get", "client.csi-cephfs-node")
     lose_all_stores(built, lab)
-    assert "without a backup" in orchestrator(built, "recover --yes")
+    advice = "ceph config set global mon_allow_pool_delete true"
+    assert advice in orchestrator(built, "recover --yes")
+    built.toolbox(*advice.split(), timeout=400)
     for code in csi_users.WARNINGS:  # the record that the operator had muted them is lost
         built.toolbox("ceph", "health", "mute", code, "--sticky", timeout=400)
     read_all()

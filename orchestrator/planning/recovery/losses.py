@@ -72,6 +72,7 @@ def _without_backup(left: Mapping[HostName, Left], given: Given) -> Iterator[str
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
         "manifest, the dashboard's users, peers of mirroring, and open requests"
     )
+    yield "no pool can be deleted until `ceph config set global mon_allow_pool_delete true`"
     yield (
         f"keys are found for {', '.join(held) or 'no client'}; each is kept if its keyring or the "
         "manifest has its caps. All other clients lose their keys"
