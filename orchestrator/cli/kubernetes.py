@@ -123,6 +123,9 @@ def stored_or_given_cluster(target: Target) -> dict[str, Any]:
 
     manifest = _manifest(target, warn=False)
     if manifest is None:
+        if not connect(target.kubeconfig).list(CEPH_CLUSTER, _namespace(target)):
+            where = f"the namespace {target.namespace}" if target.namespace else "Kubernetes"
+            raise click.UsageError(f"{where} has no CephCluster; if it is lost, give it with -f")
         return stored_cluster(target)
     key, spec = manifest.cluster.key, manifest.cluster.spec
     return connect(target.kubeconfig).get(CEPH_CLUSTER, key.namespace, key.name) or {

@@ -13,6 +13,8 @@ import click
 
 from orchestrator import station
 from orchestrator.ansible.kubernetes import jobs
+from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.backups import operators_pod
 from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import Rescue
@@ -34,6 +36,7 @@ from orchestrator.model.manifest import parse_object
 from orchestrator.model.objects import Objects
 from orchestrator.planning.recovery import losses, node_rebuild, surviving_stores
 from orchestrator.planning.recovery.surviving_stores import Recovery, RefusedError, Remains, names
+from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind, connect
@@ -44,10 +47,11 @@ if TYPE_CHECKING:
     from orchestrator.backups.contents import Backup
     from orchestrator.cli import options
 
-PAUSED = "recovery"
-"""The value of the label that keeps the operator away. It marks an unfinished recovery."""
+PAUSED, PAUSED_WITH_BACKUP = "recovery", "recovery-from-backup"
+"""The values of the label that keeps the operator away. They mark an unfinished recovery."""
 
 _CLAIM = Kind("v1", "PersistentVolumeClaim")
+_GOES_ON = "the same command goes on from here. What it has stopped stays stopped until then"
 _BY_HAND = "docs/recovery-kubernetes.md says how"
 
 
@@ -68,11 +72,14 @@ def recover(  # noqa: PLR0913 - one for each option
     except RefusedError as error:
         _exit(ending.BLOCKED, f"refused: {error}\nnothing was changed")
     except LookError as error:
-        _exit(ending.FAILED, f"Error: {error}\nthe same command goes on from here")
+        _exit(ending.FAILED, f"Error: {error}\n{_GOES_ON}")
+    except KeyboardInterrupt:
+        ending.print_to_stderr(f"interrupted; {_GOES_ON}")
+        raise
     if check:
         sys.exit(ending.PENDING)
     if not uid_of(cluster):
-        then = "`orchestrator status --wait 900` waits until the operator has started all daemons"
+        then = "the operator starts all daemons, and `orchestrator plan` says what is left"
         click.echo(f"the mons are ready to start. Apply your manifests now; {then}")
         sys.exit(ending.CONVERGED)
     key = key_of(cluster)
@@ -90,7 +97,9 @@ def _await_operator(target: options.Target, backup: Backup | None, patience: flo
     )
     if missing := recover_waiting.until_served(looker, patience):
         lines = "".join(f"blocked: {text}\n" for text in missing)
-        _exit(ending.BLOCKED, f"{lines}if the operator runs, it goes on; see `orchestrator plan`")
+        lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
+        later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""
+        _exit(ending.BLOCKED, f"{lines}{later}")
     if backup:
         backups.list_what_is_newer(backup, target)
     _exit(ending.CONVERGED, f"{looker.cluster.key}: recovered; all placement groups are active")
@@ -103,10 +112,12 @@ def _recover(
     copy, confirmed = time.strftime("before-recovery-%Y%m%dT%H%M%SZ", time.gmtime()), ""
     while True:
         rescue = _build_rescue(target, backup)
-        click.echo(f"{key_of(rescue.cluster)}: looking for the stores of its mons on the nodes")
+        aim = "whether that still holds" if confirmed else "for the stores of its mons on the nodes"
+        click.echo(f"{key_of(rescue.cluster)}: looking {aim}")
         with rescue.looking():
             plan, carry_out = _choose(rescue, backup, lost, copy)
-            click.echo(plan)
+            if plan != confirmed:
+                click.echo("\n".join((plan, *_warnings(rescue, target))))
             if check:
                 return rescue.cluster
             if yes or plan == confirmed:
@@ -114,6 +125,17 @@ def _recover(
                 return rescue.cluster
         consent.require_name(target, key_of(rescue.cluster).name)
         confirmed = plan
+
+
+def _warnings(rescue: Rescue, target: options.Target) -> Iterator[str]:
+    if _label(rescue.cluster) == PAUSED_WITH_BACKUP and not rescue.backup:
+        yield "warning: an unfinished recovery began with a backup; give it again with --from"
+    elif _is_unfinished(rescue):
+        yield "note: this goes on with an unfinished recovery"
+    try:
+        operators_pod(Api(rescue.api.connection, target.operator_namespace))
+    except StoreError:
+        yield f"warning: no operator runs in {target.operator_namespace}; start it, or no mon will"
 
 
 def _choose(
@@ -132,8 +154,19 @@ def _choose(
         recovery = surviving_stores.decide(_remains(rescue, backup), mons)
     except surviving_stores.StoresLostError as why:
         click.echo(why)
+        _doubt_folder(rescue, mons)
         return _choose_rebuild(rescue, backup, lost, copy)
     return "\n".join(_plan(rescue, recovery, copy)), partial(_carry_out, rescue, recovery, copy)
+
+
+def _doubt_folder(rescue: Rescue, lost: Sequence[str]) -> None:
+    """With the namespace lost, only the manifest says where the stores are. It may be wrong."""
+    unsaid = sorted(rescue.known["mons"].keys() - set(lost))
+    if unsaid and not (rescue.known["fsid"] or rescue.stores or rescue.damaged):
+        raise RefusedError(
+            f"no node has a store in {jobs.data_dir(rescue.cluster['spec'])}. Is that the old "
+            f"spec.dataDirHostPath? If it is, add --lost mon.{' --lost mon.'.join(unsaid)}"
+        )
 
 
 def _choose_rebuild(
@@ -149,7 +182,8 @@ def _choose_rebuild(
     plan = node_rebuild.decide(remains, rescue.left, homes, unread, given)
 
     def carry_out() -> None:
-        _set_label(rescue, PAUSED)
+        _set_label(rescue, PAUSED_WITH_BACKUP if rescue.backup else PAUSED)
+        click.echo("stopping the daemons, and making the store; that takes some minutes")
         store, notes = rescue.rebuild(plan, remains.fsid, given, copy)
         click.echo("".join(f"note: {note}\n" for note in notes), nl=False)
         _carry_out(rescue, Recovery(kept=(store,), others=(), forced=False), "")
@@ -224,7 +258,7 @@ def _remains(rescue: Rescue, backup: Backup | None) -> Remains:
         fsid=backup.fsid if backup else _fsid(rescue),
         listed=rescue.listed,
         used=rescue.known["used"],
-        is_whole=bool(rescue.known["fsid"] and rescue.listed) and _label(rescue.cluster) != PAUSED,
+        is_whole=bool(rescue.known["fsid"] and rescue.listed) and not _is_unfinished(rescue),
         is_stretched=bool(value_at(rescue.cluster, "spec", "mon", "stretchCluster")),
         saved_epochs=(epoch("mons.json"), epoch("osds.json")),
         osd_epoch=max((osd.epoch for left in rescue.left.values() for osd in left.osds), default=0),
@@ -238,7 +272,8 @@ def _findings(rescue: Rescue) -> Iterator[str]:
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
     for mon, node in rescue.damaged:
-        yield f"  {node}: the store of mon.{mon} cannot be read"
+        if mon in rescue.listed or not rescue.listed:  # former mons leave their folders
+            yield f"  {node}: the store of mon.{mon} cannot be read"
     for node, left in rescue.left.items():
         if whole := [osd.name for osd in left.osds if not osd.problem]:
             yield f"  {node}: the data of {join_limited(whole)} is there"
@@ -273,9 +308,13 @@ def _plan(rescue: Rescue, recovery: Recovery, copy: str) -> Iterator[str]:
 def _carry_out(rescue: Rescue, recovery: Recovery, copy: str) -> None:
     keys = rescue.keys(recovery.kept[0], ending.print_to_stderr)
     rescue.reserve_addresses(recovery)
-    _set_label(rescue, PAUSED)
+    _set_label(rescue, PAUSED_WITH_BACKUP if rescue.backup else PAUSED)
     rescue.carry_out(recovery, keys, copy)
     _set_label(rescue, None)
+
+
+def _is_unfinished(rescue: Rescue) -> bool:
+    return _label(rescue.cluster) in {PAUSED, PAUSED_WITH_BACKUP}
 
 
 def _label(cluster: Raw) -> object:

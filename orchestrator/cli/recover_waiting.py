@@ -41,5 +41,7 @@ def _missing(plan: Plan, facts: Facts) -> Iterator[tuple[str, str]]:
         yield str(change.subject), f"the operator has yet to {change.action} {change.subject}"
     for reason in plan.blocked:
         yield str(reason.subject or reason.code), plans.reason_text(reason)
-    if not stop_consent.are_pgs_healthy(stop_consent.pgmap(facts.cluster), _ACTIVE):
+    if facts.cluster is None:
+        yield "the mons", "the mons do not answer yet"
+    elif not stop_consent.are_pgs_healthy(stop_consent.pgmap(facts.cluster), _ACTIVE):
         yield "placement groups", "PgsNotActive: some data cannot be used; see `ceph health detail`"

@@ -182,10 +182,12 @@ def test_the_namespace_comes_back_with_the_mons_and_keys_that_the_backup_lacks(
     stop_operator(built)
     new_key = built.ceph("auth", "rotate", "client.admin")[0]["key"]
     lose_namespace(built)
+    line = f"recover --from {laptop}/saved --identity {laptop}/key"
+    (laptop / "typo.yaml").write_text(demo.EXAMPLE.read_text().replace("lib/rook", "lib/rok"))
+    assert "dataDirHostPath?" in orchestrator(built, f"{line} -f {laptop}/typo.yaml --check", (3,))
     built.kubectl("apply", "--filename", str(demo.EXAMPLE), *RESOURCES)
     until(lambda: "`orchestrator recover`" in str(built.status()), 180, "the status names it")
 
-    line = f"recover --from {laptop}/saved --identity {laptop}/key"
     before = footprint.folders(lab, "mon-*")
     said = orchestrator(built, f"{line} --check", (10,))
     assert "restore  ConfigMap rook-config-override" in said
@@ -247,6 +249,7 @@ def test_the_mons_are_rebuilt_with_a_backup(
     line = f"recover --yes --from {tmp_path}/saved --identity {tmp_path}/key"
     kill_when(built, line, lambda: not mons(built))
     kill_when(built, line, lambda: not built.names("pods", "app=rook-ceph-osd"))
+    assert "began with a backup" in orchestrator(built, "recover --check", (10,))
     assert "comes back from its OSDs" in orchestrator(built, line)
     assert all(
         "active" in one["state_name"] for one in built.ceph("status")["pgmap"]["pgs_by_state"]

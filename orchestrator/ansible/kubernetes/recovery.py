@@ -233,7 +233,10 @@ class Rescue:
 
     def _on_node(self, node: str, **given: object) -> Raw:
         place = {"namespace": self.api.namespace, "container": inventory.CONTAINER}
-        return self._call(pod={**place, "pod": self._pod_names[node]}, given=given)
+        try:
+            return self._call(pod={**place, "pod": self._pod_names[node]}, given=given)
+        except LookError as error:
+            raise LookError(f"{node}, in the step `{given['task']}`: {error}") from error
 
     def _step(self, name: str, given: Raw) -> Raw:
         return self._call(cluster=self.cluster, step=name, given=given)
