@@ -11,6 +11,7 @@ from ansible.errors import AnsibleFilterError
 from ..module_utils.common import daemon_types
 from ..module_utils.common.letters import letter
 from ..module_utils.mon import mon_election
+from ..plugin_utils.certificates import certificates
 from ..plugin_utils.members import placed_mgrs, placed_mons
 from ..plugin_utils.mon_identity import mon_identity
 from ..plugin_utils.osd_work import osd_outcome, osd_work
@@ -383,6 +384,6 @@ class FilterModule:
             *(booting, classed, crush_location, osd_outcome, osd_work),
             *(daemon_descriptions, filled, owned_by_nobody, restarted, tcp_ports, unit),
             *(absent_users, for_users, with_keys, with_objects),
-            *(digests, named_secrets, peer_tokens, secret_value, with_secrets),
+            *(certificates, digests, named_secrets, peer_tokens, secret_value, with_secrets),
         ]
         return {function.__name__: function for function in functions}

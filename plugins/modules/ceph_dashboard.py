@@ -21,6 +21,16 @@ options:
     description: Whether the dashboard needs a certificate.
     type: bool
     default: true
+  chain:
+    description:
+      - A certificate in PEM, instead of a self-signed one.
+      - If it replaces another, each mgr gets a request to restart, for the orchestrator's next run.
+    type: str
+    default: ""
+  private_key:
+    description: The key of O(chain).
+    type: str
+    default: ""
   username:
     description: The user.
     type: str
@@ -71,9 +81,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph import config_keys, owned
+from ..module_utils.ceph import config_keys, config_view, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
-from ..module_utils.cluster import cluster
+from ..module_utils.cluster import cluster, intents
 from ..module_utils.common import redact
 
 if TYPE_CHECKING:
@@ -222,13 +232,30 @@ def apply(
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = Wanted(*(module.params[name] for name in Wanted._fields))
     seen = Seen(certificate=False, users=frozenset(), password="")
+    chain, stored = module.params["chain"], ""
     if not (module.check_mode and cluster.lacks_connection_files()):
         with cluster.connect(module.params) as client:
             seen = observe(client, wanted.username)
-    changes = difference(seen, wanted)
+            stored = chain and config_view.dashboard_certificate(client)
+    changes = difference(seen, wanted._replace(certificate=False) if chain else wanted)
     if changes and not module.check_mode:
         apply(changes, wanted, seen, Mgr(module).tell, lambda text: _save_password(module, text))
+    if chain != stored:
+        changes.append("certificate")
+        if not module.check_mode:
+            _set_certificate(module, restarts=seen.certificate)
     return {"changed": bool(changes), "changes": changes}
+
+
+def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
+    """The certificate is last: with it, the work counts as done."""
+    with cluster.connect(module.params) as client:
+        dump = client.command("mgr dump")
+        names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]
+        for name in filter(None, names if restarts else ()):
+            intents.put(client, f"restart/mgr.{name}", {})
+    Mgr(module).tell("dashboard set-ssl-certificate-key", module.params["private_key"].encode())
+    Mgr(module).tell("dashboard set-ssl-certificate", module.params["chain"].encode())
 
 
 def _save_password(module: AnsibleModule, password: str) -> None:
@@ -242,6 +269,8 @@ def main() -> None:
         argument_spec={
             **cluster.ARGUMENTS,
             "certificate": {"type": "bool", "default": True},
+            "chain": {"type": "str", "default": "", "no_log": True},
+            "private_key": {"type": "str", "default": "", "no_log": True},
             "username": {"type": "str", "default": "admin"},
             "password": {"type": "str", "default": "", "no_log": True},
             "attempts": {"type": "int", "default": 6},

@@ -42,6 +42,10 @@ options:
         makes them. They are returned unchanged. A setting with such a value shows its digest.
     type: dict
     default: {}
+  certificates:
+    description: The result of P(ceph_orchestrator.ceph.certificates#filter). It is only returned.
+    type: dict
+    default: {}
   restarting_osds:
     description:
       - OSDs that need a restart. They are checked in this order until one may stop. Others of its
@@ -193,6 +197,23 @@ host:
       sample:
         rook-ceph-dashboard-password:
           password: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
+    certificates:
+      description: The value of O(certificates).
+      type: dict
+      sample: {}
+    smartctl:
+      description: Whether that program is installed.
+      type: bool
+      sample: true
+    interfaces:
+      description: The name of the interface of each address.
+      type: dict
+      sample: {10.1.2.3/24: eth0}
+    addons:
+      description: What M(ceph_orchestrator.ceph.ceph_addon) has set up, with the state of each.
+      type: list
+      elements: dict
+      sample: []
     admin_keyring:
       description: Whether the host has the keyring of client.admin.
       type: bool
@@ -228,6 +249,7 @@ host:
           from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
         - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many
           seconds ago the map changed. Both are -1 if unknown.
+        - C(uptime) and C(memory_bytes) are the age in seconds and the size of any daemon's process.
         - C(unreached) lists members to which a running mon without a quorum cannot connect.
         - OSDs also have C(key_digest), the digest of their key. It shows whether the key has
           changed. C(grown) says that a device has grown since the OSD started, and C(growth_error)
@@ -255,6 +277,8 @@ host:
           monmap_epoch: 2
           monmap: [{name: a, addr: 10.1.2.3, addrs: ["v2:10.1.2.3:3300/0"]}]
           running_seconds: 86400.5
+          uptime: 86400.5
+          memory_bytes: 412090368
           monmap_age: 86412.8
           unreached: []
           problem: ""
@@ -558,6 +582,7 @@ from ..module_utils.host import (
     client_keyrings,
     file_paths,
     firewall,
+    found_addons,
     found_services,
     listeners,
     other_clusters,
@@ -609,6 +634,7 @@ def observe(
     host = {
         **machine,
         "secrets": secret_digests or {},
+        "certificates": {},
         "conf": conf,
         "running_options": running_options.collect(
             f"{one.type}.{one.id}" for one in found if one.active == "active"
@@ -624,6 +650,7 @@ def observe(
         "volumes_error": "; ".join(unlisted) if unknown else "",
         "unfinished": unfinished,
         "services": found_services.collect(errors),
+        "addons": found_addons.collect(errors),
         "keyrings": client_keyrings.collect(),
         "bucket_files": bucket_files.collect(),
         "lock": locks.describe_host_lock(time.time()),
@@ -671,11 +698,13 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "fqdn": fqdn,
         "addresses": sorted({one.text for one in known}),
         "moving_addresses": sorted({one.text for one in known if one.moves}),
+        "interfaces": addresses.interface_names(known),
         "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),
         "ceph_version": "" if packages["unfinished"] else SUPERVISOR.version(errors),
         "packages": packages,
         "binaries": ceph_install.programs(),
+        "smartctl": SUPERVISOR.has_program("smartctl"),
         "mgr_modules": SUPERVISOR.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
         "put_aside": found_daemons.removed_with_kept_data(),
@@ -717,6 +746,7 @@ def main() -> None:
             "device_timeout": {"type": "float", "default": 5.0},
             "cluster_timeout": {"type": "float", "default": 10.0},
             "digests": {"type": "dict", "default": {}},
+            "certificates": {"type": "dict", "default": {}},
             "restarting_osds": {"type": "list", "elements": "int", "default": []},
             "restarting_at_once": {"type": "int", "default": 20},
             "grown_osds": {"type": "bool", "default": False},
@@ -751,6 +781,7 @@ def main() -> None:
         module.fail_json(msg=f"The disks of this host cannot be listed: {error}")
     finally:
         signal.alarm(0)
+    seen["host"]["certificates"] = given["certificates"]
     if offers:
         seen["host"]["packages"]["offers"] = offers
     module.exit_json(changed=False, **seen)

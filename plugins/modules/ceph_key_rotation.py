@@ -107,7 +107,6 @@ instances:
 
 
 import errno
-import time
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
@@ -116,16 +115,15 @@ from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, key_rotation, restart_checks
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Mapping
 
-_PAUSE = 1.0
 _MONS = "mon."
 
 
 def begin(given: Mapping[str, Any]) -> dict[str, Any]:
     daemon = given["restarted"]
     if daemon and (given["osds_need_consent"] or not daemon.startswith("osd.")):
-        _wait(given, "may not restart", lambda client: restart_checks.objection(client, daemon))
+        restart_checks.wait_until_stoppable(given, daemon)
     with cluster.connect(given) as client:
         if given["cipher"]:
             key_rotation.prefer_type(client, given["cipher"])
@@ -160,9 +158,7 @@ def finish(given: Mapping[str, Any]) -> dict[str, Any]:
         with cluster.connect(given) as client:
             _commit(client, given)
     if given["restarted"]:
-        _wait(
-            given, "is not back after its restart", lambda client: _why_not_restarted(client, given)
-        )
+        restart_checks.wait_until_back(given, given["restarted"], given["instances"])
     with cluster.connect(given) as client:
         _record(client, given)
     return {}
@@ -185,11 +181,6 @@ def _commit(client: CephClient, given: Mapping[str, Any]) -> None:
         key_rotation.commit(client, user, live=user in given["live"])
 
 
-def _why_not_restarted(client: CephClient, given: Mapping[str, Any]) -> str:
-    new = restart_checks.instances(client, given["restarted"]) - set(given["instances"])
-    return "" if new else "Ceph lists no new process of it; read its log"
-
-
 def _record(client: CephClient, given: Mapping[str, Any]) -> None:
     for name in filter(None, given["users"] or [given["restarted"]]):
         if given["only_hosts"]:
@@ -197,26 +188,6 @@ def _record(client: CephClient, given: Mapping[str, Any]) -> None:
         else:
             key_rotation.record_done(client, given["group"], name, given["generation"])
     key_rotation.close_groups(client, given["groups"], given["generation"])
-
-
-def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
-    """Repeat a check of the cluster until it succeeds. Raise CephError on timeout.
-
-    The check is `obstacle(client)`. It returns the reason to keep waiting, or "" on success.
-    Each attempt uses a new connection, because a mon election may be in progress.
-    """
-    end = time.monotonic() + given["wait"]
-    while True:
-        try:
-            with cluster.connect(given) as client:
-                why = obstacle(client)
-        except CephError as error:
-            why = error.message
-        if not why:
-            return
-        if time.monotonic() >= end:
-            raise CephError(errno.EBUSY, f"{given['restarted']} {failure}: {why}")
-        time.sleep(_PAUSE)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -47,18 +47,16 @@ written:
 """
 
 
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types
 from ..module_utils.conf import ceph_conf
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity
 from ..module_utils.kubernetes.clients import client_conf
-from ..module_utils.kubernetes.pods import services
+from ..module_utils.kubernetes.updates import one_by_one
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -86,40 +84,6 @@ def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:
     return {**values, **{name: key for name in _IDENTITY_FIELDS.get(user, ()) if name in values}}
 
 
-def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
-    for deployment in _deployments(api, daemon):
-        selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
-        ready = _ready_pods(api, selector)
-        for number, pod in enumerate(api.list("Pod", selector)):
-            recovered = partial(_has_ready_pods, api, selector, ready)
-            if number and not kubernetes_api.wait_until(recovered, seconds):
-                text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
-                raise kubernetes_api.KubernetesError(text)
-            api.delete("Pod", pod["metadata"]["name"])
-
-
-def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
-    if daemon == services.USERS[services.EXPORTER]:
-        found = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
-    else:
-        kind, daemon_id = daemon_types.of_entity(daemon)
-        found = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
-    return [one for one in found if not kubernetes_cluster.has_do_not_reconcile(one)]
-
-
-def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:
-    return _ready_pods(api, selector) >= count
-
-
-def _ready_pods(api: kubernetes_api.Api, selector: str) -> int:
-    return sum(
-        condition["type"] == "Ready" and condition["status"] == "True"
-        for pod in api.list("Pod", selector)
-        if "deletionTimestamp" not in pod["metadata"]
-        for condition in (pod.get("status") or {}).get("conditions") or ()
-    )
-
-
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api, written = kubernetes_api.Api(cluster.namespace), []
@@ -134,7 +98,7 @@ def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     if not check:
         client_conf.load_and_write_conf(api)  # the next task may need the admin's new key
         for daemon in parameters["restarts"]:
-            restart(api, daemon, parameters["wait"])
+            one_by_one.restart(api, daemon, parameters["wait"])
     return {"changed": bool(written or parameters["restarts"]), "written": written}
 
 

@@ -48,13 +48,18 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.common import daemon_types
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
+from ..module_utils.kubernetes.updates import one_by_one
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
+
+_WITH_REPLICAS = ("rgw", "rbd-mirror")
+_POD_SECONDS = 300.0
 
 
 def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
@@ -64,8 +69,12 @@ def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str,
     names = [name for name in map(_type_and_id, parameters["daemons"]) if name not in held]
     pods = {one["metadata"]["name"] for name in names for one in _pods(api, cluster, *name)}
     if not check:
-        for pod in sorted(pods):
-            api.delete("Pod", pod)
+        for kind, daemon_id in names:
+            if kind in _WITH_REPLICAS:
+                one_by_one.restart(api, daemon_types.by_name(kind).entity(daemon_id), _POD_SECONDS)
+            else:
+                for pod in _pods(api, cluster, kind, daemon_id):
+                    api.delete("Pod", pod["metadata"]["name"])
         kubernetes_api.wait_until(
             lambda: _are_pods_replaced(api, cluster, names, pods), float(parameters["wait"])
         )
@@ -80,6 +89,8 @@ def _pods(
     api: kubernetes_api.Api, cluster: kubernetes_cluster.Cluster, kind: str, daemon_id: str
 ) -> list[dict[str, Any]]:
     selector = kubernetes_cluster.selector(cluster, kind, daemon_id)
+    if live := api.get("Deployment", kubernetes_cluster.deployment_name(kind, daemon_id)):
+        selector = live["spec"]["selector"]["matchLabels"]
     return api.list("Pod", kubernetes_cluster.format_selector(selector))
 
 

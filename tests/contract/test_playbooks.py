@@ -12,6 +12,9 @@ from tests.contract.paths import ROOT
 
 WITHOUT_A_STEP = {
     "backup",
+    "connect",
+    "request",
+    "snapshot",
     "recover",
     "credentials",
     "upgrade_pause",

@@ -77,6 +77,11 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     accounts, login = dashboard_state["accounts"] or {}, dashboard_state["login"] or {}
     return {
         "certificate": bool(dashboard_state["certificate"]),
+        **(
+            {"certificate_digest": owned.digest(chain)}
+            if (chain := dashboard_state.get("chain"))
+            else {}
+        ),
         "users": sorted(str(name) for name in accounts.get("users") or ()),
         "password": owned.digest(str(login["password"])) if login.get("password") else "",
     }
@@ -96,6 +101,12 @@ def read_dashboard(client: ceph_client.CephClient, mgr_dump: object) -> dict[str
     )
     return {
         "certificate": certificate,
+        "chain": dashboard_certificate(client) if certificate else "",
         "accounts": config_keys.get(client, f"{DASHBOARD}accessdb_v2"),
         "login": config_keys.get(client, owned.DASHBOARD),
     }
+
+
+def dashboard_certificate(client: ceph_client.CephClient) -> str:
+    key = f"{DASHBOARD}crt"
+    return str(client.command("config-key dump", key=key).get(key, ""))

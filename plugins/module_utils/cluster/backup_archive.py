@@ -29,6 +29,7 @@ FORMAT = 1
 RECORD = "backup/last"
 EVER_CHANGING = (
     "ceph-orchestrator/intents/backup/",
+    "ceph-orchestrator/snapshot/",
     "device/",
     "mgr/crash/",
     "mgr/dashboard/jwt_token_block_list",

@@ -2,19 +2,59 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import errno
+import time
+from typing import TYPE_CHECKING, Any
 
+from ..ceph.ceph_client import CephError
 from ..common import daemon_types
+from . import cluster
 from .osds import stoppable
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping
+
     from ..ceph.ceph_client import CephClient
 
+_PAUSE = 1.0
 _SERVICES = {"rgw": "rgw", "rbd-mirror": "rbd-mirror", "fs-mirror": "cephfs-mirror"}
 """Maps our name of a daemon type to the name that Ceph's service map uses.
 
 Of our daemon types, only these appear in the service map.
 """
+
+
+def wait_until_stoppable(given: Mapping[str, Any], daemon: str) -> None:
+    """`given` has a module's options, with the seconds to `wait`."""
+    _wait(given, f"{daemon} may not restart", lambda client: objection(client, daemon))
+
+
+def wait_until_back(given: Mapping[str, Any], daemon: str, before: Iterable[str]) -> None:
+    def why_not(client: CephClient) -> str:
+        new = instances(client, daemon) - set(before)
+        return "" if new else "Ceph lists no new process of it; read its log"
+
+    _wait(given, f"{daemon} is not back after its restart", why_not)
+
+
+def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
+    """Repeat a check of the cluster until it succeeds. Raise CephError on timeout.
+
+    The check is `obstacle(client)`. It returns the reason to keep waiting, or "" on success.
+    Each attempt uses a new connection, because a mon election may be in progress.
+    """
+    end = time.monotonic() + given["wait"]
+    while True:
+        try:
+            with cluster.connect(given) as client:
+                why = obstacle(client)
+        except CephError as error:
+            why = error.message
+        if not why:
+            return
+        if time.monotonic() >= end:
+            raise CephError(errno.EBUSY, f"{failure}: {why}")
+        time.sleep(_PAUSE)
 
 
 def objection(client: CephClient, daemon: str) -> str:

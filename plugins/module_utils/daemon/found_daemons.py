@@ -56,6 +56,8 @@ class Daemon:
     fsid: str = ""
     osd_uuid: str = ""
     version: str = ""
+    uptime: float = -1.0
+    memory_bytes: int = 0
     described: dict[str, str] = field(default_factory=dict)
 
     def result(self) -> dict[str, Any]:
@@ -228,6 +230,8 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         record=record.text,
         described=record.described,
         drifted=record.drifted(),
+        uptime=unit.running_seconds(),
+        memory_bytes=unit.resident_bytes(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
     if isinstance(daemon, (Mon, Server)):

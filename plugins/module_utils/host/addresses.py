@@ -85,6 +85,11 @@ def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
         data = data[(length + 3) & ~3 :]
 
 
+def interface_names(known: Iterable[Address]) -> dict[str, str]:
+    names = dict(socket.if_nameindex())
+    return {one.text: names.get(one.interface, "") for one in known}
+
+
 def connection_address(known: Iterable[Address]) -> str:
     """Return the IP address that Ansible used to connect to this host.
 

@@ -64,6 +64,14 @@ def open_ports(ports: Sequence[str]) -> None:
             program.run(["firewall-cmd", f"--zone={zone}", *lasting, *lacking], _SECONDS)
 
 
+def allow_protocol(name: str) -> None:
+    for zone in _zones():
+        for lasting in ([], ["--permanent"]):
+            program.run(
+                ["firewall-cmd", f"--zone={zone}", *lasting, f"--add-protocol={name}"], _SECONDS
+            )
+
+
 def _zones() -> dict[str, list[str]]:
     """Map each active zone to the ports and services that it opens."""
     return parse(program.run(["firewall-cmd", "--list-all-zones"], _SECONDS))

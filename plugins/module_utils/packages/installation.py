@@ -198,6 +198,28 @@ def ensure(
     return {"changed": True, "packages": after, "diff": {"before": before, "after": after}}
 
 
+def lacking_of(names: Sequence[str]) -> list[str]:
+    with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
+        return sorted(set(names) - set(manager.installed_of(names)))
+
+
+def add_unstarted(names: Sequence[str], source: object, release: str) -> None:
+    """Install more packages, and leave Ceph as it is. Their own units would take our ports."""
+    units = [f"{name}.service" for name in names if not name.startswith("ceph-")]
+    with locked_package_manager(source, release, _QUERY_SECONDS) as manager:
+        manager.refresh()
+        ceph = manager.installed_of(["ceph-common"])
+        fitting = {name: full for name, full in manager.offered(names) if full in ceph.values()}
+        wanted = {**ceph, **_others_to_install(manager, names), **fitting}
+        manager.download(wanted)
+        systemctl.run("mask", units)
+        try:
+            manager.install(wanted)
+        finally:
+            systemctl.run("unmask", units)
+            _disable(units)
+
+
 def _refuse_older_release(installed: Mapping[str, str], version: str) -> None:
     present = _ceph_version(installed.get("ceph-common", ""))
     if present and int(present.partition(".")[0]) > int(version.partition(".")[0]):

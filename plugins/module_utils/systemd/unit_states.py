@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 
 ETC = Path(systemctl.FOLDER)
 _STARTED = "ExecMainStartTimestampMonotonic"
-_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,{_STARTED}"
+_PROPERTIES = f"Id,LoadState,ActiveState,SubState,UnitFileState,MainPID,{_STARTED}"
 _SECONDS = 10.0
 _IDLE = ("inactive", "")
 
@@ -36,6 +37,7 @@ class Unit:
     enabled: bool
     started: float = 0.0
     pausing: bool = False
+    pid: str = ""
 
     @property
     def wanted(self) -> bool:
@@ -53,6 +55,14 @@ class Unit:
         """
         known = self.active == "active" and self.started > 0
         return round(time.monotonic() - self.started, 1) if known else -1.0
+
+    def resident_bytes(self) -> int:
+        """Return the memory of its process, or 0. systemd's figure would count cached files too."""
+        try:
+            pages = Path(f"/proc/{self.pid}/statm").read_bytes().split()[1]
+        except OSError:
+            return 0
+        return int(pages) * os.sysconf("SC_PAGE_SIZE")
 
 
 def enabled_names() -> set[str]:
@@ -102,6 +112,7 @@ def parse(text: str) -> dict[str, Unit]:
                 enabled=values.get("UnitFileState", "").startswith("enabled"),
                 started=_seconds(values.get(_STARTED, "")),
                 pausing=values.get("SubState", "").startswith("auto-restart"),
+                pid=values.get("MainPID", ""),
             )
     return units
 

@@ -2,7 +2,7 @@
 # Whether to remove data and keys too. After that the cluster cannot be restored.
 cleanup_data: false
 
-# Other services to remove: crash, logrotate.
+# Other services to remove: addons, crash, logrotate.
 cleanup_services: []
 
 # With cleanup_data: daemons of this host whose data is removed, devices that hold OSDs of the cluster, and the

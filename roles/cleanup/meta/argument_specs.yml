@@ -19,7 +19,7 @@ argument_specs:
         description: Other services of the host to remove.
         type: list
         elements: str
-        choices: [crash, logrotate]
+        choices: [addons, crash, logrotate]
         default: []
       cleanup_daemons:
         description: Daemons of this host whose data is removed if cleanup_data is set.

@@ -25,6 +25,13 @@
     crash_as_found: true
   when: "'crash' in cleanup_services"
 
+- name: Remove the add-ons
+  ansible.builtin.include_role:
+    name: ceph_orchestrator.ceph.addons
+  vars:
+    addons_removed: ["*"]
+  when: "'addons' in cleanup_services"
+
 - name: Stop rotating logs
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.logrotate

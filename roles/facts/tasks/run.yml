@@ -5,6 +5,7 @@
     device_timeout: "{{ facts_device_timeout }}"
     cluster_timeout: "{{ facts_cluster_timeout }}"
     digests: "{{ ceph_secrets | default({}) | ceph_orchestrator.ceph.digests }}"
+    certificates: "{{ ceph_secrets | default({}) | ceph_orchestrator.ceph.certificates }}"
     restarting_osds: "{{ facts_restarting_osds }}"
     restarting_at_once: "{{ facts_restarting_at_once }}"
     grown_osds: "{{ facts_grown_osds }}"

@@ -93,9 +93,15 @@ argument_specs:
         default: {}
         options:
           certificate:
-            description: Whether it needs a certificate. An existing one is never replaced.
+            description: Whether it needs a certificate. Only I(chain) replaces an existing one.
             type: bool
             default: true
+          chain:
+            description: The I(name) and I(key) of its certificate in O(ceph_secrets).
+            type: dict
+          private_key:
+            description: The same for the key of that certificate.
+            type: dict
           password:
             description: The I(name) and I(key) of the admin's password in O(ceph_secrets).
             type: dict

@@ -7,6 +7,9 @@
         fsid: "{{ _mgr_fsid }}"
         certificate: "{{ mgr_dashboard.certificate | default(true) }}"
         password: "{{ _mgr_password }}"
+        chain: "{{ mgr_dashboard.chain | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}"
+        private_key: >-
+          {{ mgr_dashboard.private_key | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}
       delegate_to: "{{ _cluster_quorum_host }}"
       run_once: true
       no_log: true

@@ -53,13 +53,14 @@ def test_only_mons_are_asked_and_only_while_the_dashboard_is_on():
     class Client:
         def command(self, prefix, **arguments):
             asked.append((prefix, arguments["key"]))
-            return {"users": {}} if prefix == "config-key get" else ""
+            return {"users": {}} if prefix == "config-key get" else {}
 
     assert config_view.read_dashboard(Client(), {"modules": ["prometheus"]}) is None
     assert asked == []
     assert config_view.read_dashboard(Client(), {"modules": ["dashboard"], "active_name": "a"})
     assert asked == [
         ("config-key exists", "mgr/dashboard/crt"),
+        ("config-key dump", "mgr/dashboard/crt"),
         ("config-key get", "mgr/dashboard/accessdb_v2"),
         ("config-key get", "ceph-orchestrator/dashboard"),
     ]

@@ -98,6 +98,8 @@ def test_data_records_and_units_are_combined(host: Host) -> None:
         "described": {},
         "drifted": [],
         "osd_uuid": "",
+        "uptime": -1.0,
+        "memory_bytes": 0,
         "version": "",
     }
     assert (found["osd.3"]["record"], found["osd.3"]["data"]) == ("77aa", False)

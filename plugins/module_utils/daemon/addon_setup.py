@@ -1,0 +1,179 @@
+"""Sets up or removes a program beside Ceph. A file that the program refuses is taken back."""
+
+from __future__ import annotations
+
+import json
+import socket
+import time
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..common import managed_file, program, records, redact
+from ..common.managed_file import HostError, ManagedFile
+from ..host import firewall, found_addons
+from ..packages import installation
+from ..systemd import systemctl
+from . import readiness
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+_SECONDS = 90.0
+_SHORTEST_SECRET = 6
+
+
+@dataclass(frozen=True)
+class Addon:
+    """`entry` is an item of the module's option `addons`, and `given` has all its options."""
+
+    entry: Mapping[str, Any]
+    given: Mapping[str, Any] = field(repr=False)
+
+    @property
+    def name(self) -> str:
+        return str(self.entry["name"])
+
+    @property
+    def unit(self) -> str:
+        return found_addons.unit(self.name)
+
+    def files(self) -> list[ManagedFile]:
+        texts = dict(self.entry["files"])
+        if self.entry["unit"]:
+            texts[f"{systemctl.FOLDER}/{self.unit}"] = self.entry["unit"]
+        values = self.given["secrets"]
+        secret = {
+            path: "".join(f"{values[one['name']][one['key']]}\n" for one in sources)
+            for path, sources in self.entry["given_files"].items()
+        }
+        return [
+            *(ManagedFile(path, text) for path, text in texts.items()),
+            *(
+                ManagedFile(path, text, 0o400, self.entry["owner"], secret=True)
+                for path, text in secret.items()
+            ),
+        ]
+
+    def is_current(self) -> bool:
+        record = records.read(found_addons.KIND, self.name)
+        if (
+            record.text != self.entry["record"]
+            or record.drifted()
+            or record.files != self._digests()
+        ):
+            return False
+        unit = systemctl.show([self.unit])[self.unit]
+        return not self.entry["unit"] or (unit.active == "active" and unit.enabled)
+
+    def set_up(self) -> None:
+        _refuse_used_address(self.entry["free_address"])
+        self._install()
+        self.open_firewall()
+        before = found_addons.stored(self.name)
+        changed = managed_file.outdated_files(self.files())
+        self._write_checked(changed)
+        # Until the program has taken its files, the record must fit no manifest.
+        self._record("unfinished", {**before.get("files", {}), **self._digests()})
+        if self.entry["unit"]:
+            path = f"{systemctl.FOLDER}/{self.unit}"
+            self._run(is_new=before.get("files", {}).get(path) != self._digests()[path])
+        for path in before.get("files", {}).keys() - self._digests().keys():
+            Path(path).unlink(missing_ok=True)
+        self._record(self.entry["record"], self._digests())
+
+    def open_firewall(self) -> None:
+        if self.given["firewall"] and firewall.is_running():
+            firewall.open_ports([f"{port}/tcp" for port in self.entry["ports"]])
+            if self.entry["protocol"]:
+                firewall.allow_protocol(self.entry["protocol"])
+
+    def _install(self) -> None:
+        names = self.entry["packages"] if installation.manager_name() else ()
+        if lacking := names and installation.lacking_of(names):
+            if not self.given["install"]:
+                raise HostError(
+                    f"{self.name} needs {', '.join(lacking)}, and ceph_packages is unmanaged"
+                )
+            installation.add_unstarted(lacking, self.given["repository"], self.given["release"])
+
+    def _write_checked(self, files: Sequence[ManagedFile]) -> None:
+        old = [replace(file, content=managed_file.read(file.path)) for file in files]
+        for file in files:
+            managed_file.write(file)
+        try:
+            if self.entry["check"]:
+                program.run(self.entry["check"], _SECONDS)
+        except HostError as error:
+            for file in old:
+                managed_file.write(file) if file.content else managed_file.remove(Path(file.path))
+            raise HostError(f"{self.name} was left as it is: {self._hide(str(error))}") from None
+
+    def _run(self, *, is_new: bool) -> None:
+        began = time.time()
+        systemctl.run("daemon-reload")
+        systemctl.run("enable", [self.unit])
+        if is_new or systemctl.show([self.unit])[self.unit].active != "active":
+            with suppress(HostError):  # the journal says more
+                systemctl.restart([self.unit], seconds=_SECONDS)
+        elif "ExecReload=" in self.entry["unit"]:
+            systemctl.run("reload", [self.unit])
+
+        def look() -> readiness.Look:
+            active = systemctl.show([self.unit])[self.unit].active
+            why = (
+                found_addons.problem(self.entry["probe"])
+                if active == "active"
+                else f"it is {active}"
+            )
+            return readiness.Look([why] if why else [], {})
+
+        for why in readiness.wait_until_ready(look, _SECONDS)[0].missing:
+            log = self._hide(systemctl.journal_tail(self.unit, since=began))
+            raise HostError(f"{self.name} does not serve: {why}\n{log}")
+
+    def _hide(self, text: str) -> str:
+        """A program may quote the value that it refuses."""
+        words = (word for file in self.files() if file.secret for word in file.content.split())
+        values = (word.strip("\"'[]{},") for word in words if not word.endswith(":"))
+        for value in (value for value in values if len(value) >= _SHORTEST_SECRET):
+            text = text.replace(value, redact.HIDDEN)
+        return text
+
+    def _digests(self) -> dict[str, str]:
+        return {file.path: file.sha256 for file in self.files()}
+
+    def _record(self, text: str, files: Mapping[str, str]) -> None:
+        content = {key: self.entry[key] for key in ("peers", "ports", "probe")}
+        content |= {
+            "record": text,
+            "files": files,
+            "described": self.given["descriptions"].get(text),
+        }
+        path = records.path_of(found_addons.KIND, self.name)
+        managed_file.write(ManagedFile(str(path), json.dumps(content, indent=1), 0o600))
+
+
+def _refuse_used_address(address: str) -> None:
+    """A machine with a firewall drops our call, but it still answers the question for its MAC."""
+    if not address:
+        return
+    program.run(["ip", "neighbour", "flush", address], _SECONDS)
+    with suppress(OSError):
+        socket.create_connection((address, 9), 1.0).close()
+    if "REACHABLE" in (known := program.run(["ip", "neighbour", "show", address], _SECONDS)):
+        raise HostError(
+            f"another machine has the virtual address ({known.strip()}); choose a free one"
+        )
+
+
+def remove(name: str) -> None:
+    """Its packages and its data stay."""
+    unit = found_addons.unit(name)
+    if systemctl.show([unit])[unit].loaded:
+        systemctl.run("disable", [unit], "--now", seconds=2 * _SECONDS)
+    for path in found_addons.stored(name).get("files", ()):
+        managed_file.remove(Path(path))
+    systemctl.run("daemon-reload")
+    records.path_of(found_addons.KIND, name).unlink()

@@ -1,0 +1,72 @@
+"""Finds the programs that we run beside Ceph, such as haproxy, and asks whether they serve."""
+
+from __future__ import annotations
+
+import http.client
+import json
+from contextlib import closing, suppress
+from http import HTTPStatus
+from typing import Any
+from urllib.parse import urlsplit
+
+from ..common import records
+from ..systemd import unit_states
+
+KIND = "addon"
+_SECONDS = 3.0
+
+
+def unit(name: str) -> str:
+    return f"ceph-orchestrator-{name}.service"
+
+
+def names() -> list[str]:
+    return sorted(path.stem.partition(".")[2] for path in records.FOLDER.glob(f"{KIND}.*.json"))
+
+
+def stored(name: str) -> dict[str, Any]:
+    with suppress(OSError, ValueError, TypeError):
+        return {**json.loads(records.path_of(KIND, name).read_bytes())}
+    return {}
+
+
+def collect(errors: list[str]) -> list[dict[str, Any]]:
+    found = names()
+    try:
+        states = unit_states.properties(map(unit, found)) if found else []
+    except unit_states.UnitsError as error:
+        errors.append(str(error))
+        states = []
+    by_unit = {state.get("Id"): state for state in states}
+    return [_describe(name, by_unit.get(unit(name), {})) for name in found]
+
+
+def _describe(name: str, state: dict[str, str]) -> dict[str, Any]:
+    record, more = records.read(KIND, name), stored(name)
+    return {
+        "name": name,
+        "active": state.get("ActiveState", ""),
+        "enabled": state.get("UnitFileState", "").startswith("enabled"),
+        "record": record.text,
+        "described": record.described,
+        "drifted": record.drifted(),
+        "peers": more.get("peers", {}),
+        "ports": more.get("ports", []),
+        "not_serving": problem(more.get("probe", ""))
+        if state.get("ActiveState") == "active"
+        else "",
+    }
+
+
+def problem(url: str) -> str:
+    """Return why the answer at this URL is not that of a working server, or ""."""
+    if not url:
+        return ""
+    parts = urlsplit(url)
+    try:
+        with closing(http.client.HTTPConnection(parts.netloc, timeout=_SECONDS)) as connection:
+            connection.request("GET", parts.path)
+            status = connection.getresponse().status
+    except (OSError, http.client.HTTPException) as error:
+        return f"{url} gives no answer ({type(error).__name__})"
+    return f"{url} answers with {status}" if status >= HTTPStatus.INTERNAL_SERVER_ERROR else ""

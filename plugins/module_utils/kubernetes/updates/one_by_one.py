@@ -1,0 +1,45 @@
+"""Replaces the pods of a daemon one at a time, without a change of its Deployment."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+from ...common import daemon_types
+from .. import api as kubernetes_api
+from .. import cluster as kubernetes_cluster
+from ..pods import services
+
+
+def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
+    for deployment in _deployments(api, daemon):
+        selector = kubernetes_cluster.format_selector(deployment["spec"]["selector"]["matchLabels"])
+        ready = _ready_pods(api, selector)
+        for number, pod in enumerate(api.list("Pod", selector)):
+            recovered = partial(_has_ready_pods, api, selector, ready)
+            if number and not kubernetes_api.wait_until(recovered, seconds):
+                text = f"the new pod of {daemon} is not ready, so its other pods are not replaced"
+                raise kubernetes_api.KubernetesError(text)
+            api.delete("Pod", pod["metadata"]["name"])
+
+
+def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
+    if daemon == services.USERS[services.EXPORTER]:
+        found = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
+    else:
+        kind, daemon_id = daemon_types.of_entity(daemon)
+        found = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
+    return [one for one in found if not kubernetes_cluster.has_do_not_reconcile(one)]
+
+
+def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:
+    return _ready_pods(api, selector) >= count
+
+
+def _ready_pods(api: kubernetes_api.Api, selector: str) -> int:
+    return sum(
+        condition["type"] == "Ready" and condition["status"] == "True"
+        for pod in api.list("Pod", selector)
+        if "deletionTimestamp" not in pod["metadata"]
+        for condition in (pod.get("status") or {}).get("conditions") or ()
+    )

@@ -1,0 +1,186 @@
+"""Runs programs beside Ceph under systemd, such as haproxy and Prometheus."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_addon
+short_description: Run programs beside Ceph
+version_added: 0.2.0
+description:
+  - Installs the packages of each add-on, writes its files, and starts or reloads its own unit.
+  - The units and configuration files of the packages are not used.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  addons:
+    description: The add-ons to set up, in this order.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name:
+        description: Its name. Its unit is C(ceph-orchestrator-NAME.service).
+        type: str
+        required: true
+      record:
+        description: A text to store with it, which C(ceph_host_info) returns.
+        type: str
+        default: ""
+      packages:
+        description: The packages that it needs.
+        type: list
+        elements: str
+        default: []
+      unit:
+        description: The text of its unit. Without one, it has only files.
+        type: str
+        default: ""
+      files:
+        description: The text of each file, by path.
+        type: dict
+        default: {}
+      given_files:
+        description: For each secret file, the I(name) and I(key) of its parts in O(secrets).
+        type: dict
+        default: {}
+      owner:
+        description: The user who may read the secret files.
+        type: str
+        default: root
+      check:
+        description: A command that must accept the files.
+        type: list
+        elements: str
+        default: []
+      probe:
+        description: A URL at which it must answer.
+        type: str
+        default: ""
+      ports:
+        description: Its TCP ports.
+        type: list
+        elements: int
+        default: []
+      protocol:
+        description: Another protocol that it needs, such as V(vrrp).
+        type: str
+        default: ""
+      peers:
+        description: The addresses of the hosts that its files name. They are only stored.
+        type: dict
+        default: {}
+      free_address:
+        description: An address that no machine may have yet.
+        type: str
+        default: ""
+  removed:
+    description: The names of add-ons to remove, or V(*) for all.
+    type: list
+    elements: str
+    default: []
+  secrets:
+    description: Values by name and key.
+    type: dict
+    default: {}
+  descriptions:
+    description: The settings behind each I(record).
+    type: dict
+    default: {}
+  install:
+    description: Whether missing packages are installed.
+    type: bool
+    default: true
+  repository:
+    description: As in M(ceph_orchestrator.ceph.ceph_packages).
+    type: raw
+  release:
+    description: The name of the release of Ceph, for O(repository).
+    type: str
+    default: ""
+  firewall:
+    description: Whether ports are opened in firewalld.
+    type: bool
+    default: false
+attributes:
+  diff_mode:
+    description: Shows the files that are not secret.
+    support: full
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Remove Prometheus
+  ceph_orchestrator.ceph.ceph_addon:
+    removed: [prometheus]
+"""
+
+RETURN = r"""
+actions:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [remove prometheus]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.common import managed_file
+from ..module_utils.daemon import addon_setup
+from ..module_utils.host import found_addons
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given, present = module.params, found_addons.names()
+    wanted = [addon_setup.Addon(entry, given) for entry in given["addons"]]
+    due = [addon for addon in wanted if not addon.is_current()]
+    gone = (
+        present if "*" in given["removed"] else [one for one in given["removed"] if one in present]
+    )
+    plain = (file for addon in due for file in addon.files() if not file.secret)
+    shown = managed_file.diff(managed_file.outdated_files(plain))
+    if not module.check_mode:
+        for name in gone:
+            addon_setup.remove(name)
+        for addon in wanted:
+            addon.set_up() if addon in due else addon.open_firewall()
+    actions = [*(f"remove {name}" for name in gone), *(f"set up {addon.name}" for addon in due)]
+    return {"changed": bool(actions), "actions": actions, "diff": shown}
+
+
+def main() -> None:
+    addon = {
+        "name": {"type": "str", "required": True},
+        "record": {"type": "str", "default": ""},
+        "packages": {"type": "list", "elements": "str", "default": []},
+        "unit": {"type": "str", "default": ""},
+        "files": {"type": "dict", "default": {}},
+        "given_files": {"type": "dict", "default": {}},
+        "owner": {"type": "str", "default": "root"},
+        "check": {"type": "list", "elements": "str", "default": []},
+        "probe": {"type": "str", "default": ""},
+        "ports": {"type": "list", "elements": "int", "default": []},
+        "protocol": {"type": "str", "default": ""},
+        "peers": {"type": "dict", "default": {}},
+        "free_address": {"type": "str", "default": ""},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            "addons": {"type": "list", "elements": "dict", "default": [], "options": addon},
+            "removed": {"type": "list", "elements": "str", "default": []},
+            "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "descriptions": {"type": "dict", "default": {}},
+            "install": {"type": "bool", "default": True},
+            "repository": {"type": "raw"},
+            "release": {"type": "str", "default": ""},
+            "firewall": {"type": "bool", "default": False},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

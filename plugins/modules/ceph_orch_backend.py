@@ -1,0 +1,132 @@
+"""Turns the mgr module behind `ceph orch` on or off, and gives it what a run has seen."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_orch_backend
+short_description: Let ceph orch answer from the last run
+version_added: 0.2.0
+description:
+  - The hosts of the mgrs must have the files of the mgr module C(ceph_orchestrator).
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
+options:
+  enabled:
+    description: Whether C(ceph orch) uses the module. Without a value, that stays as it is.
+    type: bool
+  snapshot:
+    description: The records that the module answers from, by name.
+    type: dict
+    default: {}
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Turn it off
+  ceph_orchestrator.ceph.ceph_orch_backend:
+    enabled: false
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [ceph mgr module disable ceph_orchestrator]
+"""
+
+
+import errno
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.ceph import config_keys
+from ..module_utils.ceph.ceph_client import CephClient, CephError
+from ..module_utils.cluster import cluster, commands
+from ..module_utils.daemon import readiness
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_MODULE, _OPTION = "ceph_orchestrator", "mgr/orchestrator/orchestrator"
+_PREFIX = "ceph-orchestrator/snapshot/"
+_SECONDS = 120.0
+
+
+def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
+    """A record for each host, because the mons limit the size of a value."""
+    for name in sorted(snapshot, key=lambda name: name == "cluster"):
+        config_keys.put(client, f"{_PREFIX}{name}", snapshot[name])
+    kept = {*snapshot, *(f"host/{name}" for name in snapshot.get("cluster", {}).get("hosts", ()))}
+    for key in client.command("config-key dump", key=_PREFIX):
+        if key[len(_PREFIX) :] not in kept:
+            client.command("config-key rm", key=key)
+
+
+def _is_backend(client: CephClient) -> bool:
+    return any(
+        (one["name"], one["value"]) == (_OPTION, _MODULE) for one in client.command("config dump")
+    )
+
+
+def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
+    """The mgrs find the module when they restart, and the option allows only Ceph's own names."""
+    try:
+        client.command("mgr module enable", module=_MODULE, force=True)
+    except CephError:  # until Ceph 16, the flag is a word
+        client.command("mgr module enable", module=_MODULE, force="--force")
+    client.command("config set", who="mgr", name=_OPTION, value=_MODULE, force=True)
+
+    def look() -> readiness.Look:
+        try:
+            with cluster.connect(given) as fresh:
+                fresh.command("orch status", target="mgr")
+        except CephError as error:
+            return readiness.Look([error.message], {})
+        return readiness.Look([], {})
+
+    for why in readiness.wait_until_ready(look, _SECONDS)[0].missing:
+        _disable(client)
+        raise CephError(errno.EIO, f"{_MODULE} does not answer, and is off again: {why}")
+
+
+def _disable(client: CephClient) -> None:
+    if _is_backend(client):
+        client.command("config rm", who="mgr", name=_OPTION)
+    _store(client, {})
+    client.command("mgr module disable", module=_MODULE)
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given, enabled, done = module.params, module.params["enabled"], []
+    with cluster.connect(given) as client:
+        if given["snapshot"]:
+            done.append(f"ceph config-key set {_PREFIX}*")
+            if not module.check_mode:
+                _store(client, given["snapshot"])
+        if enabled is not None and {
+            _MODULE in client.command("mgr dump")["modules"],
+            _is_backend(client),
+        } != {enabled}:
+            done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {_MODULE}")
+            if not module.check_mode:
+                _enable(client, given) if enabled else _disable(client)
+    return commands.result(done)
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "enabled": {"type": "bool"},
+            "snapshot": {"type": "dict", "default": {}},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,122 @@
+"""Does Ceph's part before and after the restart of one daemon."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_restart
+short_description: Wait until a daemon may restart, or is back
+version_added: 0.2.0
+description:
+  - A mon may restart if the others are in quorum, an OSD if its placement groups stay active.
+  - When a mon, mgr or OSD is back, its request of C(orchestrator restart) is removed. That of
+    another daemon is removed at once, because only its host can tell whether it serves.
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
+options:
+  daemon:
+    description: Its name, such as C(osd.3).
+    type: str
+    required: true
+  state:
+    description: V(begun) before the restart, V(finished) after it.
+    type: str
+    choices: [begun, finished]
+    required: true
+  instances:
+    description: What the call before the restart has returned.
+    type: list
+    elements: str
+    default: []
+  osds_need_consent:
+    description: If false, an OSD may always restart.
+    type: bool
+    default: true
+  wait:
+    description: The most seconds to wait.
+    type: float
+    default: 300.0
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Wait until an OSD may stop
+  ceph_orchestrator.ceph.ceph_restart:
+    daemon: osd.3
+    state: begun
+"""
+
+RETURN = r"""
+instances:
+  description: The numbers by which Ceph knows the present process.
+  returned: always
+  type: list
+  elements: str
+  sample: ["42"]
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [ceph config-key rm ceph-orchestrator/intents/restart/osd.3]
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.cluster import cluster, commands, intents, restart_checks
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_IN_MAPS = ("mon.", "mgr.", "osd.")
+
+
+def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
+    if not daemon.startswith(_IN_MAPS):
+        return []
+    with cluster.connect(given) as client:
+        before = restart_checks.instances(client, daemon)
+    if before and (given["osds_need_consent"] or not daemon.startswith("osd.")):
+        restart_checks.wait_until_stoppable(given, daemon)
+    return sorted(before)
+
+
+def _finish(given: Mapping[str, Any], daemon: str) -> None:
+    if daemon.startswith(_IN_MAPS):
+        restart_checks.wait_until_back(given, daemon, given["instances"])
+    with cluster.connect(given) as client:
+        intents.remove(client, f"restart/{daemon}")
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given, daemon = module.params, module.params["daemon"]
+    if given["state"] == "begun":
+        return {
+            **commands.result([]),
+            "instances": [] if module.check_mode else _begin(given, daemon),
+        }
+    if not module.check_mode:
+        _finish(given, daemon)
+    done = [f"ceph config-key rm {intents.PREFIX}restart/{daemon}"]
+    return {**commands.result(done), "instances": []}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "daemon": {"type": "str", "required": True},
+            "state": {"type": "str", "choices": ["begun", "finished"], "required": True},
+            "instances": {"type": "list", "elements": "str", "default": []},
+            "osds_need_consent": {"type": "bool", "default": True},
+            "wait": {"type": "float", "default": 300.0},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,9 @@
+---
+# The add-ons of this host, with the options of the module ceph_addon.
+addons_wanted: []
+
+# The names of add-ons to remove.
+addons_removed: []
+
+# The name of the host's release of Ceph, for its repository.
+addons_release: ""

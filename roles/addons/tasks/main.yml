@@ -1,0 +1,11 @@
+---
+- name: Set up or remove add-ons
+  ceph_orchestrator.ceph.ceph_addon:
+    addons: "{{ addons_wanted }}"
+    removed: "{{ addons_removed }}"
+    secrets: "{{ addons_wanted | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    descriptions: "{{ ceph_descriptions | default(omit) }}"
+    install: "{{ ceph_packages | default('') != 'unmanaged' }}"
+    repository: "{{ ceph_package_repository | default(omit) }}"
+    release: "{{ addons_release }}"
+    firewall: "{{ ceph_firewall | default('') == 'managed' }}"

@@ -1,0 +1,3 @@
+---
+# Whether it is on.
+orch_backend_enabled: true

@@ -1,0 +1,6 @@
+---
+# The name of the daemon, such as osd.3.
+restart_daemon: ""
+
+# Whether an OSD waits until its placement groups can do without it.
+restart_asks: true

@@ -1,0 +1,21 @@
+---
+argument_specs:
+  main:
+    short_description: Restart one daemon safely
+    description:
+      - Restarts a daemon of this host when Ceph can do without it, and waits until it is back.
+    options:
+      ceph_fsid:
+        description: The fsid of the cluster. Another cluster is refused.
+        type: str
+      ceph_admin_host:
+        description: The inventory host that runs Ceph's commands. By default it is that of the first mon.
+        type: str
+      restart_daemon:
+        description: The name of the daemon, such as osd.3.
+        type: str
+        default: ""
+      restart_asks:
+        description: Whether an OSD waits until its placement groups can do without it.
+        type: bool
+        default: true
