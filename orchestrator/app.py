@@ -6,7 +6,7 @@ The module `operator` builds the components for Kubernetes.
 import signal
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator import planning, reconcile, signals, status
+from orchestrator.addons import orch_backend
 from orchestrator.ansible.arguments import variables
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
@@ -26,13 +27,15 @@ from orchestrator.model.daemons.placements import HostVerdict
 from orchestrator.model.disks import device_report
 from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.facts import Facts
+from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import Manifest
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan, Step
+from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.recovery import whose
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
 from orchestrator.stores import files, optional_writes
@@ -85,7 +88,29 @@ class Workstation:
             self.world.owner = replace(owner, seconds=lock_seconds)
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
-            return self.recorder.end(converge(self.cluster.key, self.world, patience))
+            result = self.recorder.end(converge(self.cluster.key, self.world, patience))
+            return self._tell_orch_backend(result)
+
+    def _tell_orch_backend(self, result: reconcile.Result) -> reconcile.Result:
+        facts, plan = result.facts, result.plan
+        if (
+            not (facts and plan.admin_host and orch_backend.is_on(facts))
+            or self.interruption.number
+        ):
+            return result
+        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        devices = device_report.drop_redundant_volumes(
+            planning.survey(self.cluster.spec, facts)[0].devices
+        )
+        records = orch_backend.snapshot(
+            objects, whose.members(facts), devices, timestamp(self.world.now())
+        )
+        outcome = self._run_on_admin_host(plan, "snapshot.yml", snapshot_records=records)
+        notes = (
+            Reason(code="OrchOutdated", message=f"`ceph orch` was not told of this run: {why}")
+            for why in outcome.failures
+        )
+        return replace(result, plan=replace(plan, notices=(*plan.notices, *notes)))
 
     def _tolerate_write_errors(self) -> None:
         """Let the run continue if the state files on the workstation cannot be written.
@@ -125,6 +150,21 @@ class Workstation:
         found = variables.for_step(step, facts, step.fsid or Fsid(""))
         with self.interruption.noticed():
             return self._apply_unlocked(found, check=check)
+
+    def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
+        """Like `request`, for requests whose names say all."""
+        self.world.cache.facts.clear()
+        new: dict[str, object] = {name: {} for name in stored}
+        with self.interruption.noticed():
+            return self._run_on_admin_host(
+                plan, "request.yml", requests_stored=new, requests_removed=list(removed)
+            )
+
+    def _run_on_admin_host(self, plan: Plan, playbook: str, **given: object) -> Outcome:
+        host = plan.admin_host or HostName("")
+        extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **given}
+        found = variables.Variables(playbook=playbook, targets=(), hosts={host: {}}, extra=extra)
+        return self._apply_unlocked(found, check=False)
 
     def _apply_unlocked(self, found: variables.Variables, *, check: bool) -> Outcome:
         return self.world.ansible.apply(found, check=check)
@@ -185,7 +225,7 @@ class Workstation:
                 return Credentials(access=Access(problem=problem)), seen
             objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
-            if access.problem:
+            if access.problem or not access.user:
                 return Credentials(access=access), seen
             seen, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
         found = Credentials(

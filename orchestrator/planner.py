@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from types import MappingProxyType
 
 from orchestrator import planning
+from orchestrator.addons import planning as addons
 from orchestrator.kinds import leaving, upgrading
 from orchestrator.kinds import planning as resources
 from orchestrator.model import consent
@@ -17,7 +18,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import PackageStep, Plan
-from orchestrator.planning import skipped_steps
+from orchestrator.planning import requested_restarts, skipped_steps
 from orchestrator.planning.adoption import release
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
 from orchestrator.planning.retirement import in_service
@@ -37,6 +38,11 @@ class Release:
     """Undo the cluster's adoption, for `orchestrator release`."""
 
 
+@dataclass(frozen=True, slots=True)
+class Restarts:
+    """Do only the requested restarts. Edits of the manifest wait for `orchestrator run`."""
+
+
 @dataclass(slots=True, kw_only=True)
 class Memory:
     """What a run knows, and neither the manifests nor the hosts can tell.
@@ -47,7 +53,7 @@ class Memory:
     - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
     """
 
-    errand: ObjectDeletion | Release | None = None
+    errand: ObjectDeletion | Release | Restarts | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
@@ -55,6 +61,7 @@ class Memory:
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages first, then the cluster, then its resources."""
+    objects = addons.with_options(objects, facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
     if cluster.deleting and facts.identity is None:
@@ -96,5 +103,11 @@ def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: 
     facts = in_service.hide_out_of_service(facts)
     if isinstance(memory.errand, ObjectDeletion):
         return leaving.plan_deletion(memory.errand.objects, objects, facts, cluster_plan)
+    if isinstance(memory.errand, Restarts):
+        blocked = () if facts.cluster and cluster_plan.admin_host else cluster_plan.blocked
+        bare = replace(cluster_plan, steps=(), later=(), notices=(), asks=False, blocked=blocked)
+        return requested_restarts.add_to_plan(objects.cluster.spec, bare, facts)
     whole = resources.plan(objects, facts, cluster_plan)
+    whole = addons.add_to_plan(whole, objects, facts)
+    whole = requested_restarts.add_to_plan(objects.cluster.spec, whole, facts)
     return leaving.add_not_in_manifest_notices(whole, objects, facts)

@@ -32,6 +32,7 @@ from orchestrator.model.mons import mon_outages
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import (
     AbsentStep,
+    AddonStep,
     AdoptionStep,
     ClaimStep,
     CleanupStep,
@@ -46,6 +47,7 @@ from orchestrator.model.plan import (
     PackageStep,
     Plan,
     Reason,
+    RestartStep,
     RetirementStep,
     Step,
     WipeStep,
@@ -79,6 +81,8 @@ MESSAGES: Mapping[type[Step], str] = {
     MonStep: "Configuring Ceph Mons",
     ConfigStep: "Configuring the Ceph cluster",
     MgrStep: "Configuring Ceph Mgr(s)",
+    RestartStep: "Restarting Ceph daemons",
+    AddonStep: "Configuring the programs beside Ceph",
     KeyStep: "Rotating cephx keys",
     OsdStep: "Configuring Ceph OSDs",
     CreationStep: "Configuring the Ceph cluster",

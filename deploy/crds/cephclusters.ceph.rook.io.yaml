@@ -4381,6 +4381,21 @@ spec:
                 overview:
                   type: object
                   properties:
+                    certificates:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          expires:
+                            type: string
+                            nullable: true
+                            description: When it ends.
+                          secret:
+                            type: string
+                            nullable: true
+                            description: The name of its Secret.
+                      nullable: true
+                      description: The certificates of gateways and of the dashboard.
                     daemons:
                       type: array
                       items:

@@ -121,7 +121,12 @@ model.crd.status.Mon:
   lastChecked: When the quorum was last checked.
   outOfQuorum: Each mon that is out of quorum, and since when.
 
+model.crd.status.Certificate:
+  expires: When it ends.
+  secret: The name of its Secret.
+
 model.crd.status.Overview:
+  certificates: The certificates of gateways and of the dashboard.
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.
   lastBackup: When `orchestrator backup` last saved the cluster.
   requests: The open requests to take OSDs or hosts out of service.

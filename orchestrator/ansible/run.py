@@ -179,6 +179,7 @@ class Runner:
                 **ansible_environment.LISTING,
                 "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
             },
+            stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
             check=False,

@@ -16,6 +16,7 @@ _FOR_CEPH = ("keyring", "mon.keyring", "monmap", "crushmap")
 _OPTIONS, _PASSPHRASES = "config/", "dm-crypt/osd/"
 _EVER_CHANGING = (
     "ceph-orchestrator/intents/backup/",
+    "ceph-orchestrator/snapshot/",
     "device/",
     "mgr/crash/",
     "mgr/dashboard/jwt_token_block_list",

@@ -6,6 +6,7 @@ from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
+from orchestrator.model import certificates
 from orchestrator.model.applications.replication import Health
 from orchestrator.model.names import ClusterKey
 
@@ -64,6 +65,9 @@ class Metrics:
             "0 OK, 1 Syncing, 2 Unknown, 3 Stuck",
             REPLICATED,
         )
+        self.expiry = gauge(
+            certificates.METRIC, "When the certificate of a Secret ends", (*CLUSTER, "secret")
+        )
         self.last_copy = gauge(
             "ceph_orchestrator_replication_last_copy_timestamp_seconds",
             "The copy has all that was written before this time",
@@ -89,7 +93,19 @@ class Metrics:
             if stamp := entry.get("lastCopy"):
                 self.last_copy.labels(*labels).set(datetime.fromisoformat(stamp).timestamp())
 
+    def certified(self, key: ClusterKey, entries: Iterable[Mapping[str, str]]) -> None:
+        self.expiry.remove_by_labels({"namespace": key.namespace, "name": key.name})
+        for entry in entries:
+            end = datetime.fromisoformat(entry["expires"]).timestamp()
+            self.expiry.labels(key.namespace, key.name, entry["secret"]).set(end)
+
     def forget(self, key: ClusterKey) -> None:
         """Remove the gauges of a deleted cluster. Its counters stay."""
-        for gauge in (self.health, self.ready, self.replication_health, self.last_copy):
+        for gauge in (
+            self.health,
+            self.ready,
+            self.expiry,
+            self.replication_health,
+            self.last_copy,
+        ):
             gauge.remove_by_labels({"namespace": key.namespace, "name": key.name})

@@ -129,6 +129,7 @@ class Monitor:
         )
         written = self.managed.statuses.get(key)
         self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
+        self.metrics.certified(key, written.get("overview", {}).get("certificates", ()))
         self.metrics.replicated(key, written.get("replication") or ())
 
     def _has_missing_mons(self, cluster: Cluster | None) -> bool:

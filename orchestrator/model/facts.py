@@ -158,6 +158,7 @@ class Daemon(Supervised):
       daemon
     - `drifted`: our configuration files that are missing or were changed
     - `running_seconds`: how long the process has run; -1 if unknown
+    - `uptime`, `memory_bytes`: of its process on a host. They are shown, and decide nothing.
     - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
     - `lost_secrets`: the Secrets that should hold its keyrings, and do not
     - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
@@ -218,6 +219,8 @@ class Daemon(Supervised):
     store: Store = Store.USUAL
     not_serving: str = ""
     stuck: bool = False
+    uptime: float = field(default=-1.0, compare=False)
+    memory_bytes: int = field(default=0, compare=False)
 
     @property
     def name(self) -> DaemonName:
@@ -324,6 +327,32 @@ class Service(Supervised):
     drifted: tuple[str, ...] = ()
     notes: Mapping[str, str] = field(default_factory=dict)
     stays: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FoundAddon(Supervised):
+    """A program that we run beside Ceph, such as haproxy. Its fields mean the same as in `Daemon`.
+
+    `peers` has the addresses of the hosts that its files name, by host.
+    """
+
+    name: str
+    active: str = ""
+    enabled: bool = False
+    record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
+    drifted: tuple[str, ...] = ()
+    peers: Mapping[str, str] = field(default_factory=dict)
+    ports: tuple[int, ...] = ()
+    not_serving: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Certificate:
+    """That of a Secret. `problem` says why no server can use it."""
+
+    expires: str = ""
+    problem: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -483,6 +512,10 @@ class Host:
     taints: tuple[Taint, ...] = ()
     mgr_modules: tuple[str, ...] = ()
     mon_services: bool = False
+    smartctl: bool = False
+    addons: tuple[FoundAddon, ...] = ()
+    interfaces: Mapping[str, str] = field(default_factory=dict)
+    certificates: Mapping[str, Certificate] = field(default_factory=dict)
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @property
@@ -745,6 +778,7 @@ class Dashboard:
     """
 
     certificate: bool = False
+    certificate_digest: str = ""
     users: tuple[str, ...] = ()
     password: str = ""
 

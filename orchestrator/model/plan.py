@@ -258,6 +258,8 @@ class DashboardSetup:
 
     certificate: bool
     password: SecretKey | None = None
+    chain: SecretKey | None = None
+    private_key: SecretKey | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -543,6 +545,16 @@ class ObjectStep(Base):
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClaimStep(ObjectStep):
     """Changes the PersistentVolumeClaims of OSDs and mons, with the role `volume_claims`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RestartStep(ObjectStep):
+    """Restarts one daemon, because somebody has asked for that."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddonStep(ObjectStep):
+    """Sets up or removes programs beside Ceph, such as haproxy."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

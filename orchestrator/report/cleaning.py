@@ -26,7 +26,8 @@ def clean(value: object) -> object:
     """
     if not isinstance(value, str) or isinstance(value, Markup):
         return value
-    return "".join(_escape_if_invisible(character) for character in _load_redact_function()(value))
+    text = _load_redact_function()(value)
+    return text if text.isprintable() else "".join(map(_escape_if_invisible, text))
 
 
 def _escape_if_invisible(character: str) -> str:

@@ -19,6 +19,7 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
+    AddonStep,
     AdoptionStep,
     ClaimStep,
     CleanupStep,
@@ -33,6 +34,7 @@ from orchestrator.model.plan import (
     PackageStep,
     PlacedMon,
     PlainStep,
+    RestartStep,
     RetirementStep,
     Step,
     WantedService,
@@ -148,6 +150,8 @@ PLAYBOOKS: Mapping[type[Step], str] = {
     MonStep: "mon.yml",
     ConfigStep: "config.yml",
     MgrStep: "mgr.yml",
+    RestartStep: "objects.yml",
+    AddonStep: "objects.yml",
     KeyStep: "keys.yml",
     OsdStep: "osd.yml",
     CreationStep: "site.yml",
@@ -196,6 +200,8 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
     Return {} for other steps, in Kubernetes, or if the leader's host is unreachable.
     """
     if not (isinstance(step, ObjectStep) or (isinstance(step, OsdStep) and step.only_restarts)):
+        return {}
+    if isinstance(step, RestartStep) and step.changes[0].subject.noun is DaemonType.MON:
         return {}
     leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
     return {

@@ -9,6 +9,7 @@ import binascii
 import hashlib
 from collections.abc import Callable, Iterable
 
+from orchestrator.model import certificates
 from orchestrator.model.formats.raw import Raw
 
 DASHBOARD = "rook-ceph-dashboard-password"
@@ -21,7 +22,8 @@ def names(spec: Raw) -> tuple[str, ...]:
     sections = (spec.get("cephConfigFromSecret") or {}).values()
     found = [str(one["name"]) for options in sections for one in options.values()]
     dashboard = [DASHBOARD] if (spec.get("dashboard") or {}).get("enabled") else []
-    return tuple(dict.fromkeys((*found, *dashboard)))
+    secure = [certificates.DASHBOARD] if dashboard and spec["dashboard"].get("ssl") else []
+    return tuple(dict.fromkeys((*found, *dashboard, *secure)))
 
 
 def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:

@@ -42,6 +42,7 @@ def build_outcome(
                 **host,
                 **disk_fields(notes.get(HostName(name), NO_NOTE).report),
                 "secrets": answer["digests"],
+                "certificates": answer.get("certificates", {}),
             },
             "cluster": answer["cluster"] if name == up[0].member.name else None,
         }

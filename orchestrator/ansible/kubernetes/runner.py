@@ -25,6 +25,7 @@ from orchestrator.ansible.kubernetes import (
     reports,
 )
 from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.certificates import certificates
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
@@ -412,7 +413,7 @@ class ClusterRunner:
     ) -> Raw:
         """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
-        digests = manifest_secrets.digests(self._secrets())
+        digests = manifest_secrets.digests(secrets := self._secrets())
         image = self._images.found() if self._alone() else self._images.presumed()
         pod = self._pod_for_ceph()
         place = {"pod": pod, "container": inventory.CONTAINER}
@@ -437,7 +438,7 @@ class ClusterRunner:
             },
             canceled or self._canceled,
         )
-        return {**answer, "digests": digests}
+        return {**answer, "digests": digests, "certificates": certificates(secrets)}
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
@@ -552,4 +553,4 @@ def _is_request(variables: Variables) -> bool:
     """Return whether a run only gives orders to Ceph, and so needs no API server."""
     work = ("retirement_units", "retirement_deployments")
     has_work = any(host.get(name) for host in variables.hosts.values() for name in work)
-    return variables.playbook == "retirement.yml" and not has_work
+    return variables.playbook in {"retirement.yml", "request.yml"} and not has_work

@@ -1,6 +1,6 @@
 """The entry for CephNFS in the table of kinds."""
 
-from orchestrator.kinds.nfs import effects, planning, removal, rules
+from orchestrator.kinds.nfs import access, effects, planning, removal, rules
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.nfs.status import NfsStatus
 from orchestrator.model.daemons import key_generations
@@ -9,6 +9,7 @@ from orchestrator.model.manifest.kind import Kind
 NFS = Kind(
     name="CephNFS",
     plural_ending="es",
+    access=access.describe,
     short_names=("nfs",),
     about="Servers (NFS-Ganesha) through which clients use filesystems with the protocol NFS 4, "
     "and the directories that they export.",

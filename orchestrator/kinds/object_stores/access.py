@@ -52,7 +52,7 @@ def _endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
     store, spec = child.key.name, child.spec
     if spec.gateway.external_rgw_endpoints:
         return secrets.endpoint(child)
-    if told := addresses.advertised(spec):
+    if told := addresses.advertised(spec) or addresses.virtual(child, facts):
         return told
     for found in found_gateways.find_gateways(facts):
         if found.zone == store and found.daemon.running:

@@ -2,13 +2,24 @@
 
 from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
-from orchestrator.model.facts import Host
+from orchestrator.model import addon_requests
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.objects import Child
 
 
 def advertised(spec: ObjectStoreSpec) -> str:
     """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
     told = spec.hosting and spec.hosting.advertise_endpoint
     return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}" if told else ""
+
+
+def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:
+    """Return the URL of the store's virtual address, if a host has that address."""
+    address, port = (
+        addon_requests.address(store.annotations),
+        addon_requests.ports(store.annotations)[0],
+    )
+    return url("http", address, port) if addon_requests.is_held(address, facts) else ""
 
 
 def of_gateway(host: Host, spec: ObjectStoreSpec) -> str:

@@ -76,7 +76,7 @@ class ComparedStore:
         if self.stored.blocked and self.gateways.present and whole:  # its clients need no change
             self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
         self._withheld = self._withhold_later_fields()
-        self._secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
+        self.secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
 
     def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
         facts, cluster = self._facts, self._wanted.cluster.spec
@@ -133,7 +133,9 @@ class ComparedStore:
             yield Reason(code="ObjectStoreImpossible", message=text)
         if self._has_own_zone:
             yield from self._own_zone_obstacles()
-        yield from self._secrets.missing()
+        yield from self.secrets.missing()
+        if self.gateways.plan.work:  # else an expired certificate would also hold up new users
+            yield from self.secrets.certificate_refusals()
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.shortfall()
 
@@ -162,7 +164,7 @@ class ComparedStore:
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
         elif self._has_own_zone and (reason := self._layout.difference()):
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
-        elif names := self._secrets.differences(self.gateways.all_ids):
+        elif names := self.secrets.differences(self.gateways.all_ids):
             reason = f"options from Secrets: {', '.join(names)}"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
 
@@ -212,7 +214,7 @@ class ComparedStore:
 
     @property
     def secret_settings(self) -> dict[str, dict[str, Any]]:
-        return self._secrets.settings(self.gateways.all_ids)
+        return self.secrets.settings(self.gateways.all_ids)
 
     @property
     def entry(self) -> dict[str, Any]:
@@ -220,7 +222,7 @@ class ComparedStore:
         entry: dict[str, Any] = {"name": self.name}
         if isinstance(self.gateways, PodGateways):
             entry["gateway_options"] = self.gateways.own_options
-        if self._secrets.differences(self.gateways.all_ids):
+        if self.secrets.differences(self.gateways.all_ids):
             entry["hidden_options"] = list(self.secret_settings)
         if self.site:
             return entry | self.site.as_input

@@ -8,10 +8,12 @@ from typing import Any
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.object_stores import external, options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
+from orchestrator.model import certificates
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.objects import Child
-from orchestrator.model.plan import Reason
+from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 from orchestrator.planning.options.records import config_hash
 
@@ -24,7 +26,8 @@ def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
     if store.spec.gateway.external_rgw_endpoints:
         return external.secret_names(store)
     sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
-    return tuple(sorted({source.name for source in sources.values()}))
+    own = options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
+    return tuple(sorted({own, *(source.name for source in sources.values())} - {""}))
 
 
 def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
@@ -97,9 +100,52 @@ class GatewaySecrets:
         The hash is too short to tell a password from wrong guesses.
         """
         values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
+        if self._first_certificate and self._first_certificate != self._mounted_certificate:
+            values["certificate"] = self._mounted_certificate
         if self.spec.auth.keystone:
             values |= options.keystone_options(self.spec)
         return {"GIVEN_SECRETS": config_hash(values=values)[:6]} if values else {}
+
+    @property
+    def _certificate_name(self) -> str:
+        is_used = self.facts.platform.has_secrets or options.has_https_on_hosts(self.spec)
+        name = options.certificate_secret_name(self.spec)
+        return name if is_used and self.spec.gateway.secure_port else ""
+
+    @property
+    def _mounted_certificate(self) -> str:
+        """The digest of the certificate that the kubelet gives to new pods, or ""."""
+        source = certificates.parts(self._certificate_name, self.facts)[0]
+        keys = known.secrets(self.facts).get(source.name, {})
+        return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
+
+    @property
+    def _first_certificate(self) -> str:
+        intents = (self.facts.cluster.intents if self.facts.cluster else None) or {}
+        return self._certificate_name and text_at(intents, f"certificate/{self.store}", "digest")
+
+    def plan_first_certificate(self) -> ObjectPlan:
+        """Only a later one changes the pods. So those of Rook or of 0.1 need no restart."""
+        if self._first_certificate or not self._mounted_certificate:
+            return ObjectPlan()
+        subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
+        why = "it is noted, so that a renewed one restarts the gateways"
+        stored = {f"certificate/{self.store}": {"digest": self._mounted_certificate}}
+        return ObjectPlan(
+            changes=(Change(action=Action.SET, subject=subject, reason=why),),
+            roles={"intents": {"intents_stored": [stored]}},
+        )
+
+    def certificate_refusals(self) -> Iterator[Reason]:
+        """Say why no gateway may start with the certificate."""
+        name, cluster = self._certificate_name, self.facts.cluster
+        yield from certificates.refusals(name, f"object store {self.store}", self.facts)
+        if self._first_certificate and not self._mounted_certificate:
+            text = f"object store {self.store} needs the Secret {name}, for its certificate"
+            yield Reason(code="SecretMissing", message=text, transient=True)
+        if self._mounted_certificate and cluster and cluster.intents is None:
+            text = f"Ceph did not tell which certificate object store {self.store} has"
+            yield Reason(code="CephUnanswered", message=text, transient=True)
 
     def missing(self) -> Iterator[Reason]:
         platform = self.facts.platform

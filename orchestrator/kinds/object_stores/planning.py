@@ -47,14 +47,25 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             reason
             for store in found
             for reason in about(
-                store.key, store.refused_pools, store.blocked, store.gateways.plan.blocked
+                store.key,
+                store.refused_pools,
+                store.blocked,
+                store.gateways.plan.blocked,
+                store.secrets.certificate_refusals(),
             )
         ),
         notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
     local = {store.key for store in found}
     others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
-    return joined([own, *(external.plan(store, facts).about(store.key) for store in others)])
+    noted = (
+        one.secrets.plan_first_certificate().about(one.key)
+        for one in found
+        if not one.blocked and not any(one.secrets.certificate_refusals())
+    )
+    return joined(
+        [own, *noted, *(external.plan(store, facts).about(store.key) for store in others)]
+    )
 
 
 def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:

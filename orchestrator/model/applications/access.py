@@ -78,7 +78,7 @@ def check_user_exists(access: Access, cluster: Cluster) -> Access:
     If the user is missing, return an `Access` with only an error message. The message tells
     the admin to create the user with `orchestrator run`.
     """
-    if access.realm_secret:
+    if access.realm_secret or not access.user:
         return access
     if access.problem or access.store or access.user in {one.entity for one in cluster.auth}:
         return access

@@ -156,7 +156,13 @@ class Request(Section):
     osd: int = 0
 
 
+class Certificate(Section):
+    expires: str = ""
+    secret: str = ""
+
+
 class Overview(Section):
+    certificates: tuple[Certificate, ...] = ()
     daemons: tuple[DaemonCount, ...] = ()
     last_backup: str = ""
     requests: tuple[Request, ...] = ()

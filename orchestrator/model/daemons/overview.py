@@ -6,6 +6,7 @@ What Ceph does not tell now keeps its last value. Each count has the time at whi
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
+from orchestrator.model import certificates
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -20,7 +21,7 @@ Status = Mapping[str, Any]
 Roll = dict[str, bool]
 """The ids of the daemons of one type, and whether each serves."""
 
-_SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
+SETS: Mapping[DaemonType, tuple[str, Callable[[Any], int]]] = {
     DaemonType.MDS: ("CephFilesystem", lambda spec: spec.metadata_server.daemons),
     DaemonType.RGW: (
         "CephObjectStore",
@@ -51,7 +52,7 @@ def serving(facts: Facts) -> dict[DaemonType, Roll]:
         return {}
     return in_maps(facts.cluster) | {
         kind: {daemon.id: host.reachable and daemon.serves for host, daemon in facts.daemons(kind)}
-        for kind in _SETS
+        for kind in SETS
     }
 
 
@@ -70,7 +71,7 @@ def wanted_by_cluster(
 def wanted_by_resources(objects: Objects) -> dict[DaemonType, int]:
     return {
         kind: sum(count(child.spec) for child in objects.of(name))
-        for kind, (name, count) in _SETS.items()
+        for kind, (name, count) in SETS.items()
     }
 
 
@@ -100,6 +101,12 @@ def with_counts(
                 counts[kind]["running"] = sum(seen.values())
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
+    if FIELD in status and facts.cluster:
+        rest = {name: value for name, value in status[FIELD].items() if name != "certificates"}
+        ends = [
+            {"secret": name, "expires": end} for name, end in certificates.expiries(facts).items()
+        ]
+        status = {**status, FIELD: rest | ({"certificates": ends} if ends else {})}
     return _merged(status, counts)
 
 
@@ -110,8 +117,10 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
 
 
 def numbers(status: Status) -> list[Status]:
-    """Return the counts without their times."""
-    return [{**row, "lastChecked": ""} for row in status.get(FIELD, {}).get("daemons", ())]
+    """Return the counts without their times, and the certificates."""
+    seen = status.get(FIELD, {})
+    rows = (*seen.get("daemons", ()), *seen.get("certificates", ()))
+    return [{**row, "lastChecked": ""} for row in rows]
 
 
 def _count(roll: Roll, stamp: str) -> dict[str, Any]:

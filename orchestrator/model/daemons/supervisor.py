@@ -45,6 +45,10 @@ def unit_name(kind: DaemonType, daemon_id: str) -> str:
     return kind.about.names.unit(daemon_id).removesuffix(".service")
 
 
+def addon_unit(name: str) -> str:
+    return f"ceph-orchestrator-{name}.service"
+
+
 def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
         return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"

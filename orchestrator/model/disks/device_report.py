@@ -5,11 +5,13 @@ tens of thousands of devices. So the most important devices are listed, and the 
 counted.
 """
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.disks.smart import Smart
+from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 
 MOST = 500
@@ -29,6 +31,7 @@ class Listing:
     devices: tuple[Decision, ...]
     aside: tuple[Reason, ...] = ()
     unmatched: tuple[Reason, ...] = ()
+    smart: Mapping[tuple[HostName, str], Smart] = field(default_factory=dict)
 
 
 def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...]:

@@ -23,3 +23,10 @@ def format_bytes(count: float) -> str:
             return f"{count:.0f} {unit}" if unit == UNITS[0] else f"{count:.1f} {unit}"
         count /= 1024
     return f"{count:.1f} {UNITS[-1]}"
+
+
+def format_age(seconds: float) -> str:
+    """Use the largest unit of which there are two, such as `90s`, `5m` or `3d`."""
+    units = (("d", 86400), ("h", 3600), ("m", 60))
+    unit, size = next((pair for pair in units if seconds >= 2 * pair[1]), ("s", 1))
+    return f"{int(seconds // size)}{unit}"

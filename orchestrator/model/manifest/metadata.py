@@ -5,7 +5,7 @@ from typing import Annotated
 
 from pydantic import ConfigDict, Field
 
-from orchestrator.model import adoption, consent
+from orchestrator.model import addon_requests, adoption, consent
 from orchestrator.model.daemons import upgrade
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
@@ -55,9 +55,17 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     """Check the values of the annotations `pause-upgrade` and `new-cluster-despite`."""
     path = ("metadata", "annotations", consent.DESPITE)
     remedy = "write its fsid; the message that refuses the new cluster shows it"
-    return _check_pause(metadata) + tuple(
-        Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
-        for word in consent.invalid_fsids(metadata.annotations)
+    of_addons = tuple(
+        Finding(("metadata", "annotations", name), message, advice, metadata.annotations[name])
+        for name, message, advice in addon_requests.mistakes(metadata.annotations)
+    )
+    return (
+        _check_pause(metadata)
+        + of_addons
+        + tuple(
+            Finding(path, "must be the fsid of another Ceph cluster", remedy, word)
+            for word in consent.invalid_fsids(metadata.annotations)
+        )
     )
 
 

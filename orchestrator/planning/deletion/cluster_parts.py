@@ -95,13 +95,16 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
     daemons = tuple(one for one in host.daemons if _is_ours(host, one, fsid))
     old_data = tuple(one for one in host.put_aside if one.fsid == fsid)
     member = host.conf.fsid == fsid or bool(daemons or disks or old_data)
+    services = (one.name for one in host.services if one.record)
     return ClusterParts(
         host=host,
         daemons=daemons,
         disks=disks,
         devices=tuple(raw),
         volumes=tuple(volumes),
-        services=tuple(one.name for one in host.services if one.record and _is_host_of(host, fsid)),
+        services=(*services, *(["addons"] if host.addons else []))
+        if _is_host_of(host, fsid)
+        else (),
         conf=host.conf.fsid == fsid and host.conf.ours != "nothing",
         keys=host.admin_keyring and _is_host_of(host, fsid),
         old_data=old_data,

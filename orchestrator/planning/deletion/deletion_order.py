@@ -195,6 +195,9 @@ def _cleanup_changes(parts: ClusterParts, destroy: Sanitizing | None) -> Iterato
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=how)
         for subject in _destroyed_files(parts):
             yield Change(action=Action.DESTROY, subject=subject, host=name, reason=CONFIRMED)
+    for addon in parts.host.addons if parts.services else ():
+        subject = Subject(Noun.SERVICE, addon.name)
+        yield Change(action=Action.REMOVE, subject=subject, host=name, reason=DELETED)
     for service in parts.host.services:
         if service.name in parts.services:
             why = f"{DELETED}{host_services.kept_items_note(service)}"

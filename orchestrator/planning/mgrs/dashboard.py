@@ -6,7 +6,9 @@ certificate is never replaced.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
+from orchestrator.model import certificates
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
@@ -42,6 +44,9 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     setup = DashboardSetup(
         certificate=context.spec.dashboard.ssl, password=PASSWORD if given else None
     )
+    if _given_certificate(context):
+        chain, key = certificates.parts(certificates.DASHBOARD, context.facts)
+        setup = replace(setup, chain=chain, private_key=key)
     return setup, changes
 
 
@@ -61,10 +66,26 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
 def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     cluster = context.facts.cluster
     files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
-    if context.spec.dashboard.ssl and not current.certificate and not files:
+    subject = Subject(Noun.PART, "dashboard certificate")
+    if given := _given_certificate(context):
+        if given != current.certificate_digest:
+            reason = f"that of {certificates.DASHBOARD}; mgrs with another one restart in turns"
+            yield Change(action=Action.SET, subject=subject, reason=reason)
+    elif context.spec.dashboard.ssl and not current.certificate and not files:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
-        subject = Subject(Noun.PART, "dashboard certificate")
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
+
+
+def _given_certificate(context: Context) -> str:
+    """Return its digest, if the dashboard is to use it."""
+    chain = certificates.parts(certificates.DASHBOARD, context.facts)[0]
+    is_usable = context.spec.dashboard.ssl and not any(certificate_refusals(context))
+    return secrets.digest(context, chain) if is_usable else ""
+
+
+def certificate_refusals(context: Context) -> Iterator[Reason]:
+    if context.spec.dashboard.enabled and context.spec.dashboard.ssl:
+        yield from certificates.refusals(certificates.DASHBOARD, "the dashboard", context.facts)
 
 
 def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]:

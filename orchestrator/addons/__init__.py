@@ -1,0 +1,1 @@
+"""Plans the programs that hosts run beside Ceph. Kubernetes has its own for these jobs."""

@@ -1,0 +1,222 @@
+"""Exporters on all hosts, and Prometheus with Alertmanager on some."""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+import yaml
+
+from orchestrator.addons import wanted
+from orchestrator.addons.wanted import Addon, Group
+from orchestrator.kinds.object_stores import addresses
+from orchestrator.model import addon_requests, certificates
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Reason, SecretKey
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning.options import module_options
+from orchestrator.planning.upgrades import releases
+
+EXPORTER, PROMETHEUS, ALERTMANAGER = "node-exporter", "prometheus", "alertmanager"
+PORTS = {EXPORTER: 9100, PROMETHEUS: 9095, ALERTMANAGER: 9093}
+ROUTES = SecretKey(name="ceph-alertmanager", key="alertmanager.yaml")
+_GOSSIP_PORT = 9094
+_WITHOUT_COUNTERS = 18
+"""From this release on, the mgr leaves the counters of daemons to ceph-exporter."""
+_EXPIRY_RULE = {
+    "alert": "CephCertificateExpires",
+    "expr": f"min by (cluster, secret) ({certificates.METRIC}) - time() < 14 * 86400",
+    "labels": {"severity": "warning"},
+    "annotations": {"summary": "The certificate of {{ $labels.secret }} ends within 14 days"},
+}
+
+
+def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
+    if addon_requests.has_host_metrics(cluster.annotations):
+        hosts = (host for host in _members(cluster, facts) if not _has_own_exporter(host))
+        yield Group(names=(EXPORTER,), addons=[_exporter(host, facts) for host in hosts])
+    if refused := tuple(_refusals(cluster, facts)):
+        yield Group(names=(PROMETHEUS, ALERTMANAGER), refused=refused)
+        return
+    chosen = _chosen(cluster, facts)
+    peers = _addresses(chosen, ALERTMANAGER, facts)
+    yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in chosen])
+    yield Group(
+        names=(PROMETHEUS,), addons=[_prometheus(host, peers, cluster, facts) for host in chosen]
+    )
+
+
+def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]:
+    versions = (releases.parse_version(mon.version) for _, mon in facts.daemons(DaemonType.MON))
+    if (
+        addon_requests.has_host_metrics(cluster.annotations)
+        and min(filter(None, versions), default=(0,))[0] >= _WITHOUT_COUNTERS
+    ):
+        yield "mgr/prometheus/exclude_perf_counters", "false"
+    if cluster.spec.dashboard.enabled and url(PROMETHEUS, cluster, facts):
+        yield "mgr/dashboard/ALERTMANAGER_API_HOST", url(ALERTMANAGER, cluster, facts)
+        if not cluster.spec.dashboard.prometheus_endpoint:
+            yield "mgr/dashboard/PROMETHEUS_API_HOST", url(PROMETHEUS, cluster, facts)
+
+
+def url(name: str, cluster: CephCluster, facts: Facts) -> str:
+    """Return that of the first host which answers, or ""."""
+    hosts = sorted(_chosen(cluster, facts), key=lambda host: not host.reachable)
+    return addresses.url("http", addresses.of_host(hosts[0]), PORTS[name]) if hosts else ""
+
+
+def targets(cluster: CephCluster, facts: Facts) -> list[dict[str, Any]]:
+    """Return a file for Prometheus' `file_sd_configs`. Ceph's rules expect these labels."""
+    hosts, labels = (
+        _scraped(cluster, facts),
+        {"cluster": str(facts.cluster.fsid if facts.cluster else "")},
+    )
+    port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
+    # Which mgrs a silent host has is unknown, and one may be active when it is back.
+    mgrs = [
+        wanted.endpoint(address, port)
+        for name, address in hosts.items()
+        for host in [facts.hosts[HostName(name)]]
+        if port and (host.daemons_of(DaemonType.MGR) or not host.reachable)
+    ]
+    nodes = (
+        {
+            "targets": [wanted.endpoint(address, PORTS[EXPORTER])],
+            "labels": {**labels, "job": "node", "instance": name},
+        }
+        for name, address in hosts.items()
+        if addon_requests.has_host_metrics(cluster.annotations)
+    )
+    return [{"targets": mgrs, "labels": {**labels, "job": "ceph"}}, *nodes]
+
+
+def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
+    return _addresses(_members(cluster, facts), PROMETHEUS, facts)
+
+
+def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]:
+    known = ((one.name, addresses.of_host(one)) for one in hosts if one.reachable or one.address)
+    return wanted.with_silent_peers(known, name, facts)
+
+
+def _chosen(cluster: CephCluster, facts: Facts) -> list[Host]:
+    names = map(HostName, addon_requests.prometheus_hosts(cluster.annotations))
+    return [facts.hosts[name] for name in names if name in facts.hosts]
+
+
+def _members(cluster: CephCluster, facts: Facts) -> list[Host]:
+    chosen = addon_requests.prometheus_hosts(cluster.annotations)
+    return [host for host in facts.hosts.values() if host.daemons or host.name in chosen]
+
+
+def _has_own_exporter(host: Host) -> bool:
+    is_ours = any(addon.name == EXPORTER for addon in host.addons)
+    return not is_ours and any(
+        one.port == PORTS[EXPORTER] and "node" in one.program for one in host.held_ports
+    )
+
+
+def _refusals(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
+    names, field = (
+        addon_requests.prometheus_hosts(cluster.annotations),
+        addon_requests.PROMETHEUS_HOSTS,
+    )
+    for name in (name for name in names if name not in facts.hosts):
+        text = (
+            f"{field} names {name}, which is no host of the inventory; correct it, or add the host"
+        )
+        yield Reason(code="MonitoringRefused", message=text)
+    if names and cluster.spec.monitoring.metrics_disabled:
+        text = f"{field} needs Ceph's metrics; remove spec.monitoring.metricsDisabled"
+        yield Reason(code="MonitoringRefused", message=text)
+    if any(
+        ROUTES.key not in host.secrets.get(ROUTES.name, [ROUTES.key])
+        for host in _chosen(cluster, facts)
+    ):
+        text = f"the Secret {ROUTES.name} of ceph_secrets needs the key {ROUTES.key}"
+        yield Reason(code="SecretMissing", message=text)
+
+
+def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
+    program = name if name == PROMETHEUS else f"prometheus-{name}"
+    command = (f"/usr/bin/{program}", f"--web.listen-address=:{PORTS[name]}", *flags)
+    keeps_data = (f"StateDirectory=ceph-{name}", "ExecReload=/bin/kill -HUP $MAINPID")
+    service = ("User=prometheus", *(() if name == EXPORTER else keeps_data))
+    field = addon_requests.HOST_METRICS if name == EXPORTER else addon_requests.PROMETHEUS_HOSTS
+    return Addon(
+        name=name,
+        host=host,
+        reason=f"on port {PORTS[name]}, for {field}",
+        packages=(name if host.packages.manager == "dnf" else program,),
+        unit=wanted.render("unit", about=f"{name} for Ceph", command=command, service=service),
+        owner="prometheus",
+        probe=f"http://localhost:{PORTS[name]}/{'' if name == EXPORTER else '-/ready'}",
+        ports=(PORTS[name],),
+    )
+
+
+def _exporter(host: Host, facts: Facts) -> Addon:
+    folder, ends = wanted.folder(EXPORTER), certificates.expiries(facts)
+    lines = (
+        f"{certificates.METRIC}{{secret={json.dumps(name, ensure_ascii=False)}}} "
+        f"{datetime.fromisoformat(end).timestamp():.0f}\n"
+        for name, end in ends.items()
+    )
+    return replace(
+        _server(EXPORTER, host, [f"--collector.textfile.directory={folder}"]),
+        files={
+            f"{folder}/certificates.prom": f"# TYPE {certificates.METRIC} gauge\n{''.join(lines)}"
+        },
+        shown={"expiry": ends},
+    )
+
+
+def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
+    conf = f"{wanted.folder(ALERTMANAGER)}/alertmanager.yml"
+    gossip = {name: wanted.endpoint(address, _GOSSIP_PORT) for name, address in peers.items()}
+    own = gossip.pop(host.name, "")
+    flags = (
+        *(f"--config.file={conf}", f"--storage.path=/var/lib/ceph-{ALERTMANAGER}"),
+        f"--cluster.listen-address={own if gossip else ''}",
+        *(f"--cluster.peer={peer}" for peer in gossip.values()),
+    )
+    nowhere = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
+    is_given = ROUTES.name in host.secrets
+    return replace(
+        _server(ALERTMANAGER, host, flags),
+        files={} if is_given else {conf: yaml.safe_dump(nowhere)},
+        given_files={conf: (ROUTES,)} if is_given else {},
+        check=("amtool", "check-config", conf),
+        ports=(PORTS[ALERTMANAGER], *([_GOSSIP_PORT] if gossip else [])),
+        peers=peers,
+    )
+
+
+def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, facts: Facts) -> Addon:
+    folder = wanted.folder(PROMETHEUS)
+    alertmanagers = [wanted.endpoint(address, PORTS[ALERTMANAGER]) for address in peers.values()]
+    scraped = targets(cluster, facts)
+    files = {
+        "prometheus.yml": {
+            "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
+            "rule_files": ["/etc/prometheus/ceph/*.yml", f"{folder}/*.rules.yml"],
+            "alerting": {"alertmanagers": [{"static_configs": [{"targets": alertmanagers}]}]},
+            "scrape_configs": [
+                {"job_name": "ceph", "honor_labels": True, "static_configs": scraped}
+            ],
+        },
+        "certificates.rules.yml": {"groups": [{"name": "certificates", "rules": [_EXPIRY_RULE]}]},
+    }
+    flags = (
+        f"--config.file={folder}/prometheus.yml",
+        f"--storage.tsdb.path=/var/lib/ceph-{PROMETHEUS}",
+    )
+    return replace(
+        _server(PROMETHEUS, host, flags),
+        packages=(PROMETHEUS, "ceph-prometheus-alerts"),
+        files={f"{folder}/{name}": yaml.safe_dump(content) for name, content in files.items()},
+        shown={"mgrs": " ".join(scraped[0]["targets"]), "alertmanagers": " ".join(peers)},
+        peers=_scraped(cluster, facts),
+    )

@@ -1,0 +1,148 @@
+"""The mgr module behind `ceph orch`: its files, its switch, and what a run tells it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from typing import Any
+
+from orchestrator.addons import wanted
+from orchestrator.addons.wanted import Addon, Group
+from orchestrator.kinds.object_stores import addresses
+from orchestrator.model import addon_requests
+from orchestrator.model.daemons import overview, roster
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
+from orchestrator.model.spec import CephCluster
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import requested_restarts
+from orchestrator.planning.disks import refusals
+from orchestrator.planning.mgrs import failed_modules
+
+NAME, MODULE = "orch-backend", "ceph_orchestrator"
+_FOLDER = f"/usr/share/ceph/mgr/{MODULE}"
+
+
+def _is_asked(cluster: CephCluster) -> bool:
+    return cluster.annotations.get(addon_requests.ORCH_BACKEND) == "true"
+
+
+def is_on(facts: Facts) -> bool:
+    return bool(facts.cluster and MODULE in facts.cluster.mgr_modules.enabled)
+
+
+def _backend(facts: Facts) -> str:
+    config = facts.cluster.config if facts.cluster else ()
+    return next((one.value for one in config if one.name == "mgr/orchestrator/orchestrator"), "")
+
+
+def _refusals(facts: Facts) -> Iterator[Reason]:
+    yield from failed_modules.blocking_reasons(facts, "orchestrator", addon_requests.ORCH_BACKEND)
+    if _backend(facts) not in {"", MODULE}:
+        text = f"`ceph orch` uses {_backend(facts)}; turn that off, "
+        text += f"or remove {addon_requests.ORCH_BACKEND}"
+        yield Reason(code="OtherBackend", message=text)
+
+
+def group(cluster: CephCluster, facts: Facts) -> Group:
+    """The files stay until the module is off."""
+    if not (_is_asked(cluster) or is_on(facts)):
+        return Group(names=(NAME,))
+    if _is_asked(cluster) and (refused := tuple(_refusals(facts))):
+        return Group(names=(NAME,), refused=refused)
+    files = {
+        f"{_FOLDER}/module.py": wanted.source("orch_module.py"),
+        f"{_FOLDER}/__init__.py": "from .module import Module\n",
+    }
+    hosts = (host for host in facts.hosts.values() if host.daemons_of(DaemonType.MGR))
+    why = f"the files of the mgr module {MODULE}"
+    return Group(
+        names=(NAME,),
+        addons=[Addon(name=NAME, host=host, reason=why, files=files) for host in hosts],
+    )
+
+
+def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
+    """A mgr reads its modules when it starts. Return the role that asks for that, if needed."""
+    hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
+    names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
+    requests: list[dict[str, Any]] = [{f"{requested_restarts.PREFIX}{name}": {}} for name in names]
+    return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
+
+
+def steps(cluster: CephCluster, plan: Plan, facts: Facts) -> Iterator[AddonStep]:
+    asked, is_known = _is_asked(cluster), facts.cluster and not facts.cluster.unanswered
+    if {is_on(facts), _backend(facts) == MODULE} == {asked} or (asked and any(_refusals(facts))):
+        return
+    change = Change(
+        action=Action.ENABLE if asked else Action.DISABLE,
+        subject=Subject(Noun.MGR_MODULE, MODULE),
+        reason=f"{addon_requests.ORCH_BACKEND} is {'on' if asked else 'off'}; all mgrs restart",
+    )
+    if plan.admin_host and is_known:
+        roles = {"orch_backend": {"orch_backend_enabled": asked}}
+        yield AddonStep(
+            changes=(change,),
+            fsid=plan.fsid,
+            mons=plan.mons,
+            admin_host=plan.admin_host,
+            roles=roles,
+        )
+
+
+def snapshot(
+    objects: Objects, facts: Facts, devices: Sequence[Decision], stamp: str
+) -> dict[str, Any]:
+    """Return records by name. A host that does not answer gets none, and so keeps its last one."""
+    rows, disks = (
+        grouped(roster.rows(facts), lambda row: row.host),
+        grouped(devices, lambda one: one.host),
+    )
+    hosts = {
+        f"host/{host.name}": {
+            "seen": stamp,
+            "hostname": host.hostname,
+            "address": addresses.of_host(host),
+            "labels": sorted(set(host.groups) - {"all", "ungrouped"}),
+            "memory": host.memory_bytes,
+            "daemons": [
+                {
+                    **asdict(row),
+                    "type": str(row.type),
+                    "ports": list(row.ports),
+                    "service": row.service,
+                }
+                for row in rows.get(host.name, ())
+            ],
+            "devices": [_device(host, one, facts) for one in disks.get(host.name, ())],
+        }
+        for host in facts.hosts.values()
+        if host.reachable
+    }
+    whole = {"seen": stamp, "hosts": list(map(str, facts.hosts)), "counts": dict(_counts(objects))}
+    return {**hosts, "cluster": whole}
+
+
+def _counts(objects: Objects) -> Iterator[tuple[str, int]]:
+    yield from (("mon", objects.cluster.spec.mon.count), ("mgr", objects.cluster.spec.mgr.count))
+    for kind in (DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
+        name, count = overview.SETS[kind]
+        yield from ((f"{kind}.{child.key.name}", count(child.spec)) for child in objects.of(name))
+
+
+def _device(host: Host, decision: Decision, facts: Facts) -> dict[str, Any]:
+    disk, tree, fsid = (
+        decision.disk,
+        refusals.Tree(host=host),
+        facts.cluster.fsid if facts.cluster else None,
+    )
+    why = [text for _, text in refusals.refusals(disk, tree, fsid)]
+    return {
+        **{
+            name: getattr(disk, name)
+            for name in ("path", "size", "rotational", "vendor", "model", "serial")
+        },
+        "osds": list(tree.ours(disk, fsid)),
+        "rejected": [f"is {decision.standing}"] if decision.state is State.OSD else why[:2],
+    }

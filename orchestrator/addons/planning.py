@@ -1,0 +1,174 @@
+"""Compares the wanted add-ons with the hosts. They come after Ceph's own daemons."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.addons import monitoring, orch_backend, virtual_addresses
+from orchestrator.addons.wanted import Addon, Group
+from orchestrator.kinds.daemon_sets import ports
+from orchestrator.model import addon_requests
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import Facts, FoundAddon, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import firewall
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.options import records
+
+Work = tuple[Change, Addon | None]
+
+
+def with_options(objects: Objects, facts: Facts) -> Objects:
+    """Add the options of the mgr that add-ons need. Those of the manifest win."""
+    cluster, config = objects.cluster, objects.cluster.spec.ceph_config
+    if facts.platform.has_services or not (more := dict(monitoring.mgr_options(cluster, facts))):
+        return objects
+    merged = {**config, "mgr": {**more, **config.get("mgr", {})}}
+    spec = cluster.spec.model_copy(update={"ceph_config": merged})
+    return replace(objects, cluster=replace(cluster, spec=spec))
+
+
+def add_to_plan(plan: Plan, objects: Objects, facts: Facts) -> Plan:
+    plan = replace(plan, notices=(*plan.notices, *_without_effect(objects, facts)))
+    if facts.platform.has_services or facts.cluster is None or plan.admin_host is None:
+        return plan
+    facts = foreign_hosts.exclude(facts)[0]
+    groups = [
+        _with_port_conflicts(group)
+        for group in (
+            *virtual_addresses.groups(objects, facts),
+            *monitoring.groups(objects.cluster, facts),
+            orch_backend.group(objects.cluster, facts),
+        )
+    ]
+    removals = list(_removals(groups, objects, facts))
+    # A step for each group, so that one which fails holds up no other.
+    parts = [(removals, []), *map(_work, groups)]
+    steps = [_step(now, plan, facts) for now, _ in parts if now]
+    blocked = (why for group in groups for why in group.refused or _outages(group))
+    return replace(
+        plan,
+        steps=(*plan.steps, *steps, *orch_backend.steps(objects.cluster, plan, facts)),
+        later=(*plan.later, *(change for _, later in parts for change, _ in later)),
+        blocked=tuple(dict.fromkeys((*plan.blocked, *blocked))),
+        notices=(*plan.notices, *(notice for group in groups for notice in _closed_ports(group))),
+    )
+
+
+def _without_effect(objects: Objects, facts: Facts) -> Iterator[Reason]:
+    children = ((one.key.kind, one.annotations) for one in objects.children)
+    for kind, annotations in (("CephCluster", objects.cluster.annotations), *children):
+        for name in (name for name in annotations if name in addon_requests.KINDS):
+            if facts.platform.has_services or kind not in addon_requests.KINDS[name]:
+                text = f"{name} has no effect on this {kind}; it is for a "
+                text += f"{' or '.join(addon_requests.KINDS[name])} on hosts"
+                yield Reason(code="AnnotationIgnored", message=text)
+
+
+def _found(addon: Addon) -> FoundAddon | None:
+    return next((one for one in addon.host.addons if one.name == addon.name), None)
+
+
+def _is_usable(host: Host) -> bool:
+    return host.reachable and not any(daemon.left_alone for daemon in host.daemons)
+
+
+def _with_port_conflicts(group: Group) -> Group:
+    conflicts = [
+        ports.in_use(addon.host, addon.name, held, "the manifest")
+        for addon in group.addons
+        for found in [_found(addon)]
+        for held in addon.host.held_ports
+        if held.port in addon.ports and not (found and found.running and held.port in found.ports)
+    ]
+    return replace(group, addons=(), refused=conflicts) if conflicts else group
+
+
+def _work(group: Group) -> tuple[list[Work], list[Work]]:
+    """Return the work for the next step, and what follows."""
+    due = [
+        (change, one) for one in group.addons if _is_usable(one.host) and (change := _change(one))
+    ]
+    early: list[Work] = [(change, addon) for change, addon in due if not addon.late]
+    late: list[Work] = [(change, addon) for change, addon in due if addon.late]
+    if early or any(addon.host.failed_in_run for addon in group.addons):
+        return early, late
+    return late, []
+
+
+def _change(addon: Addon) -> Change | None:
+    found, subject = _found(addon), Subject(Noun.SERVICE, addon.name)
+    change = Change(
+        action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
+    )
+    if found is None:
+        packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
+        return replace(change, reason=f"{addon.reason}{packages}")
+    if found.record != addon.record:
+        text, differs = records.compare(addon.record, found.described)
+        return replace(change, action=Action.UPDATE, reason=text, differs=differs)
+    if found.drifted:
+        return replace(change, action=Action.REPAIR, reason="; ".join(found.drifted))
+    if addon.unit and not (found.running and found.enabled):
+        state = "not enabled" if found.running else found.state_text()
+        return replace(
+            change, action=Action.START, reason=f"{supervisor.addon_unit(addon.name)} is {state}"
+        )
+    return firewall.open_ports_change(addon.host, addon.name, _closed(addon))
+
+
+def _closed(addon: Addon) -> tuple[str, ...]:
+    return firewall.blocked_ports(addon.host, [f"{port}/tcp" for port in addon.ports])
+
+
+def _closed_ports(group: Group) -> Iterator[Reason]:
+    for addon in group.addons:
+        if not addon.host.firewall_managed and (closed := _closed(addon)):
+            yield firewall.closed_ports_notice(addon.host, closed, f"{addon.name} is served")
+
+
+def _outages(group: Group) -> Iterator[Reason]:
+    yield from group.outages
+    for addon in (addon for addon in group.addons if _is_usable(addon.host)):
+        if (found := _found(addon)) and found.not_serving:
+            text = f"{addon.name} runs and does not serve: {found.not_serving}"
+            yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
+
+
+def _removals(groups: Sequence[Group], objects: Objects, facts: Facts) -> Iterator[Work]:
+    held = {name for group in groups if group.refused for name in group.names}
+    held |= virtual_addresses.of_unlisted(objects, facts)
+    placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
+    for host in filter(_is_usable, facts.hosts.values()):
+        for found in reversed(host.addons):  # by name, so an address goes before its proxy
+            if found.name not in held and (host.name, found.name) not in placed:
+                subject, why = (
+                    Subject(Noun.SERVICE, found.name),
+                    "the manifest does not ask for it here",
+                )
+                yield (
+                    Change(action=Action.REMOVE, subject=subject, host=host.name, reason=why),
+                    None,
+                )
+
+
+def _step(work: Sequence[Work], plan: Plan, facts: Facts) -> AddonStep:
+    hosts: dict[HostName, dict[str, Any]] = {}
+    for change, addon in work:
+        host = facts.hosts[change.host or HostName("")]
+        own = hosts.setdefault(host.name, {"addons_release": host.ceph_version.partition("-")[0]})
+        if addon:
+            own.setdefault("addons_wanted", []).append(addon.entry)
+        else:
+            own.setdefault("addons_removed", []).append(change.subject.name)
+    return AddonStep(
+        changes=tuple(change for change, _ in work),
+        fsid=plan.fsid,
+        mons=plan.mons,
+        admin_host=plan.admin_host or HostName(""),
+        roles={**orch_backend.restarts([addon for _, addon in work if addon], facts), "addons": {}},
+        hosts=hosts,
+    )

@@ -1,0 +1,285 @@
+"""One address for an object store or a CephNFS. keepalived moves it among the daemons' hosts.
+
+Gateways get haproxy in front. NFS servers do not, because exports admit clients by their address.
+"""
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from ipaddress import ip_address, ip_interface
+from typing import Any
+
+from orchestrator.addons import wanted
+from orchestrator.addons.wanted import Addon, Group
+from orchestrator.kinds.nfs import servers
+from orchestrator.kinds.object_stores import gateways, options
+from orchestrator.model import addon_requests, adoption, certificates
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Reason
+
+_KINDS = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
+_PROGRAMS = ("keepalived", "drain", "haproxy")
+_NFS_PATIENCE = 60
+"""Seconds for which the address stays with a server that restarts: only it knows the locks."""
+
+
+def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    children = [child for kind in _KINDS for child in objects.of(kind) if not child.deleting]
+    asked = [_Address(one, facts) for one in children if addon_requests.address(one.annotations)]
+    for one in asked:
+        refused = tuple(one.refusals([other for other in asked if other is not one]))
+        addons = () if refused else tuple(one.addons())
+        yield Group(
+            names=_names(one.service), addons=addons, refused=refused, outages=tuple(one.outages())
+        )
+
+
+def of_unlisted(objects: Objects, facts: Facts) -> set[str]:
+    """A resource that only leaves the manifest keeps its daemons, and so its address."""
+    return {
+        name
+        for kind, daemon_type in _KINDS.items()
+        for _, daemon in facts.daemons(daemon_type)
+        if not objects.named(kind, daemon.id.rpartition(".")[0])
+        for name in _names(daemon.name.rpartition(".")[0])
+    }
+
+
+def _names(service: str) -> list[str]:
+    return [f"{program}.{service}" for program in _PROGRAMS]
+
+
+@dataclass(frozen=True)
+class _Address:
+    child: Child[Any]
+    facts: Facts
+
+    @property
+    def is_store(self) -> bool:
+        return _KINDS[self.child.key.kind] is DaemonType.RGW
+
+    @property
+    def service(self) -> str:
+        return f"{_KINDS[self.child.key.kind]}.{self.child.key.name}"
+
+    @property
+    def address(self) -> str:
+        return addon_requests.address(self.child.annotations)
+
+    @property
+    def router(self) -> int:
+        return int(ip_address(self.address)) % 256 or 255
+
+    @cached_property
+    def _placed(self) -> Sequence[tuple[Host, Daemon]]:
+        name = self.child.key.name
+        if self.is_store:
+            return list(gateways.existing_gateways(name, self.facts))
+        return list(servers.existing(name, self.facts).values())
+
+    def _own(self, host: Host) -> str:
+        """Return the host's own address in the network of the virtual one, with its prefix."""
+        fixed = (text for text in host.addresses if text not in host.moving_addresses)
+        return next(
+            (one for one in fixed if ip_address(self.address) in ip_interface(one).network), ""
+        )
+
+    @cached_property
+    def _peers(self) -> Mapping[str, str]:
+        present = ((host.name, self._own(host).partition("/")[0]) for host, _ in self._placed)
+        return wanted.with_silent_peers(present, f"keepalived.{self.service}", self.facts)
+
+    @property
+    def _holders(self) -> list[Host]:
+        begin = f"{self.address}/"
+        return [
+            one
+            for one in self.facts.hosts.values()
+            if any(a.startswith(begin) for a in one.addresses)
+        ]
+
+    def _is_set_up(self, host: Host) -> bool:
+        own = (one for one in host.addons if one.name == f"keepalived.{self.service}")
+        return any(one.described.get("address", self.address) == self.address for one in own)
+
+    @property
+    def _ports(self) -> dict[str, int]:
+        spec, (plain, secure) = self.child.spec, addon_requests.ports(self.child.annotations)
+        has_https = options.has_https_on_hosts(spec)
+        return {
+            "port": plain,
+            "secure_port": secure if has_https else 0,
+            "gateway_port": options.http_port(spec),
+            "gateway_secure_port": spec.gateway.secure_port if has_https else 0,
+        }
+
+    def refusals(self, others: Sequence["_Address"]) -> Iterator[Reason]:
+        where = (
+            f"{self.child.key.kind} {self.child.key.name}: {addon_requests.ADDRESS} {self.address}"
+        )
+        for text in self._mistakes(others):
+            yield Reason(code="VirtualAddressRefused", message=f"{where}: {text}")
+        if self.is_store and self._ports["secure_port"]:
+            name, user = (
+                self.child.spec.gateway.ssl_certificate_ref,
+                f"object store {self.child.key.name}",
+            )
+            yield from certificates.refusals(name, user, self.facts)
+            if name not in certificates.by_secret(self.facts):
+                yield Reason(
+                    code="SecretMissing", message=f"{where}: HTTPS needs the Secret {name}"
+                )
+
+    def _mistakes(self, others: Sequence["_Address"]) -> Iterator[str]:
+        for other in (other for other in others if other.router == self.router):
+            yield f"{other.service} has {other.address}; each needs one with another last byte"
+        for host in (host for host in self._holders if not self._is_set_up(host)):
+            yield f"{host.name} has it already; choose a free address"
+        near = [host for host, _ in self._placed] or list(self.facts.hosts.values())
+        outside = [host for host in near if not self._own(host)]
+        if outside and (self._placed or outside == near):
+            has = ", ".join(outside[0].addresses)
+            yield f"it is in no network of {outside[0].name} ({has}); choose one that is"
+        networks = {ip_interface(own).network for own in map(self._own, near) if own}
+        if any(ip_address(self.address) in {one[0], one[-1]} for one in networks):
+            yield "that is the first or last address of its network; choose another"
+        if self.child.annotations.get(adoption.DAEMONS):
+            yield "adopted gateways keep their own settings; remove it, and keep your proxy"
+        used = [port for port in self._ports.values() if port] if self.is_store else []
+        if twice := [port for port in used if used.count(port) > 1]:
+            yield (
+                f"haproxy and gateways share hosts, and both want port {twice[0]}; change it in "
+                f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
+            )
+
+    def outages(self) -> Iterator[Reason]:
+        holders = [host.name for host in self._holders]
+        if len(holders) != 1 and any(map(self._is_set_up, self.facts.hosts.values())):
+            text = f"no host that answers has the address {self.address} of {self.service}"
+            if holders:
+                text = f"{', '.join(holders)} all have {self.address}; let VRRP pass between them"
+            yield Reason(code="NotServing", message=text, transient=True)
+
+    def addons(self) -> Iterator[Addon]:
+        """A new address is first tried by one host, while the others go on with the old one.
+
+        A later host waits until the others send to it, or it would take the address from them.
+        """
+        is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
+        for place, (host, daemon) in enumerate(self._placed):
+            unit = f"{supervisor.unit_name(daemon.type, daemon.id)}.service"
+            watched = supervisor.addon_unit(f"haproxy.{self.service}") if self.is_store else unit
+            proxy = (self._haproxy(host), self._drain(host, unit)) if self.is_store else ()
+            late = place > 0 if is_new else not self._is_set_up(host)
+            tried = self.address if is_new else ""
+            for addon in (*proxy, self._keepalived(host, daemon, watched)):
+                yield replace(addon, late=late, free_address=tried)
+
+    @property
+    def _socket(self) -> str:
+        return f"/run/ceph-haproxy-{self.child.key.name}/socket"
+
+    def _haproxy(self, host: Host) -> Addon:
+        name, ports, spec = f"haproxy.{self.service}", self._ports, self.child.spec
+        conf, pem = (f"{wanted.folder(name)}/{file}" for file in ("haproxy.cfg", "certificate.pem"))
+        parts = dict.fromkeys(certificates.parts(spec.gateway.ssl_certificate_ref, self.facts))
+        tls = dict(word.partition("=")[::2] for word in options.tls_settings(spec).split())
+        text = wanted.render(
+            "haproxy.cfg",
+            **ports,
+            address=self.address,
+            own=self._peers[host.name],
+            peers=self._peers,
+            socket=self._socket,
+            certificate=pem,
+            lowest_tls="TLSv1.3" if "no_tlsv1_2" in tls.get("ssl_options", "") else "TLSv1.2",
+            ciphers=tls.get("ssl_ciphers"),
+            suites=tls.get("ssl_ciphersuites"),
+        )
+        service = (
+            *("Type=notify", "KillMode=mixed", "SuccessExitStatus=143"),
+            f"RuntimeDirectory={self._socket.split('/')[2]}",
+            "ExecReload=/bin/kill -USR2 $MAINPID",
+        )
+        command = ("/usr/sbin/haproxy", "-Ws", "-f", conf)
+        return Addon(
+            name=name,
+            host=host,
+            reason=f"it spreads the requests to {self.address} over the gateways",
+            shown={"address": self.address, **ports},
+            packages=("haproxy",),
+            unit=wanted.render(
+                "unit", about=f"haproxy for {self.service}", command=command, service=service
+            ),
+            files={conf: text},
+            given_files={pem: tuple(parts)} if ports["secure_port"] else {},
+            check=("/usr/sbin/haproxy", "-c", "-f", conf),
+            probe=f"http://{wanted.endpoint(self._peers[host.name], ports['port'])}/",
+            ports=[port for port in (ports["port"], ports["secure_port"]) if port],
+            peers=self._peers,
+        )
+
+    def _drain(self, host: Host, gateway: str) -> Addon:
+        """The order of units does it, so every restart is covered, also one by hand."""
+        folder = wanted.folder(name := f"drain.{self.service}")
+        given = {
+            "socket": self._socket,
+            "own": self._peers[host.name],
+            "peers": list(self._peers.values()),
+            "ports": [port for key, port in self._ports.items() if port and "gateway" in key],
+        }
+        proxy = supervisor.addon_unit(f"haproxy.{self.service}")
+        return Addon(
+            name=name,
+            host=host,
+            reason="it takes the gateway out of haproxy before each stop",
+            unit=wanted.render("drain", gateway=gateway, proxy=proxy, folder=folder),
+            files={
+                f"{folder}/drain.py": wanted.source("drain.py"),
+                f"{folder}/drain.json": json.dumps(given),
+            },
+            peers=self._peers,
+        )
+
+    def _keepalived(self, host: Host, daemon: Daemon, watched: str) -> Addon:
+        name, own = f"keepalived.{self.service}", self._own(host)
+        conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
+        text = wanted.render(
+            "keepalived.conf",
+            address=self.address,
+            prefix=own.partition("/")[2],
+            interface=host.interfaces[own],
+            router=self.router,
+            own=self._peers[host.name],
+            peers=self._peers,
+            sign=self._socket.rpartition("/")[0] if self.is_store else f"/run/ceph-nfs-{daemon.id}",
+            patience=3 if self.is_store else _NFS_PATIENCE,
+        )
+        unit = wanted.render(
+            "unit",
+            about=f"the address of {self.service}",
+            order=(f"After={watched}",),
+            command=(
+                *("/usr/sbin/keepalived", "--dont-fork", "--vrrp", f"--use-file={conf}"),
+                *(f"--pid=/run/{run}/main", f"--vrrp_pid=/run/{run}/vrrp"),
+            ),
+            service=(
+                f"RuntimeDirectory={run}",
+                "KillMode=mixed",
+                "ExecReload=/bin/kill -HUP $MAINPID",
+            ),
+        )
+        return Addon(
+            name=name,
+            host=host,
+            reason=f"one host of {self.service} has the address {self.address}",
+            shown={"address": self.address},
+            packages=("keepalived",),
+            unit=unit,
+            files={conf: text},
+            protocol="vrrp",
+            peers=self._peers,
+        )

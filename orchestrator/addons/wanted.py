@@ -1,0 +1,109 @@
+"""The description of one add-on on one host, and what all of them share."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from functools import cache
+from importlib.resources import files
+from typing import Any
+
+from orchestrator.kinds.object_stores import addresses
+from orchestrator.model.deltas import Description
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.plan import Reason, SecretKey
+from orchestrator.planning.options import records
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Addon:
+    """Most fields are options of the module `ceph_addon`.
+
+    - `shown`: the settings that a plan names when they change
+    - `late`: it waits until the others of its group need no work
+    """
+
+    name: str
+    host: Host
+    reason: str
+    shown: Mapping[str, object] = field(default_factory=dict)
+    late: bool = False
+    packages: Sequence[str] = ()
+    unit: str = ""
+    files: Mapping[str, str] = field(default_factory=dict)
+    given_files: Mapping[str, Sequence[SecretKey]] = field(default_factory=dict)
+    owner: str = "root"
+    check: Sequence[str] = ()
+    probe: str = ""
+    ports: Sequence[int] = ()
+    protocol: str = ""
+    peers: Mapping[str, str] = field(default_factory=dict)
+    free_address: str = ""
+
+    @property
+    def record(self) -> str:
+        sources = (one for listed in self.given_files.values() for one in listed)
+        digests = [self.host.secrets.get(one.name, {}).get(one.key) for one in sources]
+        given = {"its Secret": records.config_hash(digests=digests)[:6]} if digests else {}
+        shown = {**self.shown, "hosts": " ".join(self.peers), **given}
+        whole = records.config_hash(unit=self.unit, files=self.files, **given)
+        return Description(whole, records.as_texts(shown))
+
+    @property
+    def entry(self) -> dict[str, Any]:
+        plain = ("name", "record", "unit", "files", "owner", "probe", "protocol", "peers")
+        return {
+            **{name: getattr(self, name) for name in (*plain, "free_address")},
+            **{name: list(getattr(self, name)) for name in ("packages", "check", "ports")},
+            "given_files": {
+                path: list(map(asdict, parts)) for path, parts in self.given_files.items()
+            },
+        }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Group:
+    """The add-ons for one purpose. While it is `refused`, all with its `names` stay as they are."""
+
+    names: Sequence[str]
+    addons: Sequence[Addon] = ()
+    refused: Sequence[Reason] = ()
+    outages: Sequence[Reason] = ()
+
+
+def folder(name: str) -> str:
+    return f"/etc/ceph-orchestrator/{name}"
+
+
+@cache
+def source(name: str) -> str:
+    return (files(__package__) / "files" / name).read_text("utf-8")
+
+
+def render(template: str, **values: object) -> str:
+    head = "# Written by ceph-orchestrator: what is changed here by hand is undone.\n"
+    return head + str(_template(template).render(values, endpoint=endpoint))
+
+
+@cache
+def _template(name: str) -> Any:  # noqa: ANN401 - a class of Jinja, which most plans need not load
+    from jinja2 import StrictUndefined, Template  # noqa: PLC0415
+
+    return Template(
+        source(f"{name}.j2"),
+        undefined=StrictUndefined,
+        trim_blocks=True,
+        keep_trailing_newline=True,
+    )
+
+
+def endpoint(address: str, port: int) -> str:
+    return addresses.url("", address, port).removeprefix("://")
+
+
+def with_silent_peers(peers: Iterable[tuple[str, str]], name: str, facts: Facts) -> dict[str, str]:
+    """A host that does not answer stays in the files that have it: it may be back at any time."""
+    silent = {host.name for host in facts.hosts.values() if not host.reachable}
+    alike = (one for host in facts.hosts.values() for one in host.addons if one.name == name)
+    kept = [
+        (host, address) for one in alike for host, address in one.peers.items() if host in silent
+    ]
+    return {str(host): address for host, address in sorted((*kept, *peers))}

@@ -1,0 +1,20 @@
+"""Says where clients mount the exports of a CephNFS. They need no key."""
+
+from orchestrator.kinds.nfs import servers
+from orchestrator.kinds.nfs.spec import NfsSpec
+from orchestrator.kinds.object_stores import addresses
+from orchestrator.model import addon_requests
+from orchestrator.model.applications.access import Access
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Child, Objects
+
+
+def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
+    hosts = [host for host, one in servers.existing(child.key.name, facts).values() if one.serves]
+    if not hosts:
+        return Access(problem="none of its servers runs; `orchestrator run` starts them")
+    virtual, port = addon_requests.address(child.annotations), child.spec.server.port
+    server = virtual if addon_requests.is_held(virtual, facts) else addresses.of_host(hosts[0])
+    source = f"[{server}]" if ":" in server else server
+    example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"
+    return Access(values={"server": server, "port": str(port)}, example=example)

@@ -1,0 +1,64 @@
+"""The annotations that ask for programs beside Ceph on hosts. Rook has no fields for them."""
+
+import difflib
+import ipaddress
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+
+from orchestrator.model.facts import Facts
+
+_PREFIX = "ceph-orchestrator/"
+ADDRESS = f"{_PREFIX}virtual-address"
+PORT, SECURE_PORT = f"{_PREFIX}virtual-port", f"{_PREFIX}virtual-secure-port"
+HOST_METRICS, PROMETHEUS_HOSTS = f"{_PREFIX}host-metrics", f"{_PREFIX}prometheus-hosts"
+ORCH_BACKEND = f"{_PREFIX}orch-backend"
+KINDS = {
+    ADDRESS: ("CephObjectStore", "CephNFS"),
+    **dict.fromkeys((PORT, SECURE_PORT), ("CephObjectStore",)),
+    **dict.fromkeys((HOST_METRICS, PROMETHEUS_HOSTS, ORCH_BACKEND), ("CephCluster",)),
+}
+
+Annotations = Mapping[str, str]
+
+
+def address(annotations: Annotations) -> str:
+    """A prefix length, as cephadm wants it, is allowed. That of the hosts counts."""
+    with suppress(ValueError):
+        found = ipaddress.ip_interface(annotations.get(ADDRESS, "").strip()).ip
+        return "" if found.is_multicast or found.is_link_local else str(found)
+    return ""
+
+
+def is_held(virtual: str, facts: Facts) -> bool:
+    moving = (text for host in facts.hosts.values() for text in host.moving_addresses)
+    return any(text.partition("/")[0] == virtual for text in moving)
+
+
+def ports(annotations: Annotations) -> tuple[int, int]:
+    """Return those for HTTP and HTTPS."""
+    return int(annotations.get(PORT, 80)), int(annotations.get(SECURE_PORT, 443))
+
+
+def prometheus_hosts(annotations: Annotations) -> list[str]:
+    return list(dict.fromkeys(annotations.get(PROMETHEUS_HOSTS, "").replace(",", " ").split()))
+
+
+def has_host_metrics(annotations: Annotations) -> bool:
+    return annotations.get(HOST_METRICS, "true" if prometheus_hosts(annotations) else "") == "true"
+
+
+def mistakes(annotations: Annotations) -> Iterator[tuple[str, str, str]]:
+    """Yield the name of each wrong annotation, what is wrong, and the remedy."""
+    for name, value in annotations.items():
+        if name == ADDRESS and not address(annotations):
+            yield name, "must be an IP address", f"write it as 192.0.2.10, and a port into {PORT}"
+        elif name in {PORT, SECURE_PORT} and not (
+            re.fullmatch(r"[1-9][0-9]{0,4}", value) and int(value) < 1 << 16
+        ):
+            yield name, "must be a port", 'write it as "8080"'
+        elif name in {HOST_METRICS, ORCH_BACKEND} and value not in {"true", "false"}:
+            yield name, "must be true or false", 'write "true", with the quotes'
+        elif name.startswith(_PREFIX) and name not in KINDS:
+            for alike in difflib.get_close_matches(name, KINDS, n=1, cutoff=0.93):
+                yield name, "is not known", f"write {alike}"

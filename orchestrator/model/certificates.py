@@ -1,0 +1,37 @@
+"""What the facts say about the certificates in Secrets."""
+
+from collections.abc import Iterator, Mapping
+
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Certificate, Facts
+from orchestrator.model.plan import Reason, SecretKey
+
+DASHBOARD = "rook-ceph-dashboard-certificate"
+METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
+
+
+@derived
+def by_secret(facts: Facts) -> Mapping[str, Certificate]:
+    """If hosts have their own values of a Secret, the worst one counts."""
+    pairs = (pair for host in facts.hosts.values() for pair in host.certificates.items())
+    return dict(
+        sorted(pairs, key=lambda pair: (not pair[1].problem, pair[1].expires), reverse=True)
+    )
+
+
+def expiries(facts: Facts) -> dict[str, str]:
+    return {name: one.expires for name, one in sorted(by_secret(facts).items()) if one.expires}
+
+
+def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
+    """Return where the certificate is, and where its key is."""
+    if any("cert" in host.secrets.get(name, ()) for host in facts.hosts.values()):
+        return SecretKey(name=name, key="cert"), SecretKey(name=name, key="cert")
+    return SecretKey(name=name, key="tls.crt"), SecretKey(name=name, key="tls.key")
+
+
+def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
+    if problem := by_secret(facts).get(name, Certificate()).problem:
+        place = facts.platform.place_of_secrets(facts.namespace)
+        text = f"{user} stays as it is: the Secret {name} in {place} {problem}; replace it"
+        yield Reason(code="CertificateRefused", message=text)

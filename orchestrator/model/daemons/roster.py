@@ -1,0 +1,103 @@
+"""Lists each daemon with its host and its state, as people want to see them."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from orchestrator.model.daemons import overview, supervisor
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Row:
+    """None stands for "unknown". A daemon without a `host` is known only from Ceph."""
+
+    type: DaemonType
+    id: str
+    host: HostName | None = None
+    state: str = "unknown"
+    serves: bool | None = None
+    detail: str = ""
+    version: str = ""
+    ports: tuple[int, ...] = ()
+    memory_bytes: int | None = None
+    age_seconds: int | None = None
+
+    @property
+    def name(self) -> str:
+        return f"{self.type}.{self.id}"
+
+    @property
+    def service(self) -> str:
+        """The name of the daemons that can stand in for each other, such as `rgw.objects`."""
+        mark = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}.get(self.type)
+        owner = self.id.rpartition(mark)[0] if mark else ""
+        return f"{self.type}.{owner}" if owner else str(self.type)
+
+
+def rows(facts: Facts) -> list[Row]:
+    rolls = overview.serving(facts)
+    found = [
+        _row(host, daemon, rolls.get(daemon.type), facts)
+        for host in facts.hosts.values()
+        for daemon in host.daemons
+    ]
+    names = {row.name for row in found}
+    unseen = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
+    order = list(DaemonType)
+    return sorted(
+        (*found, *unseen.values()),
+        key=lambda row: (order.index(row.type), row.service, len(row.id), row.id),
+    )
+
+
+def _row(host: Host, daemon: Daemon, roll: overview.Roll | None, facts: Facts) -> Row:
+    runs = daemon.running and not supervisor.awaits_process(host, daemon)
+    age = max(daemon.uptime, daemon.running_seconds)
+    ports = {held.port for held in host.held_ports if held.daemon == daemon.name and held.listens}
+    return Row(
+        type=daemon.type,
+        id=daemon.id,
+        host=host.name,
+        state="running"
+        if runs
+        else "stopped"
+        if daemon.stopped
+        else supervisor.state_of(host, daemon),
+        serves=runs and (None if roll is None else roll.get(daemon.id, False)),
+        detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
+        version=daemon.version,
+        ports=tuple(sorted(ports)),
+        memory_bytes=daemon.memory_bytes or None,
+        age_seconds=int(age) if age >= 0 else None,
+    )
+
+
+def _role(daemon: Daemon, facts: Facts) -> str:
+    if facts.cluster and daemon.type in {DaemonType.MGR, DaemonType.MDS}:
+        return "active" if is_in_charge(daemon, facts) else "standby"
+    return daemon.mon_state
+
+
+def is_in_charge(daemon: Daemon, facts: Facts) -> bool:
+    """Return whether it is the leader of the mons, the active mgr, or an active MDS."""
+    cluster = facts.cluster
+    if cluster and daemon.type is DaemonType.MDS:
+        return any(daemon.id in filesystem.active for filesystem in cluster.filesystems or ())
+    if cluster and daemon.type is DaemonType.MGR:
+        return daemon.id == cluster.mgr.active
+    return daemon.mon_state == "leader"
+
+
+def _known_to_ceph(facts: Facts) -> Iterator[Row]:
+    """Keys also stay from former daemons, so they count only while a host is silent."""
+    if facts.cluster is None:
+        return
+    detail = "on no host that answers"
+    if not all(host.reachable for host in facts.hosts.values()):
+        for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
+            prefix = kind.about.entity("")
+            for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
+                yield Row(type=kind, id=user.entity.removeprefix(prefix), detail=detail)
+    for kind, roll in overview.in_maps(facts.cluster).items():
+        yield from (Row(type=kind, id=name, serves=roll[name], detail=detail) for name in roll)

@@ -1,0 +1,125 @@
+"""What hosts get beside Ceph, and what keeps them from it."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.addons import planning
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import addon_requests
+from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import Plan
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+ADDRESS = "192.0.2.100"
+
+
+def wish(address=ADDRESS, port=8080, **annotations):
+    store = Child(
+        key=ObjectKey("CephObjectStore", "rook-ceph", "s3"),
+        spec=ObjectStoreSpec.model_validate({"gateway": {"port": port}}),
+        annotations={addon_requests.ADDRESS: address} if address else {},
+    )
+    return Objects(cluster=replace(cluster(), annotations=annotations), children=(store,))
+
+
+def with_gateways(seen, letters):
+    for host in (seen.hosts[f"store-{letter}"] for letter in letters):
+        daemons = (*host.daemons, facts.daemon(DaemonType.RGW, f"s3.{host.name[-1]}"))
+        seen = facts.changed(
+            seen, replace(host, daemons=daemons, interfaces={host.addresses[0]: "eth0"})
+        )
+    return seen
+
+
+def plan(objects, seen):
+    return planning.add_to_plan(Plan(admin_host="store-a", fsid=facts.OURS), objects, seen)
+
+
+def converged(objects):
+    seen = with_gateways(facts.healthy(), "ab")
+    while step := plan(objects, seen).first:
+        for name, own in step.hosts.items():
+            new = (
+                FoundAddon(
+                    active="active",
+                    enabled=True,
+                    described=one["record"].settings,
+                    **{key: one[key] for key in ("name", "record", "peers")},
+                )
+                for one in own["addons_wanted"]
+            )
+            seen = facts.changed(
+                seen, replace(seen.hosts[name], addons=(*seen.hosts[name].addons, *new))
+            )
+    return seen
+
+
+def test_nothing_comes_unasked():
+    assert plan(wish(""), with_gateways(facts.healthy(), "ab")).converged
+
+
+def test_one_host_tries_a_new_address_first():
+    (step,) = plan(wish("192.0.2.101"), converged(wish())).steps
+    assert list(step.hosts) == ["store-a"]
+    assert step.hosts["store-a"]["addons_wanted"][0]["free_address"] == "192.0.2.101"
+
+
+def test_the_others_learn_of_a_new_host_before_it_starts():
+    planned = plan(wish(), with_gateways(converged(wish()), "c"))
+    assert list(planned.first.hosts) == ["store-a", "store-b"]
+    assert {change.host for change in planned.later} == {"store-c"}
+
+
+def test_a_silent_host_stays_a_peer():
+    seen = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
+    assert plan(wish(), seen).steps == ()
+
+
+def test_a_silent_host_stays_a_target():
+    objects = wish("", **{addon_requests.PROMETHEUS_HOSTS: "store-a"})
+    seen = facts.changed(converged(objects), facts.host("store-b", reachable=False))
+    assert plan(objects, seen).steps == ()
+
+
+@pytest.mark.parametrize(
+    ("objects", "words"),
+    [
+        (wish("198.51.100.7"), "in no network of store-a"),
+        (wish("192.0.2.3"), "store-c has it already"),
+        (wish("192.0.2.255"), "last address"),
+        (wish(port=80), "both want port 80"),
+    ],
+)
+def test_a_wrong_edit_leaves_the_address(objects, words):
+    planned = plan(objects, converged(wish()))
+    assert (planned.steps, words in planned.blocked[0].message) == ((), True)
+
+
+def test_the_port_of_another_program_is_not_taken():
+    seen = with_gateways(facts.healthy(), "ab")
+    busy = replace(seen.hosts["store-b"], held_ports=(HeldPort(port=80, program="nginx"),))
+    planned = plan(wish(), facts.changed(seen, busy))
+    assert (planned.steps, planned.blocked[0].code) == ((), "PortInUse")
+
+
+def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
+    seen = converged(wish())
+    assert [change.action for change in plan(wish(""), seen).changes] == ["remove"] * 6
+    assert plan(replace(wish(), children=()), seen).converged
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("virtual-address", "192.0.2.9:80"),
+        ("virtual-port", "0"),
+        ("orch-backend", "yes"),
+        ("virtual-adress", ADDRESS),
+    ],
+)
+def test_mistakes_in_annotations(name, value):
+    assert len(list(addon_requests.mistakes({f"ceph-orchestrator/{name}": value}))) == 1

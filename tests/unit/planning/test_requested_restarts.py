@@ -1,0 +1,37 @@
+"""Requested restarts come one at a time, and wait for the daemon's peers."""
+
+from dataclasses import replace
+
+from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.plan import Plan
+from orchestrator.planning import requested_restarts
+from tests.fakes import facts
+
+HEALTHY = facts.healthy()
+
+
+def plan(seen, *names):
+    cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
+    return requested_restarts.add_to_plan(
+        facts.spec(), Plan(admin_host="store-a"), replace(seen, cluster=cluster)
+    )
+
+
+def test_the_active_mgr_follows_its_standby():
+    planned = plan(HEALTHY, "osd.0", "mgr.a", "mgr.b")
+    assert [change.subject for change in planned.changes] == ["mgr.b"]
+    assert [change.subject for change in planned.later] == ["mgr.a", "osd.0"]
+
+
+def test_only_the_mon_that_is_out_of_quorum_may_restart():
+    seen = replace(HEALTHY, cluster=facts.view(quorum_names=("a", "b")))
+    assert plan(seen, "mon.a").steps == ()
+    assert plan(seen, "mon.a", "mon.c").changes[0].subject == "mon.c"
+
+
+def test_no_daemon_gets_a_version_out_of_turn_or_starts_in_maintenance():
+    held = replace(HEALTHY, turns={("store-a", "osd.0"): Turn(held=True)})
+    for seen in (held, facts.with_daemon(HEALTHY, "store-a", DaemonType.OSD, left_alone=True)):
+        planned = plan(seen, "osd.0")
+        assert (planned.steps, planned.blocked[0].code) == ((), "RestartWaits")
