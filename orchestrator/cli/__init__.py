@@ -23,6 +23,7 @@ from orchestrator.cli import (
     discover,
     ending,
     host,
+    init,
     operator,
     osd,
     plan,
@@ -34,6 +35,7 @@ from orchestrator.cli import (
     status,
     upgrade,
 )
+from orchestrator.cli.daily import bundle, daemons, logs, monitoring, restart, tools
 
 
 def main() -> NoReturn:
@@ -67,6 +69,13 @@ for command in (
     upgrade.upgrade,
     backup.backup,
     recover.recover,
+    daemons.daemons,
+    logs.logs,
+    restart.restart,
+    *tools.COMMANDS,
+    bundle.bundle,
+    monitoring.monitoring,
+    init.init,
     report.report,
     operator.operator,
     discover.discover,

@@ -13,6 +13,7 @@ import click
 
 from orchestrator.backups import BackupError, age
 from orchestrator.cli import ending, options
+from orchestrator.cli.folder import is_overruled
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -46,7 +47,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
     recipients open it.
     """
     if click.get_current_context().invoked_subcommand:
-        if file or recipients or _names_cluster(target):
+        if file or recipients or is_overruled():
             raise click.UsageError("write the options after `verify`")
         return
     if file is None or not recipients:

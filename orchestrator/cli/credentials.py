@@ -81,7 +81,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     if shown.access.problem:
         ending.print_to_stderr(f"Error: {child.key}: {shown.access.problem}")
         sys.exit(ending.BLOCKED)
-    if not shown.secrets:
+    if shown.access.user and not shown.secrets:
         ending.print_to_stderr(ending.failure_text(seen) if seen else "Error: nothing was read")
         sys.exit(ending.FAILED)
     text = printed.FORMS[output](shown)

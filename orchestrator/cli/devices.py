@@ -1,31 +1,48 @@
 """`orchestrator devices`: lists every disk and says why it is used or not."""
 
 import sys
+from dataclasses import replace
 
 import click
 
 from orchestrator.cli import ending, options
-
-WIDE = 240  # the width in columns if the output is no terminal
+from orchestrator.cli.daily import daemons, shells
 
 
 @click.command()
 @options.target_options
 @options.output_format_option("table")
+@click.option(
+    "--locate",
+    metavar="DISK",
+    shell_complete=lambda context, option, begun: daemons.complete(context, option, begun or "osd"),
+    help="Light the slot of a disk: osd.3, HOST:DEVICE, or a serial number.",
+)
+@click.option("--off", is_flag=True, help="With --locate: turn the light off.")
 @ending.report_user_errors
-def devices(target: options.Target, output: str) -> None:
-    """Show every disk of every host, whether it is used, and why. Nothing is changed."""
+def devices(target: options.Target, output: str, locate: str | None, *, off: bool) -> None:
+    """Show every disk of every host: its health, whether it is used, and why."""
     from rich.console import Console
 
     from orchestrator.cli import reading, stations
+    from orchestrator.cli.daily import disks
     from orchestrator.console import devices as device_lists
     from orchestrator.console import documents
 
+    if not locate and (off or locate is not None):
+        raise click.UsageError("name the disk with --locate")
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     listing, seen = station.devices()
     ending.exit_if_no_facts(station, seen)
+    with shells.opened(target, station) as shell:
+        if locate:
+            lit = disks.locate(shell, daemons.look(station), locate, "off" if off else "on")
+            text = "\n".join("{host}:{device}: its light is {light}".format(**one) for one in lit)
+            click.echo(text if output == "table" else documents.dumps({"lights": lit}, output))
+            return
+        listing = replace(listing, smart=disks.health(shell, listing, daemons.look(station)))
     if output == "table":
-        console = Console() if sys.stdout.isatty() else Console(width=WIDE)
+        console = Console() if sys.stdout.isatty() else Console(width=daemons.WIDE)
         console.print(device_lists.devices_table(listing))
     else:
         click.echo(documents.dumps(device_lists.devices_document(listing), output))

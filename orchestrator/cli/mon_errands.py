@@ -43,7 +43,7 @@ def run(
     hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
     if cluster is None or not hosts:
         return None
-    files.remember_mon_host(station.home, station.cluster.key, hosts[0])
+    files.add_hints(station.home, station.cluster.key, mon_host=hosts[0])
     fsid = facts.identity.fsid if facts.identity else cluster.fsid
     where = {
         "ceph_targets": "ceph_targets",
@@ -60,7 +60,7 @@ def run_on_last_host(
     station: app.Workstation, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Try the host that answered last, without a look at all hosts. The modules check the fsid."""
-    host = files.last_mon_host(station.home, station.cluster.key)
+    host = files.hints(station.home, station.cluster.key).get("mon_host")
     identity = station.world.identities.remembered(station.cluster.key)
     if not (host and identity):
         return None

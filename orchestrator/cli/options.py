@@ -8,7 +8,7 @@ from typing import Any, TypeVar
 
 import click
 
-from orchestrator.cli import passwords, sources
+from orchestrator.cli import folder, passwords, sources
 from orchestrator.cli.passwords import NOTHING, Asked
 from orchestrator.cli.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
@@ -29,6 +29,7 @@ def _manifest(help_text: str = "", *, required: bool = False) -> Decorator:
         "manifest",
         multiple=True,
         required=required,
+        default=lambda: folder.default(folder.MANIFESTS),
         type=click.Path(allow_dash=True),
         callback=lambda _context, _option, values: tuple(sources.parse_paths(values)),
         help="A file or folder with the CephCluster or its objects, - for standard input; may be "
@@ -56,6 +57,7 @@ def _inventory(*, required: bool = False) -> Decorator:
         "inventories",
         multiple=True,
         required=required,
+        default=lambda: folder.default(folder.INVENTORY),
         type=click.Path(exists=True, path_type=Path),
         help="An Ansible inventory; may be given more than once.",
     )

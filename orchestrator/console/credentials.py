@@ -20,6 +20,8 @@ def as_text(credentials: Credentials) -> str:
     - For a bucket claim: shell lines that set the claim's seven environment variables
     """
     access = credentials.access
+    if not access.user:
+        return f"# for example: {access.example}\n{as_environment(credentials)}"
     if access.variables:
         return as_environment(credentials)
     if access.realm_secret:
@@ -81,6 +83,9 @@ def as_environment(credentials: Credentials) -> str:
 
     Ceph's programs read the variable CEPH_ARGS, so they need no ceph.conf.
     """
+    if not credentials.access.user:
+        pairs = credentials.access.values.items()
+        return _shell_assignments({f"NFS_{name.upper()}": value for name, value in pairs})
     if credentials.access.realm_secret:
         keys = credentials.secrets.items()
         return _shell_assignments({f"REALM_{name.upper()}": key for name, key in keys})
@@ -106,6 +111,8 @@ def _shell_assignments(lines: Mapping[str, str]) -> str:
 
 
 def _credential_fields(credentials: Credentials) -> dict[str, str]:
+    if not credentials.access.user:
+        return dict(credentials.access.values)
     if credentials.access.variables:
         return _aws_variables(credentials)
     if credentials.access.realm_secret:

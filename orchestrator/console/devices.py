@@ -3,6 +3,7 @@
 Each device is shown with its state and the reason for that state.
 """
 
+from dataclasses import asdict
 from typing import Any
 
 from rich import box
@@ -13,6 +14,7 @@ from rich.text import Text
 from orchestrator.console import links
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.disks.device_report import Listing, device_entry
+from orchestrator.model.disks.smart import Smart
 from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 
@@ -22,7 +24,8 @@ STYLES = {State.OSD: "green", State.SELECTED: "cyan", State.SKIPPED: ""}
 def devices_table(listing: Listing) -> RenderableType:
     """Return a table of all devices, followed by other messages and links to the documentation."""
     table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False)
-    for name in ("HOST", "DEVICE", "SIZE", "MODEL", "STATE", "CODE", "REASON"):
+    health = ("HEALTH", "WEAR") if listing.smart else ()
+    for name in ("HOST", "DEVICE", "SIZE", "MODEL", *health, "STATE", "CODE", "REASON"):
         table.add_column(name, overflow="fold")
     for one in listing.devices:
         cells = (
@@ -30,6 +33,7 @@ def devices_table(listing: Listing) -> RenderableType:
             one.disk.stable_path,
             wording.format_bytes(one.disk.size),
             one.disk.model,
+            *(_smart_cells(listing.smart.get((one.host, one.disk.path))) if health else ()),
         )
         state = Text(one.standing, style=STYLES[one.state])
         table.add_row(*map(Text, cells), state, one.code, Text(one.reason))
@@ -48,10 +52,22 @@ def devices_document(listing: Listing) -> dict[str, Any]:
       one host, its field `host` is null.
     """
     return {
-        "devices": [device_entry(one) for one in listing.devices],
+        "devices": [
+            device_entry(one) | ({"smart": asdict(found)} if found else {})
+            for one in listing.devices
+            for found in [listing.smart.get((one.host, one.disk.path))]
+        ],
         "hosts": [_reason_document(one) for one in listing.aside],
         "unmatched": [_reason_document(one) for one in listing.unmatched],
     }
+
+
+def _smart_cells(found: Smart | None) -> tuple[str, str]:
+    if found is None:
+        return "", ""
+    defects = f", {wording.pluralize(found.defects, 'defect')}" if found.defects else ""
+    wear = "" if found.wear is None else f"{found.wear}%"
+    return f"{'passed' if found.passed else 'FAILING'}{defects}", wear
 
 
 def _reason_line(reason: Reason) -> str:

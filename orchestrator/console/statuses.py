@@ -49,6 +49,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_services(ceph, status),
         *_capacity(ceph),
         *_last_backup(status.get(overview.FIELD) or {}),
+        *_certificates(status.get(overview.FIELD) or {}),
         *_health_check_rows(ceph),
         *_replication_rows(status),
         *_conditions(status),
@@ -142,6 +143,13 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def _last_backup(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if made := seen.get("lastBackup"):
         yield "last backup", f"{made}{_as_of(made, outdated=True)}"
+
+
+def _certificates(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for entry in seen.get("certificates", ()):
+        days = -(_seconds_since(entry["expires"]) or 0) // 86400
+        left = f"{wording.pluralize(days, 'day')} left" if days >= 0 else "EXPIRED"
+        yield "certificate", f"{entry['secret']}: {left} ({entry['expires']})"
 
 
 def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any, TextIO
 
 from orchestrator.model.facts import StoredIdentity
-from orchestrator.model.names import ClusterKey, Fsid, HostName
+from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.owner import Owner
 from orchestrator.model.spec import CephCluster
 from orchestrator.stores import BusyError, StoreError
@@ -183,16 +183,16 @@ class IdentityFile:
         _remove(self._path(key))
 
 
-def last_mon_host(home: Home, key: ClusterKey) -> HostName:
-    """Return the host whose mon last answered a short command. It is a hint, and may be empty."""
+def hints(home: Home, key: ClusterKey) -> dict[str, Any]:
+    """Return what short commands have noted to save time. It may be outdated, or empty."""
     with suppress(StoreError):
-        return HostName(str(_read(home.of(key) / "mon-host.json").get("host", "")))
-    return HostName("")
+        return _read(home.of(key) / "hints.json")
+    return {}
 
 
-def remember_mon_host(home: Home, key: ClusterKey, host: HostName) -> None:
+def add_hints(home: Home, key: ClusterKey, **new: object) -> None:
     with suppress(StoreError):
-        _write(home.of(key) / "mon-host.json", {"host": host})
+        _write(home.of(key) / "hints.json", hints(home, key) | new)
 
 
 def read_lock_owner(home: Home, key: ClusterKey) -> Owner:

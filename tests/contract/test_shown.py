@@ -58,7 +58,7 @@ def test_options_of_the_orchestrator_exist(command: Command) -> None:
 
     This includes the commands that are meant for the reader's own hosts.
     """
-    words = shlex.split(command.text.partition(" | ")[0])[1:]
+    words = shlex.split(command.text.partition(" | ")[0].partition(" -- ")[0])[1:]
     parser: click.Command = cli
     for word in takewhile(lambda word: not word.startswith("-"), words):
         parser = parser.commands[word] if isinstance(parser, click.Group) else parser

@@ -97,7 +97,7 @@ def test_an_unchanged_run_does_not_outdate_a_backup(east, file):
 
 @pytest.mark.long
 def test_the_last_host_is_tried_first_unless_it_has_left_the_inventory(east, file):
-    (hint,) = east.state.rglob("mon-host.json")
+    (hint,) = east.state.rglob("hints.json")
 
     def playbooks(name):
         before = set(hint.parent.glob("runs/*"))
@@ -106,7 +106,7 @@ def test_the_last_host_is_tried_first_unless_it_has_left_the_inventory(east, fil
         return [run.name.partition("-")[2] for run in sorted(new)]
 
     assert playbooks("quick") == ["backup"]
-    hint.write_text('{"host": "gone.invalid"}')
+    hint.write_text('{"mon_host": "gone.invalid"}')
     assert playbooks("slow") == ["backup", "facts", "backup"]
 
 

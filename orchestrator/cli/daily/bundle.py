@@ -1,0 +1,53 @@
+"""`orchestrator bundle`: one archive for somebody who helps."""
+
+import os
+import time
+from pathlib import Path
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import daemons, logs, shells
+
+
+@click.command()
+@click.argument("file", required=False, type=click.Path(dir_okay=False, path_type=Path))
+@options.target_options
+@click.option(
+    "--since",
+    default="1d",
+    show_default=True,
+    callback=logs.seconds_ago,
+    help="The age of the oldest lines of logs.",
+)
+@click.option(
+    "--tail",
+    type=click.IntRange(min=-1),
+    default=5000,
+    show_default=True,
+    help="The most lines of each log; -1 for all.",
+)
+@options.output_format_option("text")
+@ending.report_user_errors
+def bundle(target: options.Target, file: Path | None, since: int, tail: int, output: str) -> None:
+    """Write plan, status, health, versions and logs into one archive, without secrets.
+
+    FILE must not exist; by default it is ceph-bundle-TIME.tar.gz. It needs no quorum.
+    """
+    from orchestrator.cli.daily import bundle_contents
+    from orchestrator.console import documents
+
+    file = file or Path(time.strftime("ceph-bundle-%Y%m%dT%H%M%SZ.tar.gz", time.gmtime()))
+    if os.path.lexists(file) or not os.access(file.parent, os.W_OK):
+        raise click.UsageError(f"{file} must be a new file in a folder that you may write to")
+    station = daemons.quiet_station(target)
+    with shells.opened(target, station) as shell:
+        texts, missing = bundle_contents.gather(station, shell, since=since, tail=tail)
+    bundle_contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})
+    for name, why in missing.items():
+        ending.print_to_stderr(f"Warning: without {name}: {why}")
+    summary = {"file": str(file), "files": sorted(texts), "missing": missing}
+    text = (
+        f"{file}: {len(texts)} files. They have names and addresses; read them before you publish"
+    )
+    click.echo(text if output == "text" else documents.dumps(summary, output))

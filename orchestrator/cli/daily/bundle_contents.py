@@ -1,0 +1,101 @@
+"""What a bundle has. Manifests, inventory, users and config-keys stay out: they may be secret."""
+
+import io
+import platform
+import tarfile
+import time
+from collections.abc import Mapping
+from importlib.metadata import version
+from pathlib import Path
+
+import re2
+
+from orchestrator import __version__, app, reconcile
+from orchestrator.cli.daily import daemons, shells
+from orchestrator.console import daemons as daemon_lists
+from orchestrator.console import devices, documents, plans
+from orchestrator.model.daemons import roster
+from orchestrator.model.facts import Facts
+from orchestrator.report import cleaning
+
+_QUESTIONS = (
+    *("status", "health detail", "versions", "df detail", "osd df tree", "osd dump", "mon dump"),
+    *("fs dump", "osd crush rule dump", "crash ls", "log last 1000"),
+)
+_BEFORE_SECRET = re2.compile(
+    rb"(?i)(passw|passphrase|secret|token|credential|signature|authorization|endpoint=|temp_url"
+    rb"|config[ -](?:key )?set|(?:access|private|api|crypt|encryption|customer)[ _-]?key"
+    rb'|\bval(?:ue)?\\?").*'
+)
+"""Mons log commands with their arguments, and gateways log requests. Such lines are cut here."""
+_OPAQUE = re2.compile(rb"://[^/@\s]+@|[A-Za-z0-9+/]{60,}")
+_HIDDEN = b"********"
+
+
+def gather(
+    station: app.Workstation, shell: shells.Shell, *, since: int, tail: int
+) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the texts by file name, and why others are missing."""
+    facts = daemons.look(station)
+    missing = {f"host {one.name}": one.error for one in facts.hosts.values() if not one.reachable}
+    own = _own_texts(station, shell, facts)
+    rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}
+    shell.connect({row.host for row in rows.values() if row.host})
+    texts, failed = shells.outputs(
+        rows, lambda name: shell.log(rows[name], since=since, tail=tail, follow=False)
+    )
+    if facts.cluster:
+        commands = {
+            f"ceph/{words.replace(' ', '-')}.txt": shell.as_admin(
+                ["timeout", "30", "ceph", *words.split()]
+            )
+            for words in _QUESTIONS
+        }
+        answers, unanswered = shells.outputs(commands, commands.__getitem__)
+        options = (f"{one.who} {one.name} {one.value}" for one in facts.cluster.config)
+        texts |= answers | {"ceph/config.txt": "\n".join(options)}
+        missing |= unanswered
+    else:
+        missing["ceph/"] = "the mons do not answer"
+    return own | {name: without_secrets(text) for name, text in texts.items()}, missing | failed
+
+
+def _own_texts(station: app.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
+    key, plan = station.cluster.key, station.plan()[0]
+    if not facts.platform.stores_objects:  # else the operator writes the status
+        reconcile.refresh_status(key, station.world)
+    parts = {
+        "plan": documents.plan_document(plan),
+        "status": station.world.statuses.get(key),
+        "daemons": daemon_lists.document(shell.completed(roster.rows(facts)), facts),
+        "devices": devices.devices_document(station.devices()[0]),
+        "versions": {
+            "orchestrator": __version__,
+            "ansible": version("ansible-core"),
+            "python": platform.python_version(),
+            "hosts": {host.name: host.ceph_version for host in facts.hosts.values()},
+        },
+    }
+    texts = {f"{name}.json": documents.dumps(part, "json") for name, part in parts.items()}
+    return {"plan.txt": plans.plan_text(key, plan), **texts}
+
+
+def without_secrets(text: str) -> str:
+    cut = _BEFORE_SECRET.sub(lambda found: b"%s %s" % (found[1], _HIDDEN), text.encode())
+    return str(_OPAQUE.sub(_HIDDEN, cut), "utf-8")
+
+
+def write(file: Path, texts: Mapping[str, str]) -> None:
+    file.touch(mode=0o600, exist_ok=False)
+    try:
+        with tarfile.open(file, "w:gz", compresslevel=6) as archive:
+            for name, text in sorted(texts.items()):
+                content = "".join(
+                    f"{cleaning.clean(line)}\n" for line in text.splitlines()
+                ).encode()
+                entry = tarfile.TarInfo(f"ceph-bundle/{name}")
+                entry.size, entry.mtime = len(content), int(time.time())
+                archive.addfile(entry, io.BytesIO(content))
+    except BaseException:
+        file.unlink()
+        raise

@@ -1,0 +1,104 @@
+"""`orchestrator daemons`, and how other commands find a daemon by its name."""
+
+from __future__ import annotations
+
+import difflib
+import json
+import os
+import sys
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import shells
+from orchestrator.model.daemons.daemon_names import TYPES
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from orchestrator import app
+    from orchestrator.model.daemons.roster import Row
+    from orchestrator.model.facts import Facts
+
+WIDE = 240  # the width in columns if the output is no terminal
+
+type_option = click.option(
+    "--type",
+    "types",
+    multiple=True,
+    type=click.Choice(list(TYPES)),
+    help="The daemons of this type; may be given more than once.",
+)
+
+
+@click.command()
+@options.target_options
+@type_option
+@options.output_format_option("table")
+@ending.report_user_errors
+def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None:
+    """Show each daemon with its host, its state, and whether it serves."""
+    from rich.console import Console
+
+    from orchestrator.console import daemons as lists
+    from orchestrator.console import documents
+    from orchestrator.model.daemons import roster
+
+    facts = look(station := quiet_station(target))
+    with shells.opened(target, station) as shell:
+        rows = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
+    if output == "table":
+        Console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
+    else:
+        click.echo(documents.dumps(lists.document(rows, facts), output))
+    for host in (host for host in facts.hosts.values() if not host.reachable):
+        ending.print_to_stderr(f"Warning: the daemons of {host.name} are unknown: {host.error}")
+
+
+def quiet_station(target: options.Target) -> app.Workstation:
+    from orchestrator.cli import reading, stations
+
+    return stations.build_workstation(
+        target, reading.quiet_progress_view(), preview=True, warn=False
+    )
+
+
+def look(station: app.Workstation) -> Facts:
+    from orchestrator import reconcile
+    from orchestrator.planning.recovery import whose
+    from orchestrator.stores import files
+
+    key = station.cluster.key
+    with station.interruption.noticed():
+        facts, seen = reconcile.get_or_gather_facts(key, station.world, station.cluster)
+    ending.exit_if_no_facts(station, seen)
+    facts = whose.members(facts)
+    names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
+    files.add_hints(station.home, key, daemons=names)
+    return facts
+
+
+def named(rows: Sequence[Row], name: str) -> list[Row]:
+    """Return the daemon of this name, or all of a resource for a name such as `rgw.objects`."""
+    found = [row for row in rows if row.name == name]
+    found = found or [row for row in rows if row.service == name != row.type]
+    if not found:
+        alike = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
+        hint = f", such as {', '.join(sorted(alike))}" if alike else ""
+        raise click.UsageError(
+            f"there is no daemon {name}; `orchestrator daemons` has the names{hint}"
+        )
+    return found
+
+
+def complete(_context: click.Context, _option: click.Parameter, begun: str) -> list[str]:
+    """Offer the names from the last look: a shell cannot wait for hosts."""
+    from orchestrator.stores import files
+
+    names: set[str] = set()
+    for path in files.state_home(os.environ).glob("*/*/hints.json"):
+        with suppress(OSError, ValueError):
+            names.update(json.loads(path.read_text()).get("daemons", ()))
+    return sorted(name for name in names if name.startswith(begun))

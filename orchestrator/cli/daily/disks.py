@@ -1,0 +1,65 @@
+"""Asks disks for their health, and lights their slots, for `orchestrator devices`."""
+
+import json
+
+import click
+
+from orchestrator.cli.daily import shells
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import smart
+from orchestrator.model.disks.device_report import Listing
+from orchestrator.model.facts import Device, Facts, Host
+from orchestrator.model.names import HostName
+
+
+def health(
+    shell: shells.Shell, listing: Listing, facts: Facts
+) -> dict[tuple[HostName, str], smart.Smart]:
+    """Return it by host and path. A host that cannot tell it is no error."""
+    able = {one.name for one in facts.hosts.values() if one.smartctl or supervisor.runs_image(one)}
+    whole = (one for one in listing.devices if one.host in able and not one.disk.parent)
+    by_host = grouped(whole, lambda one: one.host)
+
+    def command(host: HostName) -> list[str]:
+        paths = (one.disk.path for one in by_host[host])
+        return shell.on_host(host, shells.program("disk", "smart", *paths))
+
+    shell.connect(by_host)
+    return {
+        (host, path): found
+        for host, text in shells.outputs(by_host, command)[0].items()
+        for path, report in json.loads(text).items()
+        if (found := smart.read(report))
+    }
+
+
+def locate(shell: shells.Shell, facts: Facts, name: str, state: str) -> list[dict[str, str]]:
+    found = [
+        (host.name, disk)
+        for host in facts.hosts.values()
+        for disk in host.devices
+        if name in _names(host, disk)
+    ]
+    if not found:
+        raise click.UsageError(
+            f"--locate {name}: no host that answers has this disk; name it as osd.3, as "
+            "HOST:DEVICE, or by its serial number"
+        )
+    shell.connect({host for host, _ in found})
+    for host, disk in found:
+        try:
+            shells.output(shell.on_host(host, shells.program("disk", state, disk.path)))
+        except shells.NoWayError as error:
+            serial = f" (serial number {disk.serial})" if disk.serial else ""
+            raise shells.NoWayError(f"{host}:{disk.stable_path}{serial}: {error}") from error
+    return [{"host": host, "device": disk.stable_path, "light": state} for host, disk in found]
+
+
+def _names(host: Host, disk: Device) -> set[str]:
+    paths = {disk.name, disk.path, disk.stable_path, *disk.links}
+    on_volumes = (osd for osd in host.osds_lvm if paths.intersection(osd.devices))
+    osds = {osd.id for osd in on_volumes if osd.fsid == host.conf.fsid}
+    if disk.osd and disk.osd.fsid == host.conf.fsid and disk.type not in {"lvm", "crypt"}:
+        osds.add(disk.osd.id)
+    return {disk.serial, *(f"osd.{osd}" for osd in osds), *(f"{host.name}:{one}" for one in paths)}

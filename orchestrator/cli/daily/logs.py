@@ -1,0 +1,89 @@
+"""`orchestrator logs`: prints the log of one daemon."""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from datetime import UTC, datetime
+from typing import NoReturn
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import daemons, shells
+
+_UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
+_USUAL_LINES = 200
+
+
+def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | None) -> int:
+    if text is None:
+        return 0
+    if re.fullmatch(r"(?:[0-9]{1,6}[smhd]){1,4}", text):
+        parts = re.findall(r"([0-9]{1,6})([smhd])", text)
+        return max(1, sum(int(number) * _UNITS[unit] for number, unit in parts))
+    try:
+        age = datetime.now(UTC) - datetime.fromisoformat(text).astimezone()
+    except ValueError:
+        raise click.BadParameter(
+            f"{text!r}; write it as 90s, 1h30m, 2d or 2026-01-31T22:00"
+        ) from None
+    return max(1, int(age.total_seconds()) + 1)
+
+
+class _Command(click.Command):
+    """People type -f for "follow", and our other commands have it for files. Both work here."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        def is_manifest(word: str) -> bool:
+            marks = ("/", ".yaml", ".yml", ".json")
+            looks_so = not word.startswith("-") and any(mark in word for mark in marks)
+            return word == "-" or looks_so or os.path.lexists(word)
+
+        pairs = zip(args, [*args[1:], ""], strict=False)
+        words = ["--follow" if a == "-f" and not is_manifest(b) else a for a, b in pairs]
+        return super().parse_args(ctx, words)
+
+
+@click.command(cls=_Command)
+@click.argument("daemon", metavar="NAME", shell_complete=daemons.complete)
+@options.target_options
+@click.option("--follow", is_flag=True, help="Go on with new lines. -f without a file does it too.")
+@click.option("--since", callback=seconds_ago, help="From this age or time on, such as 1h30m.")
+@click.option(
+    "--tail",
+    type=click.IntRange(min=-1),
+    help=f"So many last lines; -1 for all. Default: {_USUAL_LINES}, or all with --since.",
+)
+@click.option(
+    "-o",
+    "--output",
+    type=click.Choice(["text", "json"]),
+    default="text",
+    help="json: one object a line.",
+)
+@ending.report_user_errors
+def logs(  # noqa: PLR0913 - one for each option
+    target: options.Target, daemon: str, *, follow: bool, since: int, tail: int | None, output: str
+) -> NoReturn:
+    """Show the log of a daemon, such as osd.3. It needs no quorum."""
+    from orchestrator.model.daemons import roster
+    from orchestrator.report import cleaning
+
+    station = daemons.quiet_station(target)
+    row, *others = rows = daemons.named(roster.rows(daemons.look(station)), daemon)
+    if any(other.name != row.name for other in others):
+        raise click.UsageError(f"name one of {', '.join(one.name for one in rows)}")
+    if tail is None:
+        tail = -1 if since else _USUAL_LINES
+    with shells.opened(target, station) as shell:
+        shell.connect([row.host] if row.host else [])
+        command = shell.log(row, since=since, tail=tail, follow=follow)
+        pipe = subprocess.PIPE
+        with subprocess.Popen(command, stdin=pipe, stdout=pipe, errors="replace") as reader:
+            for line in reader.stdout or ():
+                text = cleaning.clean(line.rstrip("\n"))
+                entry = {"daemon": row.name, "host": row.host, "line": text}
+                click.echo(json.dumps(entry) if output == "json" else text)
+    sys.exit(ending.FAILED if reader.returncode else ending.CONVERGED)

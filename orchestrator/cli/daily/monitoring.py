@@ -1,0 +1,39 @@
+"""`orchestrator monitoring`: prints files for a Prometheus or a Grafana that exists."""
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import daemons, shells
+
+
+@click.command()
+@click.argument("file", type=click.Choice(["targets", "datasource"]))
+@options.target_options
+@ending.report_user_errors
+def monitoring(target: options.Target, file: str) -> None:
+    """Print the targets for your own Prometheus, or the data source for your own Grafana."""
+    from orchestrator.addons import monitoring as addons
+    from orchestrator.console import documents
+    from orchestrator.model.addon_requests import PROMETHEUS_HOSTS
+
+    if target.kubeconfig:
+        raise click.UsageError("this is for hosts; in Kubernetes, set spec.monitoring.enabled")
+    station = daemons.quiet_station(target)
+    daemons.look(station)
+    cluster, facts = station.cluster, station.world.cache.facts[station.cluster.key]
+    if file == "targets":
+        silent = [host.name for host in facts.hosts.values() if not host.reachable]
+        if silent or facts.cluster is None:
+            raise shells.NoWayError(
+                f"no answer from {', '.join(silent) or 'the mons'}; keep your file"
+            )
+        click.echo(documents.dumps(addons.targets(cluster, facts), "json"))
+        return
+    url = cluster.spec.dashboard.prometheus_endpoint or addons.url(
+        addons.PROMETHEUS, cluster, facts
+    )
+    if not url:
+        raise click.UsageError(f"set {PROMETHEUS_HOSTS}, or spec.dashboard.prometheusEndpoint")
+    # Ceph's dashboard asks Grafana for a source of this name.
+    source = {"name": "Dashboard1", "type": "prometheus", "access": "proxy", "url": url}
+    click.echo(documents.dumps({"apiVersion": 1, "datasources": [source]}, "yaml"))

@@ -1,0 +1,148 @@
+"""The `Shell` for Kubernetes. It leaves streams and terminals to kubectl."""
+
+import json
+import shutil
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from functools import cached_property
+
+import jmespath
+
+from orchestrator.ansible.kubernetes.api import Api
+from orchestrator.ansible.kubernetes.backups import OPERATOR
+from orchestrator.ansible.kubernetes.disks import is_running
+from orchestrator.cli.daily import shells
+from orchestrator.cli.options import Target
+from orchestrator.model.daemons.roster import Row
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.formats.times import parse_time
+from orchestrator.model.names import HostName
+from orchestrator.stores.kubernetes.connection import connect
+
+_WITH_CONF = 'CEPH_CONF="$CEPH_ORCHESTRATOR_TOOLS_DIR/$0/$0.config" exec "$@"'
+
+
+@dataclass
+class PodShell:
+    target: Target
+    namespace: str
+
+    def connect(self, hosts: Collection[HostName]) -> None:
+        """Each call of kubectl connects by itself."""
+
+    def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
+        for pod in filter(is_running, self._listed):
+            if (
+                pod["spec"]["nodeName"] in self._node_names(host)
+                and _labels(pod)["app"] == "rook-ceph-osd"
+            ):
+                return self._kubectl("exec", pod["metadata"]["name"], "-cosd", "--", *words)
+        raise shells.NoWayError(f"the disks of {host} are reached in an OSD's pod, and none runs")
+
+    def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+        command = ["sh", "-c", _WITH_CONF, self.namespace, *words]
+        if not self.target.kubeconfig:  # this is the operator's pod
+            return command
+        pod = (f"--namespace={self.target.operator_namespace}", f"deployment/{OPERATOR}")
+        return self._kubectl(
+            "exec", *pod, f"-c{OPERATOR}", "-it" if terminal else "-i", "--", *command
+        )
+
+    def log(self, daemon: Row, *, since: int, tail: int, follow: bool) -> list[str]:
+        pods = self._pods_of(daemon)
+        if not pods:
+            raise shells.NoWayError(f"{daemon.name} has no pod")
+        labels = _labels(pods[0])
+        return self._kubectl(
+            "logs",
+            f"--selector=app={labels['app']},ceph_daemon_id={labels['ceph_daemon_id']}",
+            f"--container={_container(pods[0])}",
+            f"--since={since}s",
+            f"--tail={tail}",
+            f"--follow={follow}",
+            f"--prefix={len(pods) > 1}",
+            f"--max-log-requests={len(pods) + 1}",
+        )
+
+    def completed(self, rows: Sequence[Row]) -> list[Row]:
+        return [whole for row in rows for whole in list(self._rows_of_pods(row)) or [row]]
+
+    def _rows_of_pods(self, row: Row) -> Iterator[Row]:
+        """The gateways of a store have one name, and a row for each pod."""
+        for pod in (pods := self._pods_of(row)):
+            ready = jmespath.search("status.conditions[?type=='Ready' && status=='True']", pod)
+            began = parse_time(
+                _main_status(pod).get("state", {}).get("running", {}).get("startedAt")
+            )
+            yield replace(
+                row,
+                host=pod["spec"].get("nodeName"),
+                state="running"
+                if began
+                else text_at(_main_status(pod), "state", "waiting", "reason") or row.state,
+                serves=bool(ready) if len(pods) > 1 else row.serves,
+                ports=tuple(
+                    sorted(jmespath.search("spec.containers[].ports[].containerPort", pod))
+                ),
+                memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
+                age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,
+            )
+
+    @cached_property
+    def _memory(self) -> dict[str, int]:
+        """The kubelets tell it without a metrics server, but only to an admin."""
+        nodes = {pod["spec"]["nodeName"] for pod in filter(is_running, self._listed)}
+        path = "--raw=/api/v1/nodes/{}/proxy/stats/summary?only_cpu_and_memory=true"
+        told, _ = shells.outputs(
+            nodes, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
+        )
+        pairs = '[]."pods"[].[podRef.uid, memory.workingSetBytes]'
+        return dict(jmespath.search(pairs, list(map(json.loads, told.values()))))
+
+    @cached_property
+    def _api(self) -> Api:
+        return Api(connect(self.target.kubeconfig), self.namespace)
+
+    @cached_property
+    def _listed(self) -> Sequence[Raw]:
+        return self._api.pods("app,ceph_daemon_id,pod-template-hash")
+
+    def _node_names(self, host: HostName) -> set[str]:
+        """The name of a host is a label, which may differ from the name of its Node."""
+        named = (
+            node for node in self._nodes if _labels(node).get("kubernetes.io/hostname") == host
+        )
+        return {host, *(node["metadata"]["name"] for node in named)}
+
+    @cached_property
+    def _nodes(self) -> Sequence[Raw]:
+        return self._api.nodes()
+
+    def _pods_of(self, daemon: Row) -> list[Raw]:
+        name = daemon.type.about.names.deployment(daemon.id)
+        return [
+            pod
+            for pod in self._listed
+            if pod["metadata"].get("generateName") == f"{name}-{_labels(pod)['pod-template-hash']}-"
+        ]
+
+    def _kubectl(self, *words: str) -> list[str]:
+        if not (self.target.kubeconfig and shutil.which("kubectl")):
+            raise shells.NoWayError("this needs --kubeconfig, and the program kubectl")
+        return ["kubectl", f"--kubeconfig={self.target.kubeconfig}", f"-n{self.namespace}", *words]
+
+
+def _labels(body: Raw) -> Raw:
+    return body["metadata"].get("labels") or {}
+
+
+def _main_status(pod: Raw) -> Raw:
+    name, listed = pod["spec"]["containers"][0]["name"], pod["status"].get("containerStatuses", ())
+    return next((status for status in listed if status["name"] == name), {})
+
+
+def _container(pod: Raw) -> str:
+    """If the daemon has not started, the first unfinished init container knows why."""
+    held = jmespath.search("status.initContainerStatuses[?!ready] | [0].name", pod)
+    return str(held or pod["spec"]["containers"][0]["name"])

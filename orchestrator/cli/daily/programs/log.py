@@ -1,0 +1,70 @@
+"""Prints a daemon's log. Ceph writes into a file, but starts and crashes are in the journal."""
+
+from __future__ import annotations
+
+import gzip
+import heapq
+import os
+import subprocess
+import sys
+import time
+from collections import deque
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+_STAMP = len("2026-01-31T12:00:00.000")
+
+
+def _lines(*command: str) -> Iterator[bytes]:
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process:
+        yield from process.stdout or ()
+
+
+def _file_of(entity: str) -> Path:
+    told = b"".join(_lines("ceph-conf", f"--name={entity}", "--lookup", "log_file")).strip()
+    return Path(os.fsdecode(told) or f"/var/log/ceph/ceph-{entity}.log")
+
+
+def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
+    last = list(_lines("tail", f"--lines={tail}", str(file))) if tail >= 0 else []
+    if len(last) == tail:  # a log can have gigabytes
+        yield from last
+        return
+    paths = (*file.parent.glob(f"{file.name}[.-]*"), file)
+    dated = sorted((path == file, path.stat().st_mtime, path) for path in paths if path.is_file())
+    for path in (path for _, changed, path in dated if changed >= start):
+        with gzip.open(path) if path.suffix == ".gz" else path.open("rb") as stream:
+            yield from stream
+
+
+def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
+    """Both sources use the local time. A line without a time belongs to the one before it."""
+    stamp = b"1970-02"
+    for line in lines:
+        stamp = line[:_STAMP] if line[:4].isdigit() and line[10:11] == b"T" else stamp
+        yield stamp, line
+
+
+def main(unit: str, entity: str, since: int, tail: int, follow: int) -> None:
+    start, file = int(time.time()) - since if since else 0, _file_of(entity)
+    journal = ("journalctl", "--quiet", "--no-hostname", "--output=short-iso-precise", "-u", unit)
+    of_unit = _lines(*journal, f"--lines={tail}" if tail >= 0 else f"--since=@{max(start, 0)}")
+    first = time.strftime("%Y-%m-%dT%H:%M:%S", time.localtime(start)).encode()
+    both = map(_stamped, (of_unit, _file_lines(file, start, tail)))
+    merged = heapq.merge(*both, key=lambda pair: pair[0])
+    lines = (line for stamp, line in merged if stamp >= first)
+    sys.stdout.buffer.writelines(deque(lines, tail) if tail >= 0 else lines)
+    sys.stdout.flush()
+    if follow:
+        commands = ((*journal, "--follow", "--lines=0"), ("tail", "-F", "--lines=0", str(file)))
+        followers = [subprocess.Popen(one, stderr=subprocess.DEVNULL) for one in commands]
+        sys.stdin.read()  # it ends with the connection, while a quiet log would never notice
+        for follower in followers:
+            follower.kill()
+
+
+if __name__ == "__main__":
+    main(sys.argv[1], sys.argv[2], *map(int, sys.argv[3:]))

@@ -1,0 +1,19 @@
+"""Prints those of the given addresses whose port for mons gives no sign of life."""
+
+import socket
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+
+def _is_silent(address: str) -> bool:
+    try:
+        socket.create_connection((address, 3300), 3).close()
+    except OSError as error:
+        return not isinstance(error, ConnectionRefusedError)
+    return False
+
+
+if __name__ == "__main__":
+    with ThreadPoolExecutor(32) as pool:
+        silent = dict(zip(sys.argv[1:], pool.map(_is_silent, sys.argv[1:])))
+    sys.stdout.write(", ".join(filter(silent.get, silent)))

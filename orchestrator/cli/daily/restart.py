@@ -1,0 +1,156 @@
+"""`orchestrator restart`: stores a request for each daemon, and sees it carried out."""
+
+from __future__ import annotations
+
+import sys
+import time
+from contextlib import suppress
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import daemons
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from orchestrator import app
+    from orchestrator.model.facts import Facts
+    from orchestrator.reconcile import Result
+
+_PAUSE_SECONDS = 3.0
+_SMALLEST_QUORUM = 2
+
+
+@click.command(epilog=ending.EXIT_CODES)
+@click.argument("names", metavar="[NAME]...", nargs=-1, shell_complete=daemons.complete)
+@options.target_options
+@daemons.type_option
+@click.option("--check", is_flag=True, help="Only show what would be done.")
+@click.option("--cancel", is_flag=True, help="Take back all restarts that are not done yet.")
+@options.output_option
+@options.patience_option
+@options.lock_option
+@ending.report_user_errors
+def restart(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    names: tuple[str, ...],
+    types: tuple[str, ...],
+    *,
+    check: bool,
+    cancel: bool,
+    output: str,
+    patience: float,
+    lock_seconds: float,
+) -> NoReturn:
+    """Restart daemons one at a time, each only while the cluster can do without it.
+
+    NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
+    interrupted, the next run or the operator goes on.
+    """
+    from orchestrator.cli import mon_errands, reading, stations
+    from orchestrator.console import documents
+    from orchestrator.planner import Restarts
+    from orchestrator.planning import requested_restarts
+
+    if bool(names or types) == cancel:
+        raise click.UsageError("name daemons, or a --type; or use --cancel without both")
+    view = reading.progress_view(output)
+    station = stations.build_workstation(target, view)
+    facts, plan = daemons.look(station), station.plan()[0]
+    if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
+        _refuse("the cluster cannot be changed now; `orchestrator plan` says why")
+    chosen = (
+        sorted(requested_restarts.requested(facts))
+        if cancel
+        else _choose(station, facts, names, types)
+    )
+    told = {"cancel" if cancel else "restart": chosen}
+    text = f"{next(iter(told))}: {', '.join(chosen) or 'nothing is requested'}"
+    click.echo(documents.dumps_line("request", told) if output == "json" else text)
+    if check or not chosen:
+        sys.exit(ending.PENDING if chosen else ending.CONVERGED)
+    keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
+    stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
+    mon_errands.exit_unless_ok(station, stored)
+    if cancel:
+        sys.exit(ending.CONVERGED)
+    station.world.memory.errand = Restarts()
+    with view.showing():
+        result = _run(station, patience, lock_seconds) if target.inventories else None
+        if result is None or not (result.failed or result.plan.blocked):
+            result = _await(station, chosen, patience)
+    if output == "json":
+        click.echo(documents.dumps_line("result", documents.result_document(result)))
+    if result.failed or result.plan.blocked:
+        ending.print_to_stderr(
+            "open requests stay for a day, or until `orchestrator restart --cancel`"
+        )
+        ending.finish(station, result)
+    ending.print_to_stderr(f"{station.cluster.key}: restarted and serving")
+    sys.exit(ending.CONVERGED)
+
+
+def _refuse(why: str) -> NoReturn:
+    ending.print_to_stderr(f"refused: {why}\nnothing was changed")
+    sys.exit(ending.BLOCKED)
+
+
+def _choose(
+    station: app.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
+) -> list[str]:
+    from orchestrator.model.daemons import roster
+    from orchestrator.planning import requested_restarts
+
+    rows = roster.rows(facts)
+    chosen = [row for row in rows if row.type in types]
+    chosen += (row for name in names for row in daemons.named(rows, name))
+    if not chosen:
+        raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
+    for row in (row for row in chosen if row.host is None):
+        _refuse(f"{row.name} is on no host that answers; name the others")
+    queue = requested_restarts.in_order({row.name for row in chosen}, facts)
+    if why := requested_restarts.obstacle(station.cluster.spec, *queue[0], facts):
+        _refuse(f"{queue[0][1].name} does not restart while {why}")
+    for row in chosen:
+        needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
+        has_replicas = facts.platform.places_daemons and row.type == "rgw"
+        if row.serves and not has_replicas and len(requested_restarts.peers(row, rows)) < needed:
+            ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
+    return [daemon.name for _, daemon in queue]
+
+
+def _run(station: app.Workstation, patience: float, lock_seconds: float) -> Result | None:
+    from orchestrator.stores import BusyError
+
+    with suppress(BusyError):  # then that run does it
+        return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
+    return None
+
+
+def _await(station: app.Workstation, names: Collection[str], patience: float) -> Result:
+    """Wait until each has restarted and serves. The time begins again with each one."""
+    from orchestrator.model.plan import Plan, Reason
+    from orchestrator.reconcile import Result
+
+    fewest, until = len(names) + 1, 0.0
+    while left := sorted(_unfinished(daemons.look(station), names)):
+        waits = Reason(code="RestartWaits", message=f"not back yet: {', '.join(left)}")
+        if len(left) < fewest:
+            fewest, until = len(left), time.monotonic() + patience
+            station.world.on_wait(waits)
+        if time.monotonic() >= until:
+            return Result(plan=Plan(blocked=(waits, *station.plan()[0].blocked)))
+        time.sleep(_PAUSE_SECONDS)
+        station.world.cache.facts.clear()
+    return Result(plan=Plan())
+
+
+def _unfinished(facts: Facts, names: Collection[str]) -> Iterator[str]:
+    from orchestrator.model.daemons import roster
+    from orchestrator.planning import requested_restarts
+
+    is_known = facts.cluster and facts.cluster.intents is not None
+    done = {row.name for row in roster.rows(facts) if row.serves and is_known}
+    return iter(set(names) - (done - requested_restarts.requested(facts)))

@@ -1,0 +1,96 @@
+"""Command lines that run a program where the cluster is: over SSH, or in a pod."""
+
+from __future__ import annotations
+
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Protocol, TypeVar
+
+import click
+
+from orchestrator.cli import ending
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+
+    from orchestrator import app
+    from orchestrator.cli.options import Target
+    from orchestrator.model.daemons.roster import Row
+    from orchestrator.model.names import HostName
+
+Key = TypeVar("Key")
+_SECONDS = 120
+_AT_ONCE = 8  # sshd allows 10 sessions in one connection
+
+
+class NoWayError(click.ClickException):
+    """A host or a pod cannot be reached."""
+
+    exit_code = ending.BLOCKED
+
+
+class Shell(Protocol):
+    def connect(self, hosts: Collection[HostName]) -> None:
+        """Prepare `on_host` and `log` for these hosts."""
+
+    def on_host(self, host: HostName, words: Sequence[str]) -> list[str]:
+        """Run as root, with the host's disks."""
+
+    def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
+        """Run one of Ceph's programs as client.admin."""
+
+    def log(self, daemon: Row, *, since: int, tail: int, follow: bool) -> list[str]:
+        """Print a log. `since` is in seconds, or 0 for all; `tail` is -1 for all."""
+
+    def completed(self, rows: Sequence[Row]) -> list[Row]:
+        """Add what the facts lack about daemons."""
+
+
+@contextmanager
+def opened(target: Target, station: app.Workstation) -> Iterator[Shell]:
+    from orchestrator.cli import kubernetes
+
+    if kubernetes.is_meant(target):
+        from orchestrator.cli.daily.pod_shell import PodShell
+
+        yield PodShell(target, station.cluster.key.namespace)
+    else:
+        from orchestrator.cli.daily import ssh_shell
+
+        with ssh_shell.opened(station) as shell:
+            yield shell
+
+
+def program(name: str, *words: object) -> list[str]:
+    """Return the command for a file of `programs/`. These need only Python 3.9."""
+    from importlib.resources import files
+
+    source = (files(__package__) / "programs" / f"{name}.py").read_text("utf-8")
+    return ["python3", "-I", "-c", source, *map(str, words)]
+
+
+def output(command: Sequence[str]) -> str:
+    try:
+        done = subprocess.run(
+            command, input="", capture_output=True, errors="replace", timeout=_SECONDS, check=False
+        )
+    except subprocess.TimeoutExpired:
+        raise NoWayError(f"no answer within {_SECONDS} s") from None
+    if done.returncode:
+        raise NoWayError(done.stderr.strip()[-500:] or f"exit code {done.returncode}")
+    return done.stdout
+
+
+def outputs(
+    keys: Iterable[Key], command: Callable[[Key], Sequence[str]]
+) -> tuple[dict[Key, str], dict[Key, str]]:
+    """Run a command for each key. Return the outputs, and the errors of the others."""
+    with ThreadPoolExecutor(_AT_ONCE) as pool:
+        jobs = {key: pool.submit(lambda key: output(command(key)), key) for key in keys}
+    errors = {
+        key: error.message
+        for key, job in jobs.items()
+        if isinstance(error := job.exception(), NoWayError)
+    }
+    return {key: job.result() for key, job in jobs.items() if key not in errors}, errors

@@ -1,0 +1,33 @@
+"""`orchestrator ceph`, `rbd`, `rados` and `radosgw-admin`: run Ceph's own programs as the admin."""
+
+import subprocess
+import sys
+from typing import NoReturn
+
+import click
+
+from orchestrator.cli import ending, options
+from orchestrator.cli.daily import daemons, shells
+
+
+def _command(program: str) -> click.Command:
+    @click.command(
+        program,
+        help=f"Run `{program}` as client.admin.\n\nWrite its arguments after --. It runs on "
+        "a mon's host or in the operator's pod, so pass files through standard input and output. "
+        "The exit code is its own.",
+        context_settings={"ignore_unknown_options": True, "allow_interspersed_args": False},
+    )
+    @click.argument("words", metavar="-- ARGS", nargs=-1, type=click.UNPROCESSED)
+    @options.target_options
+    @ending.report_user_errors
+    def run(target: options.Target, words: tuple[str, ...]) -> NoReturn:
+        # A terminal changes line ends, and mixes errors into the output.
+        terminal = all(stream.isatty() for stream in (sys.stdin, sys.stdout, sys.stderr))
+        with shells.opened(target, daemons.quiet_station(target)) as shell:
+            sys.exit(subprocess.call(shell.as_admin((program, *words), terminal=terminal)))
+
+    return run
+
+
+COMMANDS = tuple(map(_command, ("ceph", "rbd", "rados", "radosgw-admin")))

@@ -1,0 +1,144 @@
+"""Says whether hosts have what Ceph needs. The plan knows most of that; the rest is asked here."""
+
+import subprocess
+import time
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Literal, NamedTuple
+
+from orchestrator.cli.daily import shells
+from orchestrator.cli.daily.ssh_shell import SshShell
+from orchestrator.console import plans
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks.decisions import State
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import PackageStep, Plan
+
+COPIES = 3
+_QUESTIONS = 4
+_DRIFT_SECONDS = 0.05  # mon_clock_drift_allowed
+_MEMORY = 4 << 30  # osd_memory_target; the system, a mon and a mgr need as much together
+_SYNCHRONIZED = ("timedatectl", "show", "--value", "--property=NTPSynchronized")
+
+
+class Check(NamedTuple):
+    verdict: Literal["ok", "warning", "FAILED"]
+    topic: str
+    text: str
+
+
+def short_name(host: Host) -> str:
+    return host.hostname.partition(".")[0]
+
+
+def hopeless(hosts: Sequence[Host]) -> Iterator[Check]:
+    """With these faults, the files would be wrong."""
+    for host in hosts:
+        if not host.reachable:
+            yield Check("FAILED", "hosts", f"{host.name}: {host.error}")
+        elif host.daemons or host.other_clusters:
+            yield Check(
+                "FAILED",
+                "hosts",
+                f"{host.name} has Ceph daemons; `orchestrator adopt` is for a cluster that exists",
+            )
+    for name, same in grouped((host for host in hosts if host.reachable), short_name).items():
+        if len(same) > 1 or name == "localhost":
+            text = f"{name} is the host name of {join_limited([host.name for host in same])}"
+            yield Check(
+                "FAILED",
+                "names",
+                f"{text}; name each machine once, and give it a name of its own with hostnamectl",
+            )
+
+
+def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
+    osds = Counter(one.host for one in plan.devices if one.state is State.SELECTED)
+    yield Check("ok", "names", join_limited(list(facts.hosts)))
+    yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
+    yield from (
+        Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
+    )
+    yield from (Check("warning", "plan", plans.reason_text(note)) for note in plan.notices)
+    if not plan.steps:
+        return
+    addresses = [mon.address for mon in plan.mons]
+    yield from _warnings(
+        "networks", _reach(addresses, facts, shell), f"all hosts reach {join_limited(addresses)}"
+    )
+    if addresses and not any(host.mon_ports or host.closed_ports for host in facts.hosts.values()):
+        yield Check("ok", "ports", "those of the mons are free, and firewalld closes none")
+    yield from _warnings("memory", _memory(facts, osds), "4 GiB for each OSD, and 4 more")
+    orders = (
+        one for step in plan.steps if isinstance(step, PackageStep) for one in step.hosts.values()
+    )
+    versions = {
+        *(one.version for one in orders),
+        *(one.ceph_version for one in facts.hosts.values()),
+    }
+    yield Check("ok", "packages", f"Ceph {', '.join(sorted(versions - {''}))}")
+    text = f"{pluralize(osds.total(), 'empty disk')} on {pluralize(len(osds), 'host')}"
+    few = [f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"]
+    yield from _warnings("disks", few if len(osds) < COPIES else (), text)
+
+
+def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
+    return [Check("warning", topic, text) for text in texts] or [Check("ok", topic, otherwise)]
+
+
+def _memory(facts: Facts, osds: Mapping[HostName, int]) -> Iterator[str]:
+    for host in facts.hosts.values():
+        if host.memory_bytes < 0.9 * (needed := _MEMORY * (osds[host.name] + 1)):
+            has = f"{format_bytes(host.memory_bytes)}, and needs {format_bytes(needed)}"
+            yield f"{host.name} has {has}; use fewer disks, or lower osd_memory_target"
+
+
+def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[str]:
+    command = shells.program("reach", *addresses)
+    answers, errors = shells.outputs(
+        facts.hosts, lambda host: shell.on_host(host, command, as_root=False)
+    )
+    yield from (f"{host} could not be asked: {why}" for host, why in errors.items())
+    for host in filter(answers.get, answers):
+        yield f"{host} does not reach port 3300 of {answers[host]}; look at routes and firewalls"
+
+
+def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
+    told, _ = shells.outputs(
+        facts.hosts, lambda host: shell.on_host(host, _SYNCHRONIZED, as_root=False)
+    )
+    if loose := [host for host in facts.hosts if told.get(host, "").strip() != "yes"]:
+        yield f"nothing is known to set the clock of {join_limited(loose)}; install chrony"
+    ranges = {}
+    for host in facts.hosts:
+        with suppress(shells.NoWayError, OSError, ValueError):  # then it is named above
+            ranges[host] = offset(shell.on_host(host, shells.program("clock"), as_root=False))
+    yield from skew(ranges)
+
+
+def skew(ranges: Mapping[HostName, tuple[float, float]]) -> Iterator[str]:
+    if ranges:
+        ahead, behind = (
+            max(ranges, key=lambda host: ranges[host][0]),
+            min(ranges, key=lambda host: ranges[host][1]),
+        )
+        if (seconds := ranges[ahead][0] - ranges[behind][1]) > _DRIFT_SECONDS:
+            yield f"{ahead} is {seconds:.2f} s ahead of {behind}, and mons allow {_DRIFT_SECONDS} s"
+
+
+def offset(command: Sequence[str]) -> tuple[float, float]:
+    """Return the least and the most by which a clock is ahead of ours."""
+    least, most = list[float](), list[float]()
+    with subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0
+    ) as clock:
+        while clock.stdin and clock.stdout and len(most) < _QUESTIONS:
+            asked = time.time()
+            clock.stdin.write(b"\n")
+            told = float(clock.stdout.readline())
+            least.append(told - time.time())
+            most.append(told - asked)
+    return max(least), min(most)

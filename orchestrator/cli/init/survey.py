@@ -1,0 +1,120 @@
+"""Looks at the hosts, drafts the files, and plans with them. It keeps no state."""
+
+import json
+import tempfile
+from collections.abc import Mapping, Sequence
+from importlib.resources import files as package_files
+from pathlib import Path
+
+import jinja2
+import yaml
+
+from orchestrator import app, reconcile
+from orchestrator.ansible.passwords import Passwords
+from orchestrator.cli import ending, reading
+from orchestrator.cli.daily import ssh_shell
+from orchestrator.cli.folder import INVENTORY, MANIFESTS
+from orchestrator.cli.init import checks
+from orchestrator.cli.init.checks import Check
+from orchestrator.cli.sources import Sources
+from orchestrator.model.facts import Device, Facts, Host
+from orchestrator.model.formats import wording
+from orchestrator.planning.disks import refusals
+from orchestrator.stores import files
+
+Variables = Mapping[str, object]
+Disks = Mapping[str, Sequence[tuple[Device, str]]]
+"""The disks of each host, and why each is not taken."""
+
+
+def examine(
+    name: str, logins: Sequence[Variables], shared: Variables, given: Passwords
+) -> tuple[dict[str, str], list[Check]]:
+    """Return the texts of the files by path, if there can be any, and what was checked."""
+    by_word = {
+        str(one["ansible_host"]) + (f"-{one['ansible_port']}" if one["ansible_port"] else ""): one
+        for one in logins
+    }
+    with tempfile.TemporaryDirectory() as scratch:
+        first = _station(Path(scratch), _texts(name, by_word, shared, {}), given)
+        hosts = list(_look(first).hosts.values())
+        if hopeless := list(checks.hopeless(hosts)):
+            return {}, hopeless
+        by_name = {checks.short_name(host): by_word[host.name] for host in hosts}
+        disks = {checks.short_name(host): _disks(host) for host in hosts}
+        texts = _texts(name, by_name, shared, disks)
+        station = _station(Path(scratch), texts, given)
+        facts = _look(station)
+        with ssh_shell.opened(station) as shell:
+            shell.connect(facts.hosts)
+            return texts, list(checks.of_plan(station.plan()[0], facts, shell))
+
+
+def _station(folder: Path, texts: Mapping[str, str], given: Passwords) -> app.Workstation:
+    (folder / MANIFESTS).mkdir(exist_ok=True)
+    for path, text in texts.items():
+        (folder / path).write_text(text, encoding="utf-8")
+    manifest = reading.manifest(Sources((folder / MANIFESTS,)), "", warn=False)
+    home, view = files.Home(folder / "state"), reading.quiet_progress_view()
+    return app.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
+
+
+def _look(station: app.Workstation) -> Facts:
+    with station.interruption.noticed():
+        facts, seen = reconcile.get_or_gather_facts(station.cluster.key, station.world, None)
+    ending.exit_if_no_facts(station, seen)
+    return facts
+
+
+def _disks(host: Host) -> list[tuple[Device, str]]:
+    """Only whole disks are taken. An empty partition or volume was made for some purpose."""
+    tree, types = (
+        refusals.Tree(host=host),
+        {"disk", "mpath", "loop" if host.allow_loop_devices else "disk"},
+    )
+    return [
+        (disk, next((text for _, text in refusals.refusals(disk, tree, None)), small))
+        for disk in host.devices
+        for small in ["is too small" if disk.size < refusals.MINIMUM_BYTES else ""]
+        if disk.type in types and disk.size
+    ]
+
+
+def _texts(
+    name: str, hosts: Mapping[str, Variables], shared: Variables, disks: Disks
+) -> dict[str, str]:
+    def filled(variables: Variables) -> Variables:
+        return {key: value for key, value in variables.items() if value}
+
+    inventory = {
+        "vars": filled(shared),
+        "hosts": {host: filled(own) for host, own in hosts.items()},
+    }
+    counts = [sum(not why for _, why in listed) for listed in disks.values()]
+    values = {
+        "name": name,
+        "inventory": yaml.safe_dump({"all": inventory}, sort_keys=False, width=1000),
+        "hosts": len(hosts),
+        "disks": disks,
+        "domain": "host" if sum(map(bool, counts)) >= checks.COPIES else "osd",
+    }
+    paths = [INVENTORY, f"{MANIFESTS}/cluster.yaml"]
+    paths += [f"{MANIFESTS}/storage.yaml"] if sum(counts) >= checks.COPIES else []
+    return {path: _render(Path(path).name, values) for path in paths}
+
+
+def _render(file: str, values: Variables) -> str:
+    source = (package_files(__package__) / f"{file}.j2").read_text("utf-8")
+    template = jinja2.Template(source, trim_blocks=True, keep_trailing_newline=True)
+    return str(template.render(values, quoted=json.dumps, about=_about))
+
+
+def _about(disk: Device, why: str) -> str:
+    """It goes into a comment, which a line break would end."""
+    parts = (
+        wording.format_bytes(disk.size),
+        "HDD" if disk.rotational else "flash",
+        disk.model,
+        why,
+    )
+    return "".join(filter(str.isprintable, ", ".join(filter(None, parts))))

@@ -1,0 +1,21 @@
+"""Makes self-signed certificates, as the values of a Secret."""
+
+from datetime import UTC, datetime, timedelta
+
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import rsa
+
+
+def secret(days: int) -> dict[str, str]:
+    """It is valid for 90 days, of which these are left."""
+    key, name = rsa.generate_private_key(65537, 2048), x509.Name.from_rfc4514_string("CN=ceph")
+    end, pem = datetime.now(UTC) + timedelta(days, hours=12), serialization.Encoding.PEM
+    draft = x509.CertificateBuilder(name, name, key.public_key(), 1, end - timedelta(90), end)
+    private = key.private_bytes(
+        pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
+    )
+    return {
+        "tls.crt": draft.sign(key, hashes.SHA256()).public_bytes(pem).decode(),
+        "tls.key": private.decode(),
+    }

@@ -1,0 +1,108 @@
+"""The parts of the daily commands that need no cluster."""
+
+import sys
+
+import pytest
+from click.testing import CliRunner
+
+from orchestrator.ansible.kubernetes.certificates import certificates
+from orchestrator.cli import cli
+from orchestrator.cli.daily import bundle_contents, logs
+from orchestrator.cli.daily.programs import disk
+from orchestrator.cli.init import checks
+from orchestrator.model.disks import smart
+from tests import pem
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "manifests").mkdir()
+    (tmp_path / "inventory.yml").touch()
+    (tmp_path / "other.yaml").touch()
+
+
+@pytest.mark.usefixtures("folder")
+@pytest.mark.parametrize(
+    ("line", "follow", "files"),
+    [
+        ("osd.1 -f", True, "manifests inventory.yml"),
+        ("-f osd.1", True, "manifests inventory.yml"),
+        ("osd.1 -f other.yaml", False, "other.yaml"),
+        ("osd.1 -f -i other.yaml", True, "other.yaml"),
+        ("osd.1 --kubeconfig other.yaml", False, ""),
+    ],
+)
+def test_the_folder_gives_both_options_or_none(line, follow, files):
+    given = logs.logs.make_context("logs", line.split()).params
+    assert given["follow"] is follow
+    assert list(map(str, (*given["manifest"], *given["inventories"]))) == files.split()
+
+
+@pytest.mark.usefixtures("folder")
+def test_init_overwrites_nothing():
+    done = CliRunner().invoke(cli, ["init", "host.invalid"])
+    assert (done.exit_code, "inventory.yml exists" in done.output) == (2, True)
+
+
+def test_a_clock_that_is_ahead_is_named():
+    ahead = "import sys, time\nwhile sys.stdin.readline(): print(time.time() + 600, flush=True)"
+    ranges = {"a": (0.0, 0.0), "b": checks.offset([sys.executable, "-c", ahead])}
+    assert "ahead of a" in next(checks.skew(ranges))
+    assert list(checks.skew({"a": (0.0, 0.0), "slow line": (-1.0, 3.0)})) == []
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        'cmd=[{"val": "hunter2", "prefix": "config-key set"}]',
+        "cmd=[{prefix=config set, name=x, value=hunter2}]",
+        '{"dmcrypt_key": "hunter2"}',
+        "GET /a?X-Amz-Signature=hunter2 HTTP/1.1",
+        "cannot reach amqp://user:hunter2@broker",
+    ],
+)
+def test_secrets_in_logs_are_cut(line):
+    assert "hunter2" not in bundle_contents.without_secrets(line)
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        {"nvme_smart_health_information_log": {"percentage_used": 0, "media_errors": 3}},
+        {"scsi_percentage_used_endurance_indicator": 0, "scsi_grown_defect_list": 3},
+        {
+            "ata_smart_attributes": {"table": [{"id": n, "raw": {"value": 3}} for n in (5, 9)]},
+            "ata_device_statistics": {
+                "pages": [{"table": [{"name": "Percentage Used Endurance Indicator", "value": 0}]}]
+            },
+        },
+    ],
+)
+def test_health_and_wear(report):
+    assert smart.read(report) is None
+    assert smart.read({"smart_status": {"passed": True}, **report}) == smart.Smart(
+        passed=True, wear=0, defects=3
+    )
+
+
+def test_the_slot_of_an_enclosure_is_lit(tmp_path, monkeypatch):
+    monkeypatch.setattr(disk, "BLOCK", tmp_path)
+    (slot := tmp_path / "sdzz/device/enclosure_device:Slot 4").mkdir(parents=True)
+    (slot / "locate").write_text("0")
+    assert (disk.light("on", "/dev/sdzz"), (slot / "locate").read_text()) == ("", "1")
+
+
+def test_certificates_are_judged():
+    good, old = pem.secret(9), pem.secret(-1)
+    secrets = {
+        "": {"cert": f"{good['tls.key']}{good['tls.crt']}{old['tls.crt']}".replace("\n", "\r\n")},
+        "expired": old,
+        "not valid before": pem.secret(100),
+        "does not fit": {**good, "tls.key": old["tls.key"]},
+        "no key": {"tls.crt": good["tls.crt"]},
+        "no certificate": {"cert": "/etc/ssl/gateway.pem"},
+    }
+    problems = {words: one["problem"] for words, one in certificates(secrets).items()}
+    assert problems[""] == ""
+    assert [words for words in secrets if words not in problems[words]] == []
