@@ -8,7 +8,7 @@ import re
 
 from xdist.scheduler import LoadScopeScheduling
 
-_SHARED_FOLDERS = ("tests/kubernetes/", "tests/e2e/small/")
+_SHARED_FOLDERS = ("tests/kubernetes/", "tests/e2e/small/", "tests/e2e/production/")
 _RELEASE = re.compile(r"\[(ceph\d+)\b")
 
 

@@ -7,15 +7,20 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+from lab.kubernetes import binaries
 from tests.kubernetes.site import LONGEST, Site, until
 
 
-def orchestrator(site: Site, line: str, codes: tuple[int, ...] = (0,)) -> str:
+def orchestrator(
+    site: Site, line: str, codes: tuple[int, ...] = (0,), *, kubectl: bool = False
+) -> str:
+    ours, mark, theirs = line.partition(" -- ")
+    path = f"{binaries.path('kubectl').parent}:{os.defpath}" if kubectl else os.defpath
     program = Path(sys.executable).with_name("orchestrator")
     with tempfile.TemporaryDirectory() as state:
         done = subprocess.run(
-            [program, *line.split(), "--kubeconfig", site.kubeconfig],
-            env={**os.environ, "XDG_STATE_HOME": state, "PATH": os.defpath},
+            [program, *ours.split(), "--kubeconfig", site.kubeconfig, *f"{mark}{theirs}".split()],
+            env={**os.environ, "XDG_STATE_HOME": state, "PATH": path},
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
             text=True,

@@ -1,0 +1,1 @@
+"""An admin who began with `orchestrator init`, and works in that folder."""

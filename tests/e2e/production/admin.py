@@ -1,0 +1,83 @@
+"""An admin in the folder of `orchestrator init`. Three hosts have Ceph's core, two its servers."""
+
+import json
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import yaml
+
+from tests.e2e.site import BIN, ROOT, Done, Site, call, checked
+
+CORE, EDGE = ("ceph-1", "ceph-2", "ceph-3"), ("ceph-4", "ceph-5")
+DEMO = {one["kind"]: one for one in yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())}
+
+
+@dataclass(frozen=True)
+class Admin:
+    site: Site
+
+    @property
+    def folder(self) -> Path:
+        return self.site.folder / "my cluster"
+
+    def address(self, host: str) -> str:
+        return yaml.safe_load(self.site.inventory.read_text())["all"]["hosts"][host]["ansible_host"]
+
+    def free_address(self, last: int) -> str:
+        return f"{self.address('ceph-1').rpartition('.')[0]}.{last}"
+
+    def init(self, *words: str) -> Done:
+        ssh = self.site.folder / "ssh"
+        login = (
+            f"--private-key={ssh}/id_ed25519",
+            f"--ssh-common-args=-oUserKnownHostsFile={ssh}/known_hosts",
+        )
+        return self.site.cli("init", *words, *login, "--user=root", "--allow-loop-devices")
+
+    def tries(self, line: str) -> Done:
+        return call([str(BIN / "orchestrator"), *line.split()], **self._place)
+
+    def __call__(self, line: str) -> str:
+        return checked(self.tries(line))
+
+    def start(self, line: str, **streams) -> subprocess.Popen:
+        streams = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, **streams}
+        return subprocess.Popen([BIN / "orchestrator", *line.split()], **streams, **self._place)
+
+    @property
+    def _place(self) -> dict:
+        return {"env": self.site.environment(), "cwd": self.folder}
+
+    def daemons(self) -> dict[str, dict]:
+        return {row["name"]: row for row in json.loads(self("daemons -o json"))["daemons"]}
+
+    def edit(self, file: str, patch: dict) -> None:
+        """Merge as `kubectl patch` does."""
+        path = self.folder / file
+        path.parent.mkdir(exist_ok=True)
+        old = yaml.safe_load(path.read_text()) if path.exists() else {}
+        path.write_text(yaml.safe_dump(_merged(old, patch)))
+
+    def change(self, name: str, **spec) -> None:
+        self.edit(f"manifests/{name}.yaml", {"spec": spec})
+
+    def ask(self, name: str, **wishes) -> None:
+        annotations = {f"ceph-orchestrator/{key.replace('_', '-')}": wishes[key] for key in wishes}
+        self.edit(f"manifests/{name}.yaml", {"metadata": {"annotations": annotations}})
+
+    def give(self, name: str, values: dict[str, str]) -> None:
+        """Write a Secret into files, as a program that renews certificates would."""
+        for key, text in values.items():
+            (self.folder / f"{name}.{key}").write_text(text)
+        lookups = {
+            key: f"{{{{ lookup('file', inventory_dir ~ '/{name}.{key}') }}}}" for key in values
+        }
+        self.edit("group_vars/all.yml", {"ceph_secrets": {name: lookups}})
+
+
+def _merged(old, patch):
+    if not isinstance(patch, dict):
+        return patch
+    whole = {**old, **{key: _merged(old.get(key) or {}, value) for key, value in patch.items()}}
+    return {key: value for key, value in whole.items() if value is not None}

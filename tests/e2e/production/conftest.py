@@ -1,0 +1,57 @@
+"""With LAB_KEEP=1, the lab stays for the next run."""
+
+import os
+from contextlib import nullcontext
+
+import pytest
+
+from tests import pem
+from tests.e2e.production.admin import CORE, DEMO, EDGE, Admin
+from tests.e2e.site import checked, lab_of, thrown_away
+
+SHAPE = ("--hosts", "5", "--disks", "1")
+
+
+@pytest.fixture(scope="package")
+def admin():
+    kept = nullcontext(lab_of("production", ceph="20"))
+    with kept if os.environ.get("LAB_KEEP") else thrown_away("production", *SHAPE) as site:
+        site.lab("up", *SHAPE)
+        admin = Admin(site)
+        if not admin.folder.exists():
+            said = checked(admin.init(*map(admin.address, CORE), f"--output={admin.folder}"))
+            (admin.folder / "init.log").write_text(said)
+            for_labs = DEMO["CephCluster"]["spec"]
+            admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
+            admin("run")
+        yield admin
+
+
+@pytest.fixture(scope="package")
+def edge(admin):
+    hosts = {name: {"ansible_host": admin.address(name)} for name in EDGE}
+    admin.edit("inventory.yml", {"rgws": {"hosts": hosts}, "nfss": {"hosts": hosts}})
+    core = {"hosts": {name: {} for name in CORE}}
+    admin.edit("inventory.yml", dict.fromkeys(("mons", "mgrs", "mdss"), core))
+
+
+@pytest.fixture(scope="package")
+def store(admin, edge):
+    if not (admin.folder / "manifests/store.yaml").exists():
+        admin.edit("manifests/store.yaml", DEMO["CephObjectStore"])
+        admin.edit("manifests/alice.yaml", DEMO["CephObjectStoreUser"])
+        admin.give("s3", pem.secret(5))
+        https = {"securePort": 8443, "sslCertificateRef": "s3"}
+        admin.change("store", gateway={"instances": 2, "port": 8080, **https})
+        admin("run")
+
+
+@pytest.fixture(scope="package")
+def shares(admin, edge):
+    """It only writes the manifests."""
+    admin.edit("manifests/files.yaml", DEMO["CephFilesystem"])
+    spec = {
+        "server": {"active": 2},
+        "exports": [{"pseudoPath": "/files", "filesystemName": "files"}],
+    }
+    admin.edit("manifests/nfs.yaml", {**DEMO["CephFilesystem"], "kind": "CephNFS", "spec": spec})

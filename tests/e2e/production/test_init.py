@@ -1,0 +1,25 @@
+"""The fixture has run `init` and `run`. These tests look at the result, and at mistakes."""
+
+import pytest
+
+from tests.e2e.site import BLOCKED
+
+
+def test_two_commands_lead_to_stored_data(admin):
+    said = (admin.folder / "init.log").read_text()
+    assert "3 empty disks on 3 hosts" in said
+    assert "ahead of" not in said
+    admin.site.ssh(
+        "ceph-5", f"cat > /root/app.conf <<'END'\n{admin('credentials CephClient/app')}END"
+    )
+    rados = "rados --conf /root/app.conf --id app --pool images"
+    admin.site.ssh("ceph-5", f"{rados} put sh /bin/sh && {rados} get sh - | cmp - /bin/sh")
+
+
+@pytest.mark.long
+def test_no_file_is_written_for_wrong_hosts(admin, tmp_path):
+    one = admin.address("ceph-1")
+    done = admin.init(one, f"{one}:22", f"{one}:23", "--name=other", f"--output={tmp_path}")
+    assert (done.code, list(tmp_path.iterdir())) == (BLOCKED, []), done.text
+    for words in ("has Ceph daemons", "Connection refused", "ceph-1 is the host name of"):
+        assert words in done.out

@@ -1,0 +1,87 @@
+"""Prometheus and Alertmanager from the distribution's packages."""
+
+import json
+import shlex
+
+import pytest
+import yaml
+
+from tests.waiting import eventually
+
+WEBHOOK = """
+import http.server
+class Hook(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        with open("/run/alerts", "ab") as file:
+            file.write(self.rfile.read(int(self.headers["Content-Length"])))
+        self.send_response(200)
+        self.end_headers()
+http.server.HTTPServer(("127.0.0.1", 5001), Hook).serve_forever()
+"""
+
+
+def give_routes(admin, url):
+    receiver = {"name": "hook", "webhook_configs": [{"url": url}]}
+    route = {"receiver": "hook", "group_by": ["alertname"], "group_wait": "1s"}
+    admin.give(
+        "ceph-alertmanager",
+        {"alertmanager.yaml": yaml.safe_dump({"route": route, "receivers": [receiver]})},
+    )
+
+
+def query(admin, text):
+    return admin.site.ssh(
+        "ceph-1", f"promtool query instant http://localhost:9095 '{text}'"
+    ).strip()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def monitored(admin):
+    admin.site.ssh("ceph-1", f"> /run/alerts; systemd-run python3 -c {shlex.quote(WEBHOOK)}")
+    give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
+    admin.ask("cluster", prometheus_hosts="ceph-1")
+    admin("run")
+
+
+def test_the_alert_of_a_killed_osd_arrives(admin):
+    for metric in ("ceph_osd_op_w", 'node_load1{instance="ceph-3"}'):
+        eventually(lambda metric=metric: query(admin, metric), 120, pause=3)
+    admin.site.ssh("ceph-3", "systemctl kill -s KILL 'ceph-osd@*'; systemctl stop 'ceph-osd@*'")
+    try:
+        eventually(
+            lambda: "CephOSDDown" in admin.site.ssh("ceph-1", "cat /run/alerts"), 240, pause=3
+        )
+    finally:
+        admin("run")
+    files = (path for path in admin.site.state.rglob("*") if path.is_file())
+    assert [path for path in files if b"token-of-the-hook" in path.read_bytes()] == []
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("store")
+def test_targets_follow_the_cluster_and_are_printed(admin):
+    printed = [one for group in json.loads(admin("monitoring targets")) for one in group["targets"]]
+    assert len(printed) == 7
+    eventually(lambda: query(admin, "sum(up)"), 60, good=lambda text: "=> 7 " in text, pause=3)
+    assert f"http://{admin.address('ceph-1')}:9095" in admin("monitoring datasource")
+
+
+@pytest.mark.long
+def test_wrong_routes_leave_the_old_ones(admin):
+    give_routes(admin, "http://wrong host/token-of-the-hook")
+    said = admin.tries("run").text
+    assert ("was left as it is" in said, "token-of" in said) == (True, False), said
+    give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
+    admin("plan")
+
+
+@pytest.mark.long
+def test_all_is_repaired_and_goes_with_the_annotation(admin):
+    admin.site.ssh(
+        "ceph-1", "systemctl stop 'ceph-orchestrator-prom*'; rm /etc/ceph-orchestrator/*/*"
+    )
+    admin("run")
+    assert query(admin, "up")
+    admin.ask("cluster", prometheus_hosts=None)
+    admin("run")
+    assert admin.site.ssh("ceph-1", "ls /etc/ceph-orchestrator; pgrep prometheus || true") == ""

@@ -1,0 +1,156 @@
+"""One address for S3 and for NFS. The client of S3 writes all the time, and never tries again."""
+
+import json
+import ssl
+import threading
+import time
+from contextlib import contextmanager
+from itertools import pairwise
+
+import boto3
+import pytest
+from botocore.config import Config
+from botocore.exceptions import BotoCoreError, ClientError
+
+from tests import pem
+from tests.e2e.production.admin import EDGE
+from tests.e2e.site import BLOCKED
+from tests.waiting import eventually
+
+
+@pytest.fixture(scope="module")
+def login(admin, store):
+    admin.ask("store", virtual_address=admin.free_address(100))
+    admin("run")
+    return json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
+
+
+@contextmanager
+def writing(login, patience=60.0):
+    """Yield the times of the writes, and the errors."""
+    once = Config(
+        proxies={},
+        retries={"total_max_attempts": 1},
+        connect_timeout=patience,
+        read_timeout=patience,
+        request_checksum_calculation="when_required",
+    )
+    keys = {"aws_access_key_id": login["access_key"], "aws_secret_access_key": login["secret_key"]}
+    s3 = boto3.client("s3", endpoint_url=login["endpoint"], config=once, **keys)
+    times, errors, end = [], [], threading.Event()
+
+    def write():
+        while not end.wait(0.05):
+            try:
+                s3.put_object(Bucket="busy", Key=str(len(times) % 10), Body=b"x" * 10_000)
+                times.append(time.monotonic())
+            except (BotoCoreError, ClientError) as error:
+                errors.append(f"{time.strftime('%T')} {error}")
+
+    s3.create_bucket(Bucket="busy")
+    (writer := threading.Thread(target=write)).start()
+    try:
+        eventually(lambda: times, 60)
+        yield times, errors
+        count = len(times)
+        eventually(lambda: len(times) > count + 20, 60, tell=lambda _: errors[-3:])
+    finally:
+        end.set()
+        writer.join()
+        s3.close()
+
+
+def holder(admin, address):
+    (host,) = (host for host in EDGE if f"{address}/" in admin.site.ssh(host, "ip address"))
+    return host
+
+
+def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login):
+    assert login["endpoint"] == f"http://{admin.free_address(100)}:80"
+    admin.give("s3", renewed := pem.secret(60))
+    with writing(login) as (_, errors):
+        admin("run")
+    assert errors == []
+    for place in ((admin.free_address(100), 443), *((admin.address(one), 8443) for one in EDGE)):
+        assert ssl.get_server_certificate(place) == renewed["tls.crt"]
+    ask = "printf 'GET / HTTP/1.0\\r\\n\\r\\n' | openssl s_client -quiet"
+    assert "ListAllMyBuckets" in admin.site.ssh(
+        "ceph-1", f"{ask} {admin.free_address(100)}:443 || true"
+    )
+
+
+@pytest.mark.long
+def test_a_bad_certificate_restarts_nothing(admin, login):
+    good = {key: (admin.folder / f"s3.{key}").read_text() for key in ("tls.crt", "tls.key")}
+    unfit = {**good, "tls.crt": pem.secret(9)["tls.crt"]}
+    for secret, words in ((pem.secret(-1), "expired at"), (unfit, "does not fit")):
+        admin.give("s3", secret)
+        done = admin.tries("run")
+        assert (done.code, words in done.err) == (BLOCKED, True), done.text
+    admin.give("s3", good)
+    admin("plan")
+
+
+@pytest.mark.long
+def test_no_request_fails_in_a_restart(admin, login):
+    with writing(login) as (_, errors):
+        admin("restart rgw.objects")
+    assert errors == []
+
+
+@pytest.mark.long
+def test_the_address_of_another_machine_is_refused(admin, login):
+    admin.ask("store", virtual_address=admin.free_address(1))  # the lab's bridge
+    with writing(login) as (_, errors):
+        assert "another machine has" in admin.tries("run").text
+    admin.ask("store", virtual_address=admin.free_address(100))
+    admin("run")
+    assert errors == []
+
+
+@pytest.mark.long
+def test_s3_goes_on_after_a_power_cut(admin, login):
+    lost = holder(admin, admin.free_address(100))
+    with writing(login, patience=1.5) as (times, _):
+        admin.site.lab("kill", lost)
+    print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
+    assert admin.tries("run --timeout 0").code == BLOCKED
+    admin.site.lab("start", lost)
+    admin("run")
+    assert holder(admin, admin.free_address(100)) != lost
+
+
+@pytest.mark.long
+def test_the_address_follows_gateways_that_go_and_come(admin, login):
+    for count in (1, 2):
+        admin.change("store", gateway={"instances": count})
+        admin("run")
+        proxies = [admin.site.ssh(host, "pgrep haproxy || true") for host in EDGE]
+        with writing(login) as (_, errors):
+            assert sum(map(bool, proxies)) == count
+        assert errors == []
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("shares")
+def test_nfs_goes_on_after_a_power_cut(admin):
+    admin.ask("nfs", virtual_address=admin.free_address(101))
+    admin("run")
+    address = json.loads(admin("credentials CephNFS/files -o json"))["server"]
+    old, new = (f"'nfs://{address}/files/{name}{time.time()}?version=4'" for name in "ab")
+
+    def until(command):
+        began = time.monotonic()
+        eventually(
+            lambda: admin.site.ssh("ceph-1", f"timeout 400 {command} >&2 && echo done || true"),
+            420,
+            pause=2,
+        )
+        print(f"{command}: {time.monotonic() - began:.0f} s")  # noqa: T201
+
+    until(f"nfs-cp /bin/sh {old}")
+    admin.site.lab("kill", lost := holder(admin, admin.free_address(101)))
+    until(f"nfs-cat {old} | cmp - /bin/sh")
+    until(f"nfs-cp /bin/sh {new}")
+    admin.site.lab("start", lost)
+    admin("run")
