@@ -44,6 +44,7 @@ nav:
   - Home: index.md
   - Start:
       - A first cluster on hosts: first-cluster.md
+      - Begin on your own hosts: init.md
       - A first cluster on Kubernetes: first-cluster-kubernetes.md
       - Store your first object: first-object.md
       - Supported versions: versions.md
@@ -69,6 +70,7 @@ nav:
       - Volumes in Kubernetes: volumes.md
       - Object stores: object-stores.md
       - Settings of gateways: gateways.md
+      - One address for S3 and NFS: virtual-addresses.md
       - Buckets on request: buckets.md
       - Bucket notifications: notifications.md
       - Users and credentials: applications.md
@@ -76,6 +78,7 @@ nav:
       - Several sites: sites.md
   - Operations:
       - Daily operations: operations.md
+      - Daemons and logs: daemons.md
       - Monitoring: monitoring.md
       - Watching as a service: watch.md
       - Edits and changes by hand: laws.md
