@@ -148,8 +148,8 @@ def _last_backup(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def _certificates(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for entry in seen.get("certificates", ()):
         days = -(_seconds_since(entry["expires"]) or 0) // 86400
-        left = f"{wording.pluralize(days, 'day')} left" if days >= 0 else "EXPIRED"
-        yield "certificate", f"{entry['secret']}: {left} ({entry['expires']})"
+        left = f"{wording.pluralize(days, 'day')} left ({entry['expires']})"
+        yield "certificate", f"{entry['secret']}: {left if days >= 0 else 'EXPIRED, or refused'}"
 
 
 def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

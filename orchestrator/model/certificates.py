@@ -20,7 +20,9 @@ def by_secret(facts: Facts) -> Mapping[str, Certificate]:
 
 
 def expiries(facts: Facts) -> dict[str, str]:
-    return {name: one.expires for name, one in sorted(by_secret(facts).items()) if one.expires}
+    """A refused one counts as over. Its date would hide that daemons still have the old one."""
+    dated = (pair for pair in sorted(by_secret(facts).items()) if pair[1].expires)
+    return {name: "1970-01-01T00:00:00Z" if one.problem else one.expires for name, one in dated}
 
 
 def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:

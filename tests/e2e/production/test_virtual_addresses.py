@@ -85,10 +85,11 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
     unfit = {**good, "tls.crt": pem.secret(9)["tls.crt"]}
     for secret, words in ((pem.secret(-1), "expired at"), (unfit, "does not fit")):
         admin.give("s3", secret)
-        done = admin.tries("run")
+        done = admin.tries("run --timeout 0")
         assert (done.code, words in done.err) == (BLOCKED, True), done.text
+    assert "s3: EXPIRED, or refused" in admin("status")
     admin.give("s3", good)
-    admin("plan")
+    assert "rgw." not in admin("run")
 
 
 @pytest.mark.long
