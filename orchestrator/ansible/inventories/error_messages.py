@@ -30,6 +30,9 @@ _REMEDY = (
 _REMEDIES = {
     "Missing sudo password": "give it with --ask-become-pass, or name a file with it: "
     "--become-password-file",
+    **dict.fromkeys(
+        ("sudo: not found", "sudo: command not found"), "install sudo, or log in as root"
+    ),
     "no vault secrets found": _REMEDY,
 }
 """Maps a phrase in an Ansible error message to the advice that we add to that message."""

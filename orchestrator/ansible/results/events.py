@@ -21,6 +21,8 @@ from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
 FACTS_MODULE = "ceph_host_info"
 READY_MODULE = "ceph_ready_info"
 LOCK_MODULE = "ceph_lock"
+_MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
+_WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
 LONGEST_MESSAGE = 2000
 NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
 ARGUMENT_CHECK = "Validating arguments against arg spec"
@@ -226,6 +228,11 @@ def failure_message(result: Mapping[str, Any]) -> str:
     items = [item for item in result.get("results") or () if _is_failed_item(item)]
     if items:
         return "; ".join(dict.fromkeys(failure_message(item) for item in items))[:LONGEST_MESSAGE]
+    if str(result.get("msg")).startswith(_MODULE_DID_NOT_ANSWER):
+        # Only the shell's words. What a module has printed before it died may hold secrets.
+        printed = f"{result.get('module_stdout')}\n{result.get('module_stderr')}".splitlines()
+        for line in (line for line in printed if line.endswith(_WORDS_OF_A_SHELL)):
+            return error_messages.with_remedy(line[:LONGEST_MESSAGE])
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
         text = str(result.get(name) or "").strip()
         if text:

@@ -330,3 +330,11 @@ def test_a_host_that_began_a_task_and_gave_no_result_fails_the_run():
     assert [(failure.host, failure.task) for failure in outcome.failures] == [
         ("store-b", "Make the mon")
     ]
+
+
+def test_a_missing_sudo_is_named():
+    result = {
+        "msg": "Module result deserialization failed: No start of json char found",
+        "module_stderr": "/bin/sh: 1: sudo: not found\r\n",
+    }
+    assert "sudo: not found; remedy: install sudo" in failure_message(result)
