@@ -62,7 +62,8 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     yield from (
         Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
     )
-    yield from (Check("warning", "plan", plans.reason_text(note)) for note in plan.notices)
+    notices = (note for note in plan.notices if note.code != "NoDevices")  # it blames the manifest
+    yield from (Check("warning", "plan", plans.reason_text(note)) for note in notices)
     if not plan.steps:
         return
     addresses = [mon.address for mon in plan.mons]
@@ -83,6 +84,10 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     text = f"{pluralize(osds.total(), 'empty disk')} on {pluralize(len(osds), 'host')}"
     few = [f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"]
     yield from _warnings("disks", few if len(osds) < COPIES else (), text)
+    for host in (host for host in facts.hosts.values() if not osds[host.name]):
+        loops = any(disk.type == "loop" for disk in host.devices) and not host.allow_loop_devices
+        advice = "; for a trial on loop devices, give --allow-loop-devices" if loops else ""
+        yield Check("warning", "disks", f"{host.name} has no empty disk{advice}")
 
 
 def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
