@@ -16,6 +16,7 @@ from orchestrator.kinds.buckets.bindings import Binding, Claim, context_of
 from orchestrator.kinds.buckets.delivery import Delivery
 from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
@@ -101,7 +102,7 @@ def file_variables(work: Sequence[tuple[Claim, Delivery]]) -> dict[HostName, dic
 
 
 def _plan_claim(
-    claim: Claim, known: Mapping[str, Store], usable: Mapping[str, bool], facts: Facts
+    claim: Claim, known: Mapping[str, Store], usable: Mapping[str, Usability], facts: Facts
 ) -> _ClaimPlan:
     before, asked = bindings.existing(claim, facts), claim.context.storage_class
     if before is None and asked is None:
@@ -239,16 +240,18 @@ def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
 
 
 def _store_obstacles(
-    claim: Claim, name: str, store: Store | None, usable: Mapping[str, bool], facts: Facts
+    claim: Claim, name: str, store: Store | None, usable: Mapping[str, Usability], facts: Facts
 ) -> Iterator[Reason]:
     if store is None:
         yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
         yield _impossible(claim, text)
-    elif not usable[name]:
+    elif usable[name] is not Usability.USABLE:
         text = stores.waiting_text(names.subject(claim), store, facts)
-        yield Reason(code="BucketClaimWaits", message=text, transient=True)
+        yield Reason(
+            code="BucketClaimWaits", message=text, transient=usable[name] is Usability.COMING
+        )
 
 
 def _impossible(claim: Claim, text: str) -> Reason:

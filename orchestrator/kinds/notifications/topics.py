@@ -11,6 +11,7 @@ from orchestrator.kinds.notifications.records import TOPIC, NotificationRecord
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
 from orchestrator.kinds.object_stores import contents, found_gateways
 from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
@@ -32,7 +33,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_topic(
-    topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
+    topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Sequence[work.NotificationChange | Reason]:
     before, after = recorded(topic, facts), wanted_record(topic, facts)
     if missing := list(_missing_secrets(topic, facts)):
@@ -141,7 +142,7 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
 
 
 def _store_obstacles(
-    topic: Topic, usable: Mapping[str, bool], wanted: Objects, facts: Facts
+    topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     name = topic.spec.object_store_name
     store = sites.find(stores.KIND, name, wanted)
@@ -151,9 +152,11 @@ def _store_obstacles(
         yield _impossible(topic, "topics are not supported in an external store")
     elif found_gateways.is_realm_unknown(store, facts):
         yield _impossible(topic, "no adopted gateway is found; bring the gateway's host back")
-    elif not usable[name]:
+    elif usable[name] is not Usability.USABLE:
         text = f"{identity(topic).subject} waits for this store"
-        yield Reason(code="NotificationWaits", message=text, transient=True)
+        yield Reason(
+            code="NotificationWaits", message=text, transient=usable[name] is Usability.COMING
+        )
 
 
 def _rivals(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Reason]:

@@ -8,6 +8,7 @@ from typing import Any
 from orchestrator.kinds import sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import contents, found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
+from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.sites import SiteRecord
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model import deltas
@@ -92,7 +93,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def blocking_reasons(
-    account: Account, usable: Mapping[str, bool], facts: Facts
+    account: Account, usable: Mapping[str, Usability], facts: Facts
 ) -> Iterator[Reason]:
     spec, subject = account.spec, f"account {account.key.name}"
     if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
@@ -100,9 +101,11 @@ def blocking_reasons(
     elif spec.store not in usable:
         text = f"{subject}: no manifest describes its object store {spec.store}; correct spec.store"
         yield Reason(code="ObjectUserImpossible", message=text)
-    elif not usable[spec.store]:
+    elif usable[spec.store] is not Usability.USABLE:
         text = f"{subject} waits for its object store {spec.store}"
-        yield Reason(code="ObjectUserWaits", message=text, transient=True)
+        yield Reason(
+            code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
+        )
     elif spec.account_id not in {None, known := ids(account, facts)[0]}:
         text = f"{subject} has the id {known}, which cannot change; write it in spec.accountID"
         yield Reason(code="ObjectUserImpossible", message=text)

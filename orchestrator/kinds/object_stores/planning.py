@@ -1,6 +1,7 @@
 """Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum, auto
 from typing import Any
 
 from orchestrator.kinds import sites
@@ -19,7 +20,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.sites import ROOT
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, about
+from orchestrator.model.plan import ObjectPlan, Reason, about
 
 KIND = "CephObjectStore"
 ROLE = "object_stores"
@@ -68,17 +69,31 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
 
 
-def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, bool]:
+class Usability(Enum):
+    """A run waits for a store that is coming, and not for one that is refused."""
+
+    USABLE = auto()
+    COMING = auto()
+    REFUSED = auto()
+
+
+def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, Usability]:
     """Return a dict that says for each object store whether it will exist after this run.
 
     The keys are the names of the stores in the manifest.
     """
     elsewhere = {
-        store.key.name: external.is_usable(store, facts)
+        store.key.name: Usability.USABLE if external.is_usable(store, facts) else Usability.COMING
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return elsewhere | {one.name: not one.blocked for one in _compare_stores(wanted, facts)}
+    return elsewhere | {one.name: _usability(one.blocked) for one in _compare_stores(wanted, facts)}
+
+
+def _usability(blocked: Sequence[Reason]) -> Usability:
+    if not blocked:
+        return Usability.USABLE
+    return Usability.COMING if any(one.transient for one in blocked) else Usability.REFUSED
 
 
 def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> str:

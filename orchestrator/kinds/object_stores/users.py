@@ -18,6 +18,7 @@ from orchestrator.kinds.object_stores import (
     user_namespaces,
 )
 from orchestrator.kinds.object_stores.account_spec import IAM_NAME
+from orchestrator.kinds.object_stores.planning import Usability
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
@@ -189,7 +190,7 @@ def _notices(child: Child[ObjectStoreUserSpec], facts: Facts) -> Iterator[Reason
 def _blocking_reasons(
     child: Child[ObjectStoreUserSpec],
     store: Child[ObjectStoreSpec] | None,
-    usable: Mapping[str, bool],
+    usable: Mapping[str, Usability],
     wanted: Objects,
     facts: Facts,
 ) -> Iterator[Reason]:
@@ -204,9 +205,11 @@ def _blocking_reasons(
         text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "
         text += "unknown; bring the gateway's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
-    elif not usable[spec.store]:
+    elif usable[spec.store] is not Usability.USABLE:
         text = planning.waiting_text(user, store, facts)
-        yield Reason(code="ObjectUserWaits", message=text, transient=True)
+        yield Reason(
+            code="ObjectUserWaits", message=text, transient=usable[spec.store] is Usability.COMING
+        )
     else:
         for text in user_namespaces.obstacles(child, store, wanted, facts):
             yield Reason(code="ObjectUserImpossible", message=f"{user}: {text}")
@@ -223,7 +226,10 @@ def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.
 
 
 def _account_obstacles(
-    child: Child[ObjectStoreUserSpec], wanted: Objects, usable: Mapping[str, bool], facts: Facts
+    child: Child[ObjectStoreUserSpec],
+    wanted: Objects,
+    usable: Mapping[str, Usability],
+    facts: Facts,
 ) -> Iterator[Reason]:
     spec, user, account = child.spec, f"user {child.key.name}", _account_of(child, wanted)
     if spec.account_ref is None:

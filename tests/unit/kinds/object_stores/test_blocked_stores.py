@@ -101,7 +101,9 @@ def test_users_and_claims_of_an_external_store_wait_while_a_new_address_is_untri
     )
     for spec, usable in ((old, True), (new, False)):
         wanted = Objects(cluster=cluster(), children=(child(spec),))
-        assert planning.usability_by_store(wanted, seen) == {"my-store": usable}
+        assert planning.usability_by_store(wanted, seen)["my-store"].name == (
+            "USABLE" if usable else "COMING"
+        )
 
 
 def test_who_waits_for_an_external_store_learns_which_secret_it_lacks():

@@ -87,9 +87,9 @@ def test_a_store_may_allow_users_of_other_namespaces():
     assert planned(alice(namespace="apps"), store).blocked == ()
 
 
-def test_a_user_waits_for_its_store():
+def test_no_run_waits_for_the_user_of_a_refused_store():
     (reason,) = planned(alice(), {**SMALLEST, "zone": {"name": "paris"}}).blocked
-    assert (reason.code, reason.transient) == ("ObjectUserWaits", True)
+    assert (reason.code, reason.transient) == ("ObjectUserWaits", False)
 
 
 def test_the_stores_are_looked_at_once_for_all_users(monkeypatch):

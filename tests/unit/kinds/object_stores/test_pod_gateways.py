@@ -217,3 +217,19 @@ def test_pools_stay_if_the_manifest_wants_it_or_does_not_describe_them():
 def test_nothing_is_taken_for_gone_while_ceph_does_not_answer():
     silent = replace(pods(), cluster=None)
     assert codes(removal.plan(child(), silent).blocked) == ["PoolsUnknown"]
+
+
+def test_gateways_of_an_older_version_restart_only_for_a_renewed_certificate():
+    secure = with_gateway(securePort=443, sslCertificateRef="web")
+
+    def plan(digest, intents):
+        seen = pods(*POOLS, daemons=[served(secure)], config=OPTIONS)
+        secrets = {"web": {"tls.crt": digest, "tls.key": "k"}}
+        seen = facts.changed(seen, *(replace(one, secrets=secrets) for one in seen.hosts.values()))
+        return planned(replace(seen, cluster=replace(seen.cluster, intents=intents)), secure)
+
+    first = plan("old", {})
+    assert ([one.action for one in first.changes], first.hosts) == (["set"], {})
+    (noted,) = first.roles["intents"]["intents_stored"]
+    assert plan("old", noted).changes == ()
+    assert plan("new", noted).hosts
