@@ -106,6 +106,7 @@ def snapshot(
             "address": addresses.of_host(host),
             "labels": sorted(set(host.groups) - {"all", "ungrouped"}),
             "memory": host.memory_bytes,
+            "processors": host.processors,
             "daemons": [
                 {
                     **asdict(row),

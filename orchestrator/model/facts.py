@@ -485,6 +485,7 @@ class Host:
     recovering: bool = False
     crash_dumps: int = 0
     memory_bytes: int = 0
+    processors: int = 0
     daemons: tuple[Daemon, ...] = ()
     stranded: tuple[Daemon, ...] = ()
     other_clusters: tuple[OtherCluster, ...] = ()

@@ -238,6 +238,10 @@ host:
       description: Memory of the machine.
       type: int
       sample: 25769803776
+    processors:
+      description: How many logical processors it has.
+      type: int
+      sample: 16
     daemons:
       description:
         - Every mon, mgr and OSD that has data, a record or a systemd unit.
@@ -711,6 +715,7 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "recovering": file_paths.RECOVERY.exists(),
         "crash_dumps": len(file_paths.crash_dumps()),
         "memory_bytes": os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE"),
+        "processors": os.cpu_count() or 0,
     }
 
 

@@ -159,6 +159,7 @@ def _state(host: dict[str, Any], cluster: dict[str, Any]) -> str:
 
 def _facts(host: dict[str, Any]) -> dict[str, Any]:
     facts = {"hostname": host["hostname"], "memory_total_kb": host["memory"] // 1024}
+    facts |= {"cpu_count": host.get("processors", 0), "cpu_cores": 1}  # the dashboard multiplies
     for kind, turns in (("hdd", True), ("flash", False)):
         sizes = [one["size"] for one in host["devices"] if one["rotational"] == turns]
         facts |= {f"{kind}_count": len(sizes), f"{kind}_capacity_bytes": sum(sizes)}
