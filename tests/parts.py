@@ -38,6 +38,7 @@ FILES = {
     "daily": _files("e2e/production", "commands init"),
     "addons": _files("e2e/production", "monitoring orch"),
     "addresses": _files("e2e/production", "virtual_addresses"),
+    "nfs-address": _files("e2e/production", "virtual_nfs"),
     "backups": _files("e2e/small", "backups"),
     "buckets": _files("e2e/small", "buckets notifications repeated_commands"),
     "mirroring": _files("e2e/small", "mirror_daemons mirroring mirroring_faults"),

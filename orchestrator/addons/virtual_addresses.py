@@ -1,6 +1,7 @@
 """One address for an object store or a CephNFS. keepalived moves it among the daemons' hosts.
 
 Gateways get haproxy in front. NFS servers do not, because exports admit clients by their address.
+The server on the host with the address is active, and the others stand by.
 """
 
 import json
@@ -22,8 +23,8 @@ from orchestrator.model.plan import Reason
 
 _KINDS = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
 _PROGRAMS = ("keepalived", "drain", "haproxy")
-_NFS_PATIENCE = 60
-"""Seconds for which the address stays with a server that restarts: only it knows the locks."""
+_NFS_PATIENCE = 8
+"""Seconds for which the address stays with a server that restarts. A crashed one needs longer."""
 
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
@@ -247,8 +248,16 @@ class _Address:
     def _keepalived(self, host: Host, daemon: Daemon, watched: str) -> Addon:
         name, own = f"keepalived.{self.service}", self._own(host)
         conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
-        text = wanted.render(
+        reason, files = f"one host of {self.service} has the address {self.address}", {}
+        follow = "" if self.is_store else f"{wanted.folder(name)}/follow.sh"
+        if follow:
+            reason += "; the servers then restart, and all but one stand by"
+            files[follow] = wanted.render(
+                "follow.sh", unit=watched, run=run, cluster=self.child.key.name
+            )
+        files[conf] = wanted.render(
             "keepalived.conf",
+            follow=follow,
             address=self.address,
             prefix=own.partition("/")[2],
             interface=host.interfaces[own],
@@ -270,16 +279,17 @@ class _Address:
                 f"RuntimeDirectory={run}",
                 "KillMode=mixed",
                 "ExecReload=/bin/kill -HUP $MAINPID",
+                *([f"ExecStopPost=-/bin/sh {follow} standby"] if follow else ()),
             ),
         )
         return Addon(
             name=name,
             host=host,
-            reason=f"one host of {self.service} has the address {self.address}",
+            reason=reason,
             shown={"address": self.address},
             packages=("keepalived",),
             unit=unit,
-            files={conf: text},
+            files=files,
             protocol="vrrp",
             peers=self._peers,
         )

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, Host
 
 _PREFIX = "ceph-orchestrator/"
 ADDRESS = f"{_PREFIX}virtual-address"
@@ -30,9 +30,12 @@ def address(annotations: Annotations) -> str:
     return ""
 
 
+def holds(host: Host, virtual: str) -> bool:
+    return any(text.partition("/")[0] == virtual for text in host.moving_addresses)
+
+
 def is_held(virtual: str, facts: Facts) -> bool:
-    moving = (text for host in facts.hosts.values() for text in host.moving_addresses)
-    return any(text.partition("/")[0] == virtual for text in moving)
+    return any(holds(host, virtual) for host in facts.hosts.values())
 
 
 def ports(annotations: Annotations) -> tuple[int, int]:

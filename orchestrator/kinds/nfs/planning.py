@@ -137,7 +137,7 @@ class _Nfs:
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
         is_settled = has_pool and not own.changes and not own.later
-        serving = servers.count_serving(self._name, facts) if is_settled else 0
+        serving = servers.count_serving(child, facts) if is_settled else 0
         self._pending = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.awaits_new(child, facts, filesystems):
             self._pending += tuple(exports.to_remove(self._name, child.spec.exports, facts))

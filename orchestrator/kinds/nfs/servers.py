@@ -14,7 +14,7 @@ from orchestrator.kinds.daemon_sets import in_pods, on_hosts
 from orchestrator.kinds.daemon_sets.on_hosts import HostSet
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan, by_resource
 from orchestrator.kinds.nfs.spec import NfsSpec
-from orchestrator.model import names
+from orchestrator.model import addon_requests, names
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.objects import Child
@@ -58,8 +58,21 @@ def unseen(name: str, facts: Facts) -> list[str]:
     return list(on_hosts.unseen(with_keys(name, facts), existing(name, facts), facts))
 
 
-def count_serving(name: str, facts: Facts) -> int:
-    return sum(host.reachable and server.serves for host, server in existing(name, facts).values())
+def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
+    """Count the servers that should have the exports. A standby has none."""
+    placed = existing(child.key.name, facts).values()
+    hosts = [host for host, server in placed if host.reachable and server.serves]
+    if _has_failover(child, facts):
+        address = addon_requests.address(child.annotations)
+        return int(any(addon_requests.holds(host, address) for host in hosts))
+    return len(hosts)
+
+
+def _has_failover(child: Child[NfsSpec], facts: Facts) -> bool:
+    """Only once the address is set up: with one that is refused, all servers would stand by."""
+    found = (addon.name for host in facts.hosts.values() for addon in host.addons)
+    is_asked = bool(addon_requests.address(child.annotations))
+    return is_asked and f"keepalived.nfs.{child.key.name}" in found
 
 
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
@@ -111,6 +124,8 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     given, own = child.spec.server.resources, settings(child.key.name, child.spec, facts)
+    if _has_failover(child, facts):
+        own["mode"] = "failover"
     amounts = resources.read(given.limits, given.requests)
     record = describe(type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts))
     limits = {"resources": amounts.limits} if amounts.limits else {}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 POOL = ".nfs"
+ACTIVE, STANDBY = "active", "standby"
 _CEPH_CONF = "/etc/ceph/ceph.conf"
 
 
@@ -20,11 +21,24 @@ def url(cluster: str, name: str) -> str:
     return f"rados://{POOL}/{cluster}/{name}"
 
 
-def render(server_id: str, port: int) -> str:
-    cluster = cluster_of(server_id)
+def node_of(server_id: str, role: str) -> str:
+    """Return the name by which the MDS and the records of locks know a server."""
+    return f"{cluster_of(server_id)}.{ACTIVE}" if role == ACTIVE else server_id
+
+
+def render(server_id: str, port: int, role: str = "") -> str:
+    """Behind a virtual address, a server has a `role`.
+
+    Whichever is active has the same name. So to clients and to the MDS, a failover is a restart.
+    A standby must not mount, or the MDS would wait for it when it is lost. Nor may it answer a
+    client, whose files it would call stale. Neither may wait for the grace of a lost server.
+    """
+    cluster, node = cluster_of(server_id), node_of(server_id, role)
     exports = url(cluster, common_object(cluster))
     login = {"ceph_conf": f'"{_CEPH_CONF}"', "userid": f'"nfs-ganesha.{server_id}"'}
-    place = {"nodeid": f'"{server_id}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
+    place = {"nodeid": f'"{node}"', "pool": f'"{POOL}"', "namespace": f'"{cluster}"'}
+    if role:
+        place["grace_oid"] = f'"grace.{node}"'
     blocks = (
         _block(
             "NFS_CORE_PARAM",
@@ -33,6 +47,7 @@ def render(server_id: str, port: int) -> str:
             Protocols="4",
             NFS_Port=str(port),
             allow_set_io_flusher_fail="true",  # it needs CAP_SYS_RESOURCE, which containers lack
+            **({"Bind_addr": "127.0.0.1"} if role == STANDBY else {}),
         ),
         # Ganesha does not need to cache directories. libcephfs has its own cache, which also sees
         # the changes of other clients.
@@ -43,12 +58,13 @@ def render(server_id: str, port: int) -> str:
             Delegations="false",
             RecoveryBackend='"rados_cluster"',
             Minor_Versions="0, 1, 2",
+            **({"Server_Scope": f'"{node}"', "Server_Owner": f'"{node}"'} if role else {}),
         ),
         _block("RADOS_KV", **login, **place),
         _block("RADOS_URLS", **login, watch_url=f'"{exports}"'),
         _block("RGW", name=f'"client.nfs-ganesha.{server_id}"'),
     )
-    return "\n".join((*blocks, f"%url {exports}\n"))
+    return "\n".join(blocks if role == STANDBY else (*blocks, f"%url {exports}\n"))
 
 
 def kerberos_block(principal: str) -> str:

@@ -34,7 +34,7 @@ After=network-online.target time-sync.target ceph-mon.target ceph-osd.target cep
 
 [Service]
 RuntimeDirectory=ceph-nfs-{id}
-ExecStart=/usr/bin/{program} -F -f {conf} -p /run/ceph-nfs-{id}/pid -L STDERR -N {level}
+{choice}ExecStart=/usr/bin/{program} -F -f {conf} -p /run/ceph-nfs-{id}/pid -L STDERR -N {level}
 # After a power cut, an MDS refuses the first mount while it ends the server's old session. The
 # server then drops the export. It takes this signal when its start is over, and tries again.
 ExecStartPost=-/bin/sh -c 'until [ -s /run/ceph-nfs-{id}/pid ]; do kill -0 $MAINPID || exit; \
@@ -54,6 +54,13 @@ InaccessiblePaths=-/run/dbus -/run/rpcbind.sock
 [Install]
 WantedBy=ceph.target
 """
+_CHOICE = """\
+# It stands by, unless keepalived says in this file that the host has the virtual address.
+Environment=CONF=ganesha.conf NODE={id}
+EnvironmentFile=-/run/ceph-keepalived.nfs.{cluster}/active
+ExecStartPre=-/usr/bin/ganesha-rados-grace --userid nfs-ganesha.{id} --pool {pool} \
+--ns {cluster} --oid grace.${{NODE}} add ${{NODE}}
+"""
 
 
 def can_serve_ceph() -> bool:
@@ -67,10 +74,21 @@ def unit_path(server_id: str) -> str:
 
 
 def files(server_id: str, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
-    conf, level = f"{folder}/ganesha.conf", settings.get("log_level") or "NIV_INFO"
-    unit = _UNIT.format(id=server_id, program=PROGRAM, conf=conf, level=level)
+    roles, conf, choice = {"ganesha.conf": ""}, "ganesha.conf", ""
+    if settings.get("mode") == "failover":
+        roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
+        cluster = ganesha_conf.cluster_of(server_id)
+        conf, choice = (
+            "${CONF}",
+            _CHOICE.format(id=server_id, cluster=cluster, pool=ganesha_conf.POOL),
+        )
+    level, port = settings.get("log_level") or "NIV_INFO", port_of(settings)
+    unit = _UNIT.format(
+        id=server_id, program=PROGRAM, conf=f"{folder}/{conf}", level=level, choice=choice
+    )
+    texts = {name: ganesha_conf.render(server_id, port, role) for name, role in roles.items()}
     return (
-        ManagedFile(conf, ganesha_conf.render(server_id, port_of(settings))),
+        *(ManagedFile(f"{folder}/{name}", text) for name, text in texts.items()),
         ManagedFile(unit_path(server_id), unit),
     )
 

@@ -82,6 +82,10 @@ argument_specs:
             description: Its name in Kerberos, or an empty text. A change restarts it.
             type: str
             required: true
+          mode:
+            description: With C(failover), it stands by unless its host has the virtual address.
+            type: str
+            choices: [failover]
           remount:
             description: Any text. A change restarts it, as it needs after a filesystem was made again.
             type: str

@@ -15,9 +15,9 @@ _nfs_description:
   settings:
     keyring: /var/lib/ceph/nfs/ceph-{id}/keyring
     admin_socket: /run/ceph/ceph-$name.$pid.$cctid.asok
-  about: {port: "{port}", log_level: "{log_level}"}
-  restart_on: "{port} {log_level} {principal}{remount}"
-_nfs_complete: "{{ [{'remount': ''}] | product(nfs_servers) | map('combine') | list }}"
+  about: {port: "{port}", log_level: "{log_level}", mode: "{mode}"}
+  restart_on: "{port} {log_level} {principal}{remount}{mode}"
+_nfs_complete: "{{ [{'remount': '', 'mode': ''}] | product(nfs_servers) | map('combine') | list }}"
 _nfs_instances: "{{ _nfs_complete | ceph_orchestrator.ceph.daemon_descriptions(_nfs_description) }}"
 
 _nfs_absent:

@@ -27,6 +27,10 @@ class Admin:
     def free_address(self, last: int) -> str:
         return f"{self.address('ceph-1').rpartition('.')[0]}.{last}"
 
+    def holder(self, address: str) -> str:
+        (host,) = (host for host in EDGE if f"{address}/" in self.site.ssh(host, "ip address"))
+        return host
+
     def init(self, *words: str) -> Done:
         ssh = self.site.folder / "ssh"
         login = (

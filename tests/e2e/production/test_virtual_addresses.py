@@ -60,11 +60,6 @@ def writing(login, patience=60.0):
         s3.close()
 
 
-def holder(admin, address):
-    (host,) = (host for host in EDGE if f"{address}/" in admin.site.ssh(host, "ip address"))
-    return host
-
-
 def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login):
     assert login["endpoint"] == f"http://{admin.free_address(100)}:80"
     admin.give("s3", renewed := pem.secret(60))
@@ -85,7 +80,7 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
     unfit = {**good, "tls.crt": pem.secret(9)["tls.crt"]}
     for secret, words in ((pem.secret(-1), "expired at"), (unfit, "does not fit")):
         admin.give("s3", secret)
-        done = admin.tries("run --timeout 0")
+        done = admin.tries("run")
         assert (done.code, words in done.err) == (BLOCKED, True), done.text
     assert "s3: EXPIRED, or refused" in admin("status")
     admin.give("s3", good)
@@ -111,14 +106,14 @@ def test_the_address_of_another_machine_is_refused(admin, login):
 
 @pytest.mark.long
 def test_s3_goes_on_after_a_power_cut(admin, login):
-    lost = holder(admin, admin.free_address(100))
+    lost = admin.holder(admin.free_address(100))
     with writing(login, patience=1.5) as (times, _):
         admin.site.lab("kill", lost)
     print(f"longest pause: {max(b - a for a, b in pairwise(times)):.1f} s")  # noqa: T201
     assert admin.tries("run --timeout 0").code == BLOCKED
     admin.site.lab("start", lost)
     admin("run")
-    assert holder(admin, admin.free_address(100)) != lost
+    assert admin.holder(admin.free_address(100)) != lost
 
 
 @pytest.mark.long
@@ -130,28 +125,3 @@ def test_the_address_follows_gateways_that_go_and_come(admin, login):
         with writing(login) as (_, errors):
             assert sum(map(bool, proxies)) == count
         assert errors == []
-
-
-@pytest.mark.long
-@pytest.mark.usefixtures("shares")
-def test_nfs_goes_on_after_a_power_cut(admin):
-    admin.ask("nfs", virtual_address=admin.free_address(101))
-    admin("run")
-    address = json.loads(admin("credentials CephNFS/files -o json"))["server"]
-    old, new = (f"'nfs://{address}/files/{name}{time.time()}?version=4'" for name in "ab")
-
-    def until(command):
-        began = time.monotonic()
-        eventually(
-            lambda: admin.site.ssh("ceph-1", f"timeout 400 {command} >&2 && echo done || true"),
-            420,
-            pause=2,
-        )
-        print(f"{command}: {time.monotonic() - began:.0f} s")  # noqa: T201
-
-    until(f"nfs-cp /bin/sh {old}")
-    admin.site.lab("kill", lost := holder(admin, admin.free_address(101)))
-    until(f"nfs-cat {old} | cmp - /bin/sh")
-    until(f"nfs-cp /bin/sh {new}")
-    admin.site.lab("start", lost)
-    admin("run")

@@ -7,7 +7,14 @@ import pytest
 from orchestrator.kinds.nfs import planning, removal
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.kinds.pools.spec import BlockPoolSpec
-from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, MgrModules, Pool
+from orchestrator.model.facts import (
+    AuthEntity,
+    DaemonType,
+    Filesystem,
+    FoundAddon,
+    MgrModules,
+    Pool,
+)
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from tests.fakes import facts
@@ -249,3 +256,11 @@ def test_only_the_exports_wait_for_a_mgr_module_that_cannot_load():
 
     assert codes(plan.blocked) == ["MgrModuleFailed"]
     assert set(plan.roles["nfs"]) == {"nfs_create_pool", "nfs_clusters"}
+
+
+def test_servers_stand_by_only_while_their_address_is_asked_for_and_set_up():
+    asked = replace(nfs(), annotations={"ceph-orchestrator/virtual-address": "192.0.2.100"})
+    set_up = with_host(served(), "store-a", addons=(FoundAddon(name="keepalived.nfs.shares"),))
+
+    assert planned(served(), asked).changes == planned(set_up, nfs()).changes == ()
+    assert planned(set_up, asked).hosts["store-a"]["nfs_servers"][0]["mode"] == "failover"
