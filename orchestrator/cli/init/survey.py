@@ -3,6 +3,7 @@
 import json
 import tempfile
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from importlib.resources import files as package_files
 from pathlib import Path
 
@@ -11,6 +12,7 @@ import yaml
 
 from orchestrator import app, reconcile
 from orchestrator.ansible.passwords import Passwords
+from orchestrator.ansible.results.facts import parse_host
 from orchestrator.cli import ending, reading
 from orchestrator.cli.daily import ssh_shell
 from orchestrator.cli.folder import INVENTORY, MANIFESTS
@@ -63,7 +65,16 @@ def _look(station: app.Workstation) -> Facts:
     with station.interruption.noticed():
         facts, seen = reconcile.get_or_gather_facts(station.cluster.key, station.world, None)
     ending.exit_if_no_facts(station, seen)
-    return facts
+    # A run refuses a machine that has another name than in the inventory. We ask for its name.
+    reports = seen.reports if seen else {}
+    hosts = {
+        name: replace(
+            parse_host(name, reports[name]["host"]), allow_loop_devices=host.allow_loop_devices
+        )
+        for name, host in facts.hosts.items()
+        if host.refusal == "HostnameMismatch"
+    }
+    return replace(facts, hosts={**facts.hosts, **hosts})
 
 
 def _disks(host: Host) -> list[tuple[Device, str]]:

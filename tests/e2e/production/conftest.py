@@ -19,7 +19,8 @@ def admin():
         site.lab("up", *SHAPE)
         admin = Admin(site)
         if not admin.folder.exists():
-            said = checked(admin.init(*map(admin.address, CORE), f"--output={admin.folder}"))
+            *hosts, last = map(admin.address, CORE)
+            said = checked(admin.init(*hosts, f"{last}:22", f"--output={admin.folder}"))
             (admin.folder / "init.log").write_text(said)
             for_labs = DEMO["CephCluster"]["spec"]
             admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
