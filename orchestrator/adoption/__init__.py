@@ -11,7 +11,7 @@ This package does no I/O.
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from orchestrator.adoption import cluster_spec, notes, refusals, resources, trial
+from orchestrator.adoption import addons, cluster_spec, notes, refusals, resources, trial
 from orchestrator.adoption.documents import Document, as_yaml
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
@@ -39,7 +39,7 @@ def describe(
     if refused or cluster is None:
         return Description(refused=refused)
     spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
-    main = Document(kind="CephCluster", name=name, spec=spec)
+    main = Document(kind="CephCluster", name=name, spec=spec, annotations=addons.of_cluster(facts))
     if refused := tuple(trial.cluster_refusals(main, seen)):
         return Description(refused=refused)
     kept, left_out = trial.keep_exact_resources(

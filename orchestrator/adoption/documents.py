@@ -1,7 +1,7 @@
 """Converts adopted resources to YAML, and parses that YAML like a user's manifest."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import yaml
@@ -25,6 +25,7 @@ class Document:
     name: str
     spec: Mapping[str, Any]
     daemons: tuple[str, ...] = ()
+    annotations: Mapping[str, str] = field(default_factory=dict)
 
 
 def as_yaml(*documents: Document) -> str:
@@ -43,6 +44,7 @@ def without_empty(**fields: object) -> Fields:
 def _resource(document: Document) -> Fields:
     ids = ", ".join(name.partition(".")[2] for name in document.daemons)
     annotations = {
+        **document.annotations,
         DAEMONS: ids,
         KEEP_NAME: metadata.is_name_for_ceph_only(document.name) and "true",
     }

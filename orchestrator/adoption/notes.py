@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from orchestrator.adoption import ceph_ansible, cluster_spec
 from orchestrator.adoption.documents import Document
+from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.planning.adoption import file_options
@@ -35,6 +36,9 @@ def as_markdown(
 
 def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
     described = {name for one in documents for name in one.daemons}
+    types = {"CephFilesystem": "mds", "CephObjectStore": "rgw"}
+    services = {f"{types.get(one.kind)}.{one.name}" for one in documents}
+    described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
         others = (one.name for one in host.daemons if not one.type.about.kept)
         if names := [*(one for one in others if one not in described), *host.adoption.other_units]:

@@ -1,12 +1,14 @@
 """Describes the pools, filesystems, object stores and clients of a running cluster."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
+from orchestrator.adoption import addons
 from orchestrator.adoption.documents import Document, Fields, without_empty
 from orchestrator.kinds.clients import rules as client_rules
+from orchestrator.kinds.filesystems import mds
 from orchestrator.kinds.object_stores import found_gateways, gateways, zone_pools
-from orchestrator.kinds.pools import statistics
+from orchestrator.kinds.pools import owners, statistics
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
 from orchestrator.planning.adoption import file_options
@@ -63,10 +65,11 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             daemon.name
             for host, daemon in facts.daemons(DaemonType.MDS)
             if daemon.running and _filesystem_of(host, daemon, cluster) == one.name
+            if not (daemon.record and mds.belongs_to_filesystem(one.name, daemon.id))
         )
         spec = {
             "preservePoolNames": True,
-            "preserveFilesystemOnDelete": True,
+            "preserveFilesystemOnDelete": _stays([one.metadata_pool], cluster),
             "metadataPool": pools.get(one.metadata_pool),
             "dataPools": [pools.get(name) for name in one.data_pools],
             "metadataServer": {"activeCount": one.max_mds, "activeStandby": one.standby_replay},
@@ -74,15 +77,21 @@ def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         yield Document(kind="CephFilesystem", name=one.name, spec=spec, daemons=daemons)
 
 
-def _filesystem_of(host: Host, mds: Daemon, cluster: Cluster) -> str:
+def _stays(names: Collection[str], cluster: Cluster) -> bool:
+    """The pools of others outlive their resource. Ours say themselves whether they do."""
+    ours = tuple(pool for pool in cluster.pools or () if pool.name in names and pool.owner)
+    return not ours or owners.must_preserve(ours)
+
+
+def _filesystem_of(host: Host, daemon: Daemon, cluster: Cluster) -> str:
     """Return the name of the filesystem to which an MDS belongs.
 
     A standby without `mds_join_fs` can serve any filesystem. It is assigned to the first
     filesystem.
     """
     every = cluster.filesystems or ()
-    served = next((one.name for one in every if mds.id in one.active), "")
-    return served or _option(host, mds, cluster, "mds_join_fs") or every[0].name
+    served = next((one.name for one in every if daemon.id in one.active), "")
+    return served or _option(host, daemon, cluster, "mds_join_fs") or every[0].name
 
 
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
@@ -92,25 +101,42 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
     """
     pools = {one.name: one for one in cluster.pools or ()}
     zones: dict[str, list[found_gateways.FoundGateway]] = {}
-    for gateway in found_gateways.find_gateways(facts):
+    for host, daemon in facts.daemons(DaemonType.RGW):
+        gateway = found_gateways.read_gateway(host, daemon, cluster)
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
     for zone, found in zones.items():
         *names, data = zone_pools.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
-        daemons = tuple(one.daemon.name for one in found)
+        foreign = [one for one in found if not found_gateways.is_made_here(one.daemon)]
+        daemons = tuple(one.daemon.name for one in foreign)
+        own = {} if foreign else found[0].daemon.described
         added = (one.name for _, one in gateways.existing_gateways(zone, facts))
         spec = without_empty(
-            preservePoolsOnDelete=True,
+            preservePoolsOnDelete=_stays(names, cluster),
             metadataPool=metadata and all(one == metadata[0] for one in metadata) and metadata[0],
             dataPool=data in pools and _pool(pools[data], cluster),
             gateway=without_empty(
-                port=found[0].ports[0],
+                port=(foreign or found)[0].ports[0],
+                securePort=int(own.get("securePort", 0)),
+                sslCertificateRef=own.get("given_files.certificate.name"),
                 instances=len({*daemons, *added}),
-                rgwConfig=_common_options(found),
+                rgwConfig=_common_options(foreign) if foreign else _given_options(found),
             ),
         )
-        yield Document(kind="CephObjectStore", name=zone, spec=spec, daemons=daemons)
+        yield Document(
+            kind="CephObjectStore",
+            name=zone,
+            spec=spec,
+            daemons=daemons,
+            annotations=addons.of_store(zone, facts),
+        )
+
+
+def _given_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
+    """Of our own gateways. They get their realm and zone group from the store's name."""
+    shared = _common_options(found).items()
+    return {name: value for name, value in shared if name not in found_gateways.REALM_OPTIONS}
 
 
 def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:

@@ -75,6 +75,14 @@ def test_ceph_has_the_settings_and_a_second_run_has_nothing_to_do(
     assert (again.code, again.out.strip()) == (0, "rook-ceph/demo: nothing to do")
 
 
+def test_adopt_describes_what_was_made_here(site: Site, tmp_path: Path) -> None:
+    checked(site.cli("adopt", "-i", str(site.inventory), "-o", str(tmp_path)))
+    written, notes = ((tmp_path / name).read_text() for name in ("cluster.yaml", "NOTES.md"))
+    assert {"kind: CephFilesystem", "kind: CephObjectStore"} < set(written.splitlines()), notes
+    assert "adopted-daemons" not in written
+    assert GATEWAY not in notes
+
+
 def test_a_client_stores_an_image_and_is_refused_elsewhere(site: Site) -> None:
     assert site.ssh("ceph-2", f"stat --format %a:%U {KEYRING}").strip() == "600:root"
     use.write_and_read_an_image(partial(site.ssh, "ceph-2"), "rbd --id app")

@@ -57,9 +57,9 @@ def find_gateways(facts: Facts) -> list[FoundGateway]:
     if facts.cluster is None or facts.platform.places_daemons:
         return []
     return [
-        _read_gateway(host, daemon, facts.cluster)
+        read_gateway(host, daemon, facts.cluster)
         for host, daemon in facts.daemons(RGW)
-        if not _is_made_here(daemon)
+        if not is_made_here(daemon)
     ]
 
 
@@ -116,13 +116,13 @@ def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="GatewaysWithoutRealm", message=text)
 
 
-def _is_made_here(daemon: Daemon) -> bool:
+def is_made_here(daemon: Daemon) -> bool:
     store = daemon.id.rpartition(".")[0]
     ours = daemon.record or not daemon.running  # an interrupted creation leaves no record
     return bool(store and ours and belongs_to_store(store, daemon.id))
 
 
-def _read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
+def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
     sections = file_options.sections_of(daemon)
     shared = _stored_options(cluster, *_SHARED_SECTIONS)
     own = _stored_options(cluster, sections[0])

@@ -1,0 +1,35 @@
+"""Writes the annotations for the add-ons that run. Without them, a run would remove those."""
+
+from orchestrator.adoption.documents import Fields, without_empty
+from orchestrator.model import addon_requests
+from orchestrator.model.facts import Facts, FoundAddon
+
+
+def of_cluster(facts: Facts) -> Fields:
+    servers, exporters = _by_host("prometheus", facts), _by_host("node-exporter", facts)
+    wishes = {
+        addon_requests.PROMETHEUS_HOSTS: ", ".join(servers),
+        addon_requests.HOST_METRICS: "true" if exporters else servers and "false",
+        addon_requests.ORCH_BACKEND: _by_host("orch-backend", facts) and "true",
+    }
+    return without_empty(**wishes)
+
+
+def of_store(name: str, facts: Facts) -> Fields:
+    settings = {
+        addon_requests.ADDRESS: "address",
+        addon_requests.PORT: "port",
+        addon_requests.SECURE_PORT: "secure_port",
+    }
+    return {
+        annotation: value
+        for proxy in _by_host(f"haproxy.rgw.{name}", facts).values()
+        for annotation, setting in settings.items()
+        if (value := proxy.described.get(setting, "0")) != "0"
+    }
+
+
+def _by_host(name: str, facts: Facts) -> dict[str, FoundAddon]:
+    return {
+        host.name: one for host in facts.hosts.values() for one in host.addons if one.name == name
+    }
