@@ -31,6 +31,13 @@ _EXPIRY_RULE = {
     "labels": {"severity": "warning"},
     "annotations": {"summary": "The certificate of {{ $labels.secret }} ends within 14 days"},
 }
+_MGR_JOB = "ceph-mgr"
+_MGRS_AS_ONE = {
+    "record": "up",
+    "expr": f'max by (cluster) (scrape_samples_scraped{{job="{_MGR_JOB}"}} > bool 0)',
+    "labels": {"job": "ceph"},
+}
+"""Ceph's rules call a silent target of the job `ceph` critical, but a standby need not answer."""
 
 
 def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
@@ -67,7 +74,7 @@ def url(name: str, cluster: CephCluster, facts: Facts) -> str:
     return addresses.url("http", addresses.of_host(hosts[0]), PORTS[name]) if hosts else ""
 
 
-def targets(cluster: CephCluster, facts: Facts) -> list[dict[str, Any]]:
+def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[str, Any]]:
     """Return a file for Prometheus' `file_sd_configs`. Ceph's rules expect these labels."""
     hosts, labels = (
         _scraped(cluster, facts),
@@ -89,7 +96,7 @@ def targets(cluster: CephCluster, facts: Facts) -> list[dict[str, Any]]:
         for name, address in hosts.items()
         if addon_requests.has_host_metrics(cluster.annotations)
     )
-    return [{"targets": mgrs, "labels": {**labels, "job": "ceph"}}, *nodes]
+    return [{"targets": mgrs, "labels": {**labels, "job": job}}, *nodes]
 
 
 def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
@@ -197,7 +204,7 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
 def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, facts: Facts) -> Addon:
     folder = wanted.folder(PROMETHEUS)
     alertmanagers = [wanted.endpoint(address, PORTS[ALERTMANAGER]) for address in peers.values()]
-    scraped = targets(cluster, facts)
+    scraped = targets(cluster, facts, _MGR_JOB)
     files = {
         "prometheus.yml": {
             "global": {"scrape_interval": "15s", "evaluation_interval": "15s"},
@@ -207,7 +214,7 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
                 {"job_name": "ceph", "honor_labels": True, "static_configs": scraped}
             ],
         },
-        "certificates.rules.yml": {"groups": [{"name": "certificates", "rules": [_EXPIRY_RULE]}]},
+        "own.rules.yml": {"groups": [{"name": "own", "rules": [_EXPIRY_RULE, _MGRS_AS_ONE]}]},
     }
     flags = (
         f"--config.file={folder}/prometheus.yml",
