@@ -345,6 +345,8 @@ class FoundAddon(Supervised):
     peers: Mapping[str, str] = field(default_factory=dict)
     ports: tuple[int, ...] = ()
     not_serving: str = ""
+    uptime: float = field(default=-1.0, compare=False)
+    memory_bytes: int = field(default=0, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

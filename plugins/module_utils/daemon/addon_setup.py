@@ -61,6 +61,7 @@ class Addon:
         if (
             record.text != self.entry["record"]
             or record.drifted()
+            or found_addons.missing_programs(self.name)
             or record.files != self._digests()
         ):
             return False
@@ -108,7 +109,12 @@ class Addon:
         except HostError as error:
             for file in old:
                 managed_file.write(file) if file.content else managed_file.remove(Path(file.path))
-            raise HostError(f"{self.name} was left as it is: {self._hide(str(error))}") from None
+            said = self._hide(program.last_output_lines(getattr(error, "output", "") or str(error)))
+            names = {one["name"] for parts in self.entry["given_files"].values() for one in parts}
+            remedy = "".join(f"; look at {name} in ceph_secrets" for name in sorted(names))
+            raise HostError(
+                f"{self.name} was left as it is: {' '.join(said.split())}{remedy}"
+            ) from None
 
     def _run(self, *, is_new: bool) -> None:
         began = time.time()

@@ -6,6 +6,7 @@ import http.client
 import json
 from contextlib import closing, suppress
 from http import HTTPStatus
+from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -38,24 +39,35 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
         errors.append(str(error))
         states = []
     by_unit = {state.get("Id"): state for state in states}
-    return [_describe(name, by_unit.get(unit(name), {})) for name in found]
+    return [_describe(name, unit_states.as_unit(by_unit.get(unit(name), {}))) for name in found]
 
 
-def _describe(name: str, state: dict[str, str]) -> dict[str, Any]:
+def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
     record, more = records.read(KIND, name), stored(name)
     return {
         "name": name,
-        "active": state.get("ActiveState", ""),
-        "enabled": state.get("UnitFileState", "").startswith("enabled"),
+        "active": state.active,
+        "enabled": state.enabled,
+        "uptime": state.running_seconds(),
+        "memory_bytes": state.resident_bytes(),
         "record": record.text,
         "described": record.described,
-        "drifted": record.drifted(),
+        "drifted": [*record.drifted(), *missing_programs(name)],
         "peers": more.get("peers", {}),
         "ports": more.get("ports", []),
-        "not_serving": problem(more.get("probe", ""))
-        if state.get("ActiveState") == "active"
-        else "",
+        "not_serving": problem(more.get("probe", "")) if state.active == "active" else "",
     }
+
+
+def missing_programs(name: str) -> list[str]:
+    """After its package was removed, a program runs on until its next start."""
+    with suppress(OSError):
+        lines = (unit_states.ETC / unit(name)).read_text("utf-8", "replace").splitlines()
+        paths = (
+            line.split()[0].partition("=")[2] for line in lines if line.startswith("ExecStart=")
+        )
+        return [f"{path} is missing" for path in paths if not Path(path).exists()]
+    return []
 
 
 def problem(url: str) -> str:

@@ -103,18 +103,20 @@ def _parse_properties(block: str) -> dict[str, str]:
 
 
 def parse(text: str) -> dict[str, Unit]:
-    units = {}
-    for block in text.split("\n\n"):
-        values = _parse_properties(block)
-        if daemon_types.parse_unit_name(values.get("Id", "")):
-            units[values["Id"]] = Unit(
-                active=values.get("ActiveState", ""),
-                enabled=values.get("UnitFileState", "").startswith("enabled"),
-                started=_seconds(values.get(_STARTED, "")),
-                pausing=values.get("SubState", "").startswith("auto-restart"),
-                pid=values.get("MainPID", ""),
-            )
-    return units
+    listed = map(_parse_properties, text.split("\n\n"))
+    return {
+        one["Id"]: as_unit(one) for one in listed if daemon_types.parse_unit_name(one.get("Id", ""))
+    }
+
+
+def as_unit(values: dict[str, str]) -> Unit:
+    return Unit(
+        active=values.get("ActiveState", ""),
+        enabled=values.get("UnitFileState", "").startswith("enabled"),
+        started=_seconds(values.get(_STARTED, "")),
+        pausing=values.get("SubState", "").startswith("auto-restart"),
+        pid=values.get("MainPID", ""),
+    )
 
 
 def _seconds(microseconds: str) -> float:

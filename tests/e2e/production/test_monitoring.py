@@ -44,7 +44,7 @@ def monitored(admin):
 
 
 def test_the_alert_of_a_killed_osd_arrives(admin):
-    for metric in ("ceph_osd_op_w", 'node_load1{instance="ceph-3"}'):
+    for metric in ("ceph_osd_op_w", 'up{job="ceph"} == 1', 'node_load1{instance="ceph-3"}'):
         eventually(lambda metric=metric: query(admin, metric), 120, pause=3)
     admin.site.ssh("ceph-3", "systemctl kill -s KILL 'ceph-osd@*'; systemctl stop 'ceph-osd@*'")
     try:
@@ -62,7 +62,12 @@ def test_the_alert_of_a_killed_osd_arrives(admin):
 def test_targets_follow_the_cluster_and_are_printed(admin):
     printed = [one for group in json.loads(admin("monitoring targets")) for one in group["targets"]]
     assert len(printed) == 7
-    eventually(lambda: query(admin, "sum(up)"), 60, good=lambda text: "=> 7 " in text, pause=3)
+    eventually(
+        lambda: query(admin, 'count(up{instance!=""})'),
+        60,
+        good=lambda text: "=> 7 " in text,
+        pause=3,
+    )
     assert f"http://{admin.address('ceph-1')}:9095" in admin("monitoring datasource")
 
 
@@ -71,6 +76,7 @@ def test_wrong_routes_leave_the_old_ones(admin):
     give_routes(admin, "http://wrong host/token-of-the-hook")
     said = admin.tries("run").text
     assert ("was left as it is" in said, "token-of" in said) == (True, False), said
+    assert "in host name" in said
     give_routes(admin, "http://127.0.0.1:5001/token-of-the-hook")
     admin("plan")
 
@@ -80,8 +86,10 @@ def test_all_is_repaired_and_goes_with_the_annotation(admin):
     admin.site.ssh(
         "ceph-1", "systemctl stop 'ceph-orchestrator-prom*'; rm /etc/ceph-orchestrator/*/*"
     )
+    admin.site.ssh("ceph-2", "dpkg --remove prometheus-node-exporter")
     admin("run")
     assert query(admin, "up")
+    admin.site.ssh("ceph-2", "test -x /usr/bin/prometheus-node-exporter")
     admin.ask("cluster", prometheus_hosts=None)
     admin("run")
     assert admin.site.ssh("ceph-1", "ls /etc/ceph-orchestrator; pgrep prometheus || true") == ""
