@@ -277,12 +277,14 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     return status.mark_no_active_run(found, datetime.now(UTC))
 
 
-def build_workstation(
+def build_workstation(  # noqa: PLR0913 - the last two are for Ansible
     manifest: Manifest,
     inventories: tuple[Path, ...],
     home: files.Home,
     view: ProgressView,
     passwords: Passwords = NONE,
+    *,
+    reads_secrets: bool = True,
 ) -> Workstation:
     """Build the Workstation for one cluster.
 
@@ -300,6 +302,7 @@ def build_workstation(
         canceled=interruption.event.is_set,
         on_trouble=recorder.trouble,
         passwords=passwords,
+        reads_secrets=reads_secrets,
     )
     world = reconcile.World(
         specs=files.OneSpec(cluster),

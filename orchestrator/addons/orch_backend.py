@@ -1,5 +1,6 @@
 """The mgr module behind `ceph orch`: its files, its switch, and what a run tells it."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
@@ -96,7 +97,7 @@ def snapshot(
 ) -> dict[str, Any]:
     """Return records by name. A host that does not answer gets none, and so keeps its last one."""
     rows, disks = (
-        grouped(roster.rows(facts), lambda row: row.host),
+        grouped([*roster.rows(facts), *roster.addons(facts)], lambda row: row.host),
         grouped(devices, lambda one: one.host),
     )
     hosts = {
@@ -112,7 +113,7 @@ def snapshot(
                     **asdict(row),
                     "type": str(row.type),
                     "ports": list(row.ports),
-                    "service": row.service,
+                    "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
                 }
                 for row in rows.get(host.name, ())
             ],

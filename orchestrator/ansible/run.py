@@ -120,9 +120,11 @@ class Runner:
         environment: Mapping[str, str] | None = None,
         on_trouble: Callable[[str], None] = lambda _text: None,
         passwords: Passwords = NONE,
+        reads_secrets: bool = True,
     ) -> None:
         self._on_trouble = on_trouble
         self._passwords = passwords
+        self._overrides: dict[str, Any] = {} if reads_secrets else {"ceph_secrets": {}}
         self._around = ansible_environment.load_environment(os.environ)
         self._given = dict(environment or {})
         self._inventories = [str(path.resolve()) for path in inventories]
@@ -363,7 +365,7 @@ class Runner:
         # role defaults may be templates.
         described = deltas.descriptions((order.overlay, order.extra))
         given = {**order.extra, "ceph_descriptions": described} if described else order.extra
-        overlay, extra = unsafe.mark_strings((order.overlay, given))
+        overlay, extra = unsafe.mark_strings((order.overlay, {**given, **self._overrides}))
         overlay = write_key_files(
             folder, variable_files.add_host_defaults(self._neutral, overlay), self._keys
         )

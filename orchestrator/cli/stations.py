@@ -9,7 +9,12 @@ from orchestrator.console.progress import ProgressView
 
 
 def build_workstation(
-    target: Target, view: ProgressView, *, preview: bool = False, warn: bool = True
+    target: Target,
+    view: ProgressView,
+    *,
+    preview: bool = False,
+    warn: bool = True,
+    reads_secrets: bool = True,
 ) -> app.Workstation:
     """Build the Workstation for the command's options, either for hosts or for Kubernetes.
 
@@ -25,4 +30,11 @@ def build_workstation(
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     found = reading.manifest(target.manifest, target.name, warn=warn)
     given = passwords.prompt_for_passwords(target.asked)
-    return app.build_workstation(found, target.inventories, reading.state_directory(), view, given)
+    return app.build_workstation(
+        found,
+        target.inventories,
+        reading.state_directory(),
+        view,
+        given,
+        reads_secrets=reads_secrets,
+    )

@@ -7,7 +7,7 @@ from typing import Any
 from rich.table import Table
 from rich.text import Text
 
-from orchestrator.model.daemons.roster import Row
+from orchestrator.model.daemons.roster import Process
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats import wording
 
@@ -15,7 +15,7 @@ _SERVES = {True: Text("yes", "green"), False: Text("no", "red"), None: Text("?",
 _MOST_PORTS = 4
 
 
-def table(rows: Sequence[Row]) -> Table:
+def table(rows: Sequence[Process]) -> Table:
     shown = Table(box=None, header_style="bold", pad_edge=False)
     for name in ("NAME", "HOST", "STATE", "SERVES", "VERSION", "PORTS", "MEMORY", "AGE", "DETAIL"):
         shown.add_column(name, overflow="fold", no_wrap=name not in {"PORTS", "DETAIL"})
@@ -33,7 +33,7 @@ def table(rows: Sequence[Row]) -> Table:
     return shown
 
 
-def document(rows: Sequence[Row], facts: Facts) -> dict[str, Any]:
+def document(rows: Sequence[Process], facts: Facts) -> dict[str, Any]:
     return {
         "daemons": [
             {"name": row.name, **asdict(row), "type": str(row.type), "ports": list(row.ports)}

@@ -149,7 +149,8 @@ def _certificates(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for entry in seen.get("certificates", ()):
         days = -(_seconds_since(entry["expires"]) or 0) // 86400
         left = f"{wording.pluralize(days, 'day')} left ({entry['expires']})"
-        yield "certificate", f"{entry['secret']}: {left if days >= 0 else 'EXPIRED, or refused'}"
+        state = left if days >= 0 else "EXPIRED, or refused; `orchestrator plan` says why"
+        yield "certificate", f"{entry['secret']}: {state}"
 
 
 def _health_check_rows(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

@@ -198,7 +198,7 @@ def _daemons(cluster: dict[str, Any], hosts: list[dict[str, Any]]) -> Iterator[A
                 status_desc=state,
                 is_active=row["detail"] == "active",
                 version=row["version"],
-                ports=row["ports"] if row["type"] in ("rgw", "nfs") else [],
+                ports=[] if row["type"] in ("mon", "mgr", "osd", "mds") else row["ports"],
                 ip=host["address"],
                 memory_usage=row["memory_bytes"],
                 started=seen - timedelta(seconds=row["age_seconds"] or 0),

@@ -45,6 +45,9 @@ Lines = Callable[[str], list[str]]
 
 def with_remedy(text: str) -> str:
     """Return the message of a failed task, with advice on how to fix it if we have any."""
+    if "Finalization of task args" in text and (lookup := text.partition("The lookup plugin ")[2]):
+        cause = lookup.partition(". Use -v")[0]
+        return f"the lookup {cause}; remedy: correct it in the inventory, such as in ceph_secrets"
     found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
     return f"{text.rstrip('.')}; remedy: {found}" if found else _PADDING.sub("", text)
 

@@ -40,7 +40,7 @@ def bundle(target: options.Target, file: Path | None, since: int, tail: int, out
     file = file or Path(time.strftime("ceph-bundle-%Y%m%dT%H%M%SZ.tar.gz", time.gmtime()))
     if os.path.lexists(file) or not os.access(file.parent, os.W_OK):
         raise click.UsageError(f"{file} must be a new file in a folder that you may write to")
-    station = daemons.quiet_station(target)
+    station = daemons.quiet_station(target, plans=True)
     with shells.opened(target, station) as shell:
         texts, missing = bundle_contents.gather(station, shell, since=since, tail=tail)
     bundle_contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})

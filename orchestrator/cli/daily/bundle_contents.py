@@ -67,7 +67,9 @@ def _own_texts(station: app.Workstation, shell: shells.Shell, facts: Facts) -> d
     parts = {
         "plan": documents.plan_document(plan),
         "status": station.world.statuses.get(key),
-        "daemons": daemon_lists.document(shell.completed(roster.rows(facts)), facts),
+        "daemons": daemon_lists.document(
+            [*shell.completed(roster.rows(facts)), *roster.addons(facts)], facts
+        ),
         "devices": devices.devices_document(station.devices()[0]),
         "versions": {
             "orchestrator": __version__,

@@ -7,7 +7,7 @@ import json
 import os
 import sys
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 import click
 
@@ -19,9 +19,10 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from orchestrator import app
-    from orchestrator.model.daemons.roster import Row
+    from orchestrator.model.daemons.roster import Process
     from orchestrator.model.facts import Facts
 
+Listed = TypeVar("Listed", bound="Process")
 WIDE = 240  # the width in columns if the output is no terminal
 
 type_option = click.option(
@@ -48,25 +49,30 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
 
     facts = look(station := quiet_station(target))
     with shells.opened(target, station) as shell:
-        rows = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
+        own = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
+    rows = [*own, *(() if types else roster.addons(facts))]
     if output == "table":
         Console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
     else:
         click.echo(documents.dumps(lists.document(rows, facts), output))
+    if not roster.rows(facts) and all(host.reachable for host in facts.hosts.values()):
+        ending.print_to_stderr("there is no cluster yet; `orchestrator run` makes it")
     for host in (host for host in facts.hosts.values() if not host.reachable):
         ending.print_to_stderr(f"Warning: the daemons of {host.name} are unknown: {host.error}")
 
 
-def quiet_station(target: options.Target) -> app.Workstation:
+def quiet_station(target: options.Target, *, plans: bool = False) -> app.Workstation:
+    """Only a plan needs `ceph_secrets`, whose files may be on another workstation."""
     from orchestrator.cli import reading, stations
 
     return stations.build_workstation(
-        target, reading.quiet_progress_view(), preview=True, warn=False
+        target, reading.quiet_progress_view(), preview=True, warn=False, reads_secrets=plans
     )
 
 
 def look(station: app.Workstation) -> Facts:
     from orchestrator import reconcile
+    from orchestrator.model.daemons import roster
     from orchestrator.planning.recovery import whose
     from orchestrator.stores import files
 
@@ -76,14 +82,16 @@ def look(station: app.Workstation) -> Facts:
     ending.exit_if_no_facts(station, seen)
     facts = whose.members(facts)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
-    files.add_hints(station.home, key, daemons=names)
+    files.add_hints(
+        station.home, key, daemons=[*names, *(one.name for one in roster.addons(facts))]
+    )
     return facts
 
 
-def named(rows: Sequence[Row], name: str) -> list[Row]:
+def named(rows: Sequence[Listed], name: str) -> list[Listed]:
     """Return the daemon of this name, or all of a resource for a name such as `rgw.objects`."""
     found = [row for row in rows if row.name == name]
-    found = found or [row for row in rows if row.service == name != row.type]
+    found = found or [row for row in rows if row.service == name and name not in TYPES]
     if not found:
         alike = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
         hint = f", such as {', '.join(sorted(alike))}" if alike else ""

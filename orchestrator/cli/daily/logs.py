@@ -72,7 +72,8 @@ def logs(  # noqa: PLR0913 - one for each option
     from orchestrator.report import cleaning
 
     station = daemons.quiet_station(target)
-    row, *others = rows = daemons.named(roster.rows(daemons.look(station)), daemon)
+    facts = daemons.look(station)
+    row, *others = rows = daemons.named([*roster.rows(facts), *roster.addons(facts)], daemon)
     if any(other.name != row.name for other in others):
         raise click.UsageError(f"name one of {', '.join(one.name for one in rows)}")
     if tail is None:

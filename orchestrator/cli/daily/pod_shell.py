@@ -14,7 +14,7 @@ from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
 from orchestrator.cli.daily import shells
 from orchestrator.cli.options import Target
-from orchestrator.model.daemons.roster import Row
+from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
 from orchestrator.model.names import HostName
@@ -49,8 +49,8 @@ class PodShell:
             "exec", *pod, f"-c{OPERATOR}", "-it" if terminal else "-i", "--", *command
         )
 
-    def log(self, daemon: Row, *, since: int, tail: int, follow: bool) -> list[str]:
-        pods = self._pods_of(daemon)
+    def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
+        pods = self._pods_of(daemon) if isinstance(daemon, Row) else []
         if not pods:
             raise shells.NoWayError(f"{daemon.name} has no pod")
         labels = _labels(pods[0])

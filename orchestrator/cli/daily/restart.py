@@ -100,9 +100,12 @@ def _refuse(why: str) -> NoReturn:
 def _choose(
     station: app.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
 ) -> list[str]:
-    from orchestrator.model.daemons import roster
+    from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
 
+    for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
+        command = supervisor.addon_restart_command(addon.service)
+        raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
     rows = roster.rows(facts)
     chosen = [row for row in rows if row.type in types]
     chosen += (row for name in names for row in daemons.named(rows, name))

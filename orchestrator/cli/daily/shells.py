@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
     from orchestrator import app
     from orchestrator.cli.options import Target
-    from orchestrator.model.daemons.roster import Row
+    from orchestrator.model.daemons.roster import Process, Row
     from orchestrator.model.names import HostName
 
 Key = TypeVar("Key")
@@ -40,7 +40,7 @@ class Shell(Protocol):
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
         """Run one of Ceph's programs as client.admin."""
 
-    def log(self, daemon: Row, *, since: int, tail: int, follow: bool) -> list[str]:
+    def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         """Print a log. `since` is in seconds, or 0 for all; `tail` is -1 for all."""
 
     def completed(self, rows: Sequence[Row]) -> list[Row]:

@@ -15,7 +15,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.cli import mon_errands
 from orchestrator.cli.daily import shells
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.roster import Row
+from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
 
 _PLAYBOOK = "connect.yml"
@@ -64,10 +64,15 @@ class SshShell:
             mon_errands.run_or_exit(self.station, _PLAYBOOK, extra, without_quorum=text)
         return self.folder / extra["connect_name"]
 
-    def log(self, daemon: Row, *, since: int, tail: int, follow: bool) -> list[str]:
+    def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         if daemon.host is None:
             raise shells.NoWayError(f"{daemon.name} is on no host that answers")
-        names = supervisor.unit_name(daemon.type, daemon.id), daemon.type.about.entity(daemon.id)
+        names = supervisor.addon_unit(daemon.service), ""
+        if isinstance(daemon, Row):
+            names = (
+                supervisor.unit_name(daemon.type, daemon.id),
+                daemon.type.about.entity(daemon.id),
+            )
         return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))
 
     def completed(self, rows: Sequence[Row]) -> list[Row]:

@@ -9,6 +9,13 @@ import click
 from orchestrator.cli import ending, options
 from orchestrator.cli.daily import daemons, shells
 
+_WITH_FILES = {
+    "ceph": {"-i", "-o", "--in-file", "--out-file"},
+    "rbd": {"export", "import", "export-diff", "import-diff"},
+    "rados": {"get", "put", "append", "export", "import"},
+    "radosgw-admin": {"--infile"},
+}
+
 
 def _command(program: str) -> click.Command:
     @click.command(
@@ -22,6 +29,11 @@ def _command(program: str) -> click.Command:
     @options.target_options
     @ending.report_user_errors
     def run(target: options.Target, words: tuple[str, ...]) -> NoReturn:
+        if "-" not in words and _WITH_FILES[program] & {word.partition("=")[0] for word in words}:
+            ending.print_to_stderr(
+                f"Warning: {program} does not run here, so that file is not one of yours; "
+                "write - for standard input or output"
+            )
         # A terminal changes line ends, and mixes errors into the output.
         terminal = all(stream.isatty() for stream in (sys.stdin, sys.stdout, sys.stderr))
         with shells.opened(target, daemons.quiet_station(target)) as shell:
@@ -30,4 +42,4 @@ def _command(program: str) -> click.Command:
     return run
 
 
-COMMANDS = tuple(map(_command, ("ceph", "rbd", "rados", "radosgw-admin")))
+COMMANDS = tuple(map(_command, _WITH_FILES))

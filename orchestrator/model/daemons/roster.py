@@ -3,16 +3,17 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.names import HostName
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Row:
-    """None stands for "unknown". A daemon without a `host` is known only from Ceph."""
+class Process:
+    """A daemon of Ceph, or an add-on such as haproxy. None stands for "unknown"."""
 
-    type: DaemonType
+    type: str
     id: str
     host: HostName | None = None
     state: str = "unknown"
@@ -26,6 +27,17 @@ class Row:
     @property
     def name(self) -> str:
         return f"{self.type}.{self.id}"
+
+    @property
+    def service(self) -> str:
+        return self.name.removesuffix(f".{self.host}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Row(Process):
+    """A daemon of Ceph. One without a `host` is known only from Ceph."""
+
+    type: DaemonType
 
     @property
     def service(self) -> str:
@@ -48,6 +60,34 @@ def rows(facts: Facts) -> list[Row]:
     return sorted(
         (*found, *unseen.values()),
         key=lambda row: (order.index(row.type), row.service, len(row.id), row.id),
+    )
+
+
+def addons(facts: Facts) -> list[Process]:
+    """Their names end with their host. Those that are only files or hooks are left out."""
+    found = (
+        _addon(host, addon)
+        for host in facts.hosts.values()
+        for addon in host.addons
+        if addon.ports or addon.name.startswith("keepalived.")
+    )
+    return sorted(found, key=lambda one: one.name)
+
+
+def _addon(host: Host, addon: FoundAddon) -> Process:
+    program, _, rest = f"{addon.name}.{host.name}".partition(".")
+    address = addon.described.get("address", "")
+    holds = program == "keepalived" and addon_requests.holds(host, address)
+    return Process(
+        type=program,
+        id=rest,
+        host=host.name,
+        state="running" if addon.running else "stopped" if addon.stopped else addon.active,
+        serves=addon.running and not addon.not_serving,
+        detail=addon.not_serving or (f"has {address}" if holds else ""),
+        ports=addon.ports,
+        memory_bytes=addon.memory_bytes or None,
+        age_seconds=int(addon.uptime) if addon.uptime >= 0 else None,
     )
 
 

@@ -49,6 +49,10 @@ def addon_unit(name: str) -> str:
     return f"ceph-orchestrator-{name}.service"
 
 
+def addon_restart_command(name: str) -> str:
+    return f"systemctl restart {addon_unit(name)}"
+
+
 def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
         return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"

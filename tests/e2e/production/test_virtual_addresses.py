@@ -83,6 +83,9 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
         done = admin.tries("run")
         assert (done.code, words in done.err) == (BLOCKED, True), done.text
     assert "s3: EXPIRED, or refused" in admin("status")
+    (admin.folder / "s3.tls.crt").unlink()
+    assert "File not found; remedy: correct it" in admin.tries("plan").err
+    assert "rgw.objects.a" in admin.daemons()
     admin.give("s3", good)
     assert "rgw." not in admin("run")
 
@@ -125,3 +128,26 @@ def test_the_address_follows_gateways_that_go_and_come(admin, login):
         with writing(login) as (_, errors):
             assert sum(map(bool, proxies)) == count
         assert errors == []
+
+
+@pytest.mark.long
+def test_the_programs_of_the_address_are_listed_with_their_logs(admin, login):
+    admin.ask("cluster", orch_backend="true")
+    admin("run")
+    name = f"keepalived.rgw.objects.{admin.holder(admin.free_address(100))}"
+    row = admin.daemons()[name]
+    assert (row["detail"], row["memory_bytes"] > 0) == (f"has {admin.free_address(100)}", True)
+    assert "MASTER" in admin(f"logs {name}")
+    assert "systemctl restart" in admin.tries(f"restart {name}").err
+    assert name in admin.site.ssh("ceph-1", "ceph orch ps")
+    assert "ingress.rgw.objects" in admin.site.ssh("ceph-1", "ceph orch ls")
+    assert admin.site.ceph("orch ls ingress")[0]["status"]["running"] == 4
+
+
+@pytest.mark.long
+def test_adopt_keeps_https_and_the_address(admin, login, tmp_path):
+    admin(f"adopt -i inventory.yml -o {tmp_path}")
+    assert admin.free_address(100) in (tmp_path / "cluster.yaml").read_text()
+    plan = json.loads(admin.tries(f"plan -i inventory.yml -f {tmp_path}/cluster.yaml -o json").out)
+    changes = [change for step in plan["steps"] for change in step["changes"]]
+    assert [change for change in changes if change["action"] in {"remove", "restart"}] == []

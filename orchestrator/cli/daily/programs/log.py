@@ -24,6 +24,8 @@ def _lines(*command: str) -> Iterator[bytes]:
 
 
 def _file_of(entity: str) -> Path:
+    if not entity:  # an add-on has only the journal
+        return Path(os.devnull)
     told = b"".join(_lines("ceph-conf", f"--name={entity}", "--lookup", "log_file")).strip()
     return Path(os.fsdecode(told) or f"/var/log/ceph/ceph-{entity}.log")
 
