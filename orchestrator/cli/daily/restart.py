@@ -116,6 +116,11 @@ def _choose(
     queue = requested_restarts.in_order({row.name for row in chosen}, facts)
     if why := requested_restarts.obstacle(station.cluster.spec, *queue[0], facts):
         _refuse(f"{queue[0][1].name} does not restart while {why}")
+    osds = {row.name: row.serves for row in rows if row.type == "osd"}
+    if not all(osds.values()) and any(osds.get(row.name) for row in chosen):
+        ending.print_to_stderr(
+            "Warning: an OSD is down; others restart only if all PGs stay active"
+        )
     for row in chosen:
         needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
         has_replicas = facts.platform.places_daemons and row.type == "rgw"

@@ -66,7 +66,7 @@ class SshShell:
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         if daemon.host is None:
-            raise shells.NoWayError(f"{daemon.name} is on no host that answers")
+            raise shells.NoWayError(f"{daemon.name} is {daemon.detail}")
         names = supervisor.addon_unit(daemon.service), ""
         if isinstance(daemon, Row):
             names = (

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
+from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 
 
@@ -134,7 +135,8 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
     if facts.cluster is None:
         return
     detail = "on no host that answers"
-    if not all(host.reachable for host in facts.hosts.values()):
+    if silent := [host.name for host in facts.hosts.values() if not host.reachable]:
+        detail += f" (silent: {join_limited(silent)})"
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):
