@@ -16,7 +16,8 @@ import yaml
 
 from lab import mirror
 from lab.settings import SUITES
-from tests.applications import witness
+from tests.applications import s3_writer, witness
+from tests.e2e.production.admin import Admin
 from tests.e2e.site import BIN, ROOT, Done, Site, call, checked, thrown_away
 from tests.faults import results
 from tests.faults.kills import Killer
@@ -45,7 +46,9 @@ def hosts() -> Iterator[Site]:
 
 def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
     """Write the manifest for `release`, and select the package repository of a release."""
-    cluster, _, files, objects, *_ = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
+    cluster, _, files, objects, user, _ = yaml.safe_load_all(
+        (ROOT / "examples/demo.yaml").read_text()
+    )
     spec = cluster["spec"]
     spec["cephVersion"] = {"image": f"quay.io/ceph/ceph:v{release}"}
     spec["storage"]["devices"].pop()
@@ -54,7 +57,11 @@ def ask_for(site: Site, release: int, *, repository: int = 0) -> Path:
         "osd_pool_default_pg_autoscale_mode": "off",
         "osd_pool_default_pg_num": "4",
     }
-    site.manifest.write_text(yaml.safe_dump_all([cluster, files, objects]))
+    objects["spec"]["gateway"] = {"port": 8080, "instances": 2}
+    objects["metadata"]["annotations"] = {
+        "ceph-orchestrator/virtual-address": Admin(site).free_address(100)
+    }
+    site.manifest.write_text(yaml.safe_dump_all([cluster, files, objects, user]))
     named = {"url": mirror.mirror(), "suite": SUITES.get(repository), "trusted": True}
     variables = site.folder / "group_vars" / "all.yml"
     variables.parent.mkdir(exist_ok=True)
@@ -155,6 +162,9 @@ def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) 
 
 
 def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
+    login = json.loads(
+        checked(hosts.orchestrator("credentials", "CephObjectStoreUser/alice", "-o", "json"))
+    )
     ask_for(hosts, 18, repository=18)
     before = starts(hosts)
     with results.recorded("upgrade") as result:
@@ -168,7 +178,9 @@ def test_16_becomes_18_with_a_pause_before_the_osds(hosts: Site) -> None:
             assert (releases(hosts)["mgr"], releases(hosts)["osd"]) == ({18}, {16})
 
             upgrade(hosts, "resume")
-            checked(run(hosts))
+            with s3_writer.writing(login) as (_, failed_requests):
+                checked(run(hosts))
+        assert (failed_requests, login["endpoint"].rpartition(".")[2]) == ([], "100:80")
         result.measure(hosts, client)
         assert_upgraded(hosts, 18, "reef")
         assert append_to_file(hosts, "18") == "1618"

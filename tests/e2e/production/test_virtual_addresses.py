@@ -1,21 +1,15 @@
-"""One address for S3 and for NFS. The client of S3 writes all the time, and never tries again."""
+"""One address for the gateways of an object store."""
 
 import json
 import ssl
-import threading
-import time
-from contextlib import contextmanager
 from itertools import pairwise
 
-import boto3
 import pytest
-from botocore.config import Config
-from botocore.exceptions import BotoCoreError, ClientError
 
 from tests import pem
+from tests.applications.s3_writer import writing
 from tests.e2e.production.admin import EDGE
 from tests.e2e.site import BLOCKED
-from tests.waiting import eventually
 
 
 @pytest.fixture(scope="module")
@@ -23,41 +17,6 @@ def login(admin, store):
     admin.ask("store", virtual_address=admin.free_address(100))
     admin("run")
     return json.loads(admin("credentials CephObjectStoreUser/alice -o json"))
-
-
-@contextmanager
-def writing(login, patience=60.0):
-    """Yield the times of the writes, and the errors."""
-    once = Config(
-        proxies={},
-        retries={"total_max_attempts": 1},
-        connect_timeout=patience,
-        read_timeout=patience,
-        request_checksum_calculation="when_required",
-    )
-    keys = {"aws_access_key_id": login["access_key"], "aws_secret_access_key": login["secret_key"]}
-    s3 = boto3.client("s3", endpoint_url=login["endpoint"], config=once, **keys)
-    times, errors, end = [], [], threading.Event()
-
-    def write():
-        while not end.wait(0.05):
-            try:
-                s3.put_object(Bucket="busy", Key=str(len(times) % 10), Body=b"x" * 10_000)
-                times.append(time.monotonic())
-            except (BotoCoreError, ClientError) as error:
-                errors.append(f"{time.strftime('%T')} {error}")
-
-    s3.create_bucket(Bucket="busy")
-    (writer := threading.Thread(target=write)).start()
-    try:
-        eventually(lambda: times, 60)
-        yield times, errors
-        count = len(times)
-        eventually(lambda: len(times) > count + 20, 60, tell=lambda _: errors[-3:])
-    finally:
-        end.set()
-        writer.join()
-        s3.close()
 
 
 def test_no_request_fails_while_gateways_take_a_renewed_certificate(admin, login):
