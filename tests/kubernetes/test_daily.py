@@ -47,6 +47,7 @@ def test_daemons_logs_and_ceph(built: Site):
     assert "starting handler: beast" in ask(built, "logs rgw.objects --since 1h")
     assert "HEALTH_" in ask(built, "ceph -- health")
     ask(built, "ceph -- osd nonsense", 22)
+    assert "(objects)" in ask(built, "radosgw-admin -- sync status")
     assert "knows no slot" in ask(built, "devices --locate osd.0", 3)
 
 

@@ -36,7 +36,12 @@ def _command(program: str) -> click.Command:
             )
         # A terminal changes line ends, and mixes errors into the output.
         terminal = all(stream.isatty() for stream in (sys.stdin, sys.stdout, sys.stderr))
-        with shells.opened(target, daemons.quiet_station(target)) as shell:
+        station = daemons.quiet_station(target)
+        if program == "radosgw-admin":
+            from orchestrator.cli.daily import zones
+
+            words = (*zones.arguments(words, station), *words)
+        with shells.opened(target, station) as shell:
             sys.exit(subprocess.call(shell.as_admin((program, *words), terminal=terminal)))
 
     return run

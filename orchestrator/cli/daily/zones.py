@@ -1,0 +1,51 @@
+"""Chooses the zone for radosgw-admin. Without one, it makes the zone `default` and its pools."""
+
+from collections.abc import Sequence
+
+import click
+
+from orchestrator import app
+from orchestrator.cli.daily import daemons
+from orchestrator.kinds import known
+from orchestrator.kinds.object_stores import found_gateways, planning
+from orchestrator.model.facts import Facts
+
+_ABOUT_SITES = {"realm", "zonegroup", "zone", "period"}
+_CHOICES = ("--rgw-zone", "--rgw-realm", "--zone-id", "--realm-id", "--help", "--version")
+_META = ".rgw.meta"
+
+
+def arguments(words: Sequence[str], station: app.Workstation) -> list[str]:
+    if (
+        not words
+        or words[0] in _ABOUT_SITES
+        or any(word.replace("_", "-").startswith(_CHOICES) for word in words)
+    ):
+        return []
+    facts, children = daemons.look(station), station.world.children(station.cluster)
+    stores = [child.key.name for child in children if child.key.kind == planning.KIND]
+    return of_only_store(stores, facts)
+
+
+def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
+    """A store that has left the manifest is known by its pools."""
+    pools = (name for name in known.pools(facts.cluster) if name.endswith(_META))
+    stores = stores or [name.removesuffix(_META) for name in pools]
+    choices = sorted({_flags(store, facts) for store in stores} - {()})
+    if len(choices) != 1:
+        listed = "".join(f"\n  {' '.join(flags)}" for flags in choices)
+        raise click.UsageError(
+            f"name the object store with one of:{listed}" if choices else "there is no object store"
+        )
+    return list(choices[0])
+
+
+def _flags(store: str, facts: Facts) -> tuple[str, ...]:
+    site = dict.fromkeys(("realm", "zonegroup", "zone"), store) | found_gateways.realm_input(
+        store, facts
+    )
+    return (
+        ()
+        if "external" in site
+        else tuple(f"--rgw-{part}={name}" for part, name in site.items() if name)
+    )
