@@ -65,6 +65,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, intents, restart_checks
 
 if TYPE_CHECKING:
@@ -79,7 +80,11 @@ def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
     with cluster.connect(given) as client:
         before = restart_checks.instances(client, daemon)
     if before and (given["osds_need_consent"] or not daemon.startswith("osd.")):
-        restart_checks.wait_until_stoppable(given, daemon)
+        try:
+            restart_checks.wait_until_stoppable(given, daemon)
+        except CephError as error:
+            text = f"{error.message}. To give up: orchestrator restart --cancel"
+            raise CephError(error.errno, text) from error
     return sorted(before)
 
 

@@ -116,17 +116,38 @@ def _choose(
     queue = requested_restarts.in_order({row.name for row in chosen}, facts)
     if why := requested_restarts.obstacle(station.cluster.spec, *queue[0], facts):
         _refuse(f"{queue[0][1].name} does not restart while {why}")
-    osds = {row.name: row.serves for row in rows if row.type == "osd"}
-    if not all(osds.values()) and any(osds.get(row.name) for row in chosen):
-        ending.print_to_stderr(
-            "Warning: an OSD is down; others restart only if all PGs stay active"
-        )
+    if queue[0][1].type == "osd" and queue[0][1].running:
+        _check_placement_groups(station, facts, int(queue[0][1].id))
     for row in chosen:
         needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
         has_replicas = facts.platform.places_daemons and row.type == "rgw"
         if row.serves and not has_replicas and len(requested_restarts.peers(row, rows)) < needed:
             ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
     return [daemon.name for _, daemon in queue]
+
+
+def _check_placement_groups(station: app.Workstation, facts: Facts, number: int) -> None:
+    """The step checks them too. But a refusal there leaves a request, which later runs wait for."""
+    from orchestrator.model.facts import Restarts
+    from orchestrator.model.names import OsdId
+    from orchestrator.planning.osds import stop_consent
+
+    osds, osd = facts.cluster.osds if facts.cluster else (), OsdId(number)
+    down = {one.id for one in osds if not one.up}
+    if (
+        not down
+        or osd in down
+        or not stop_consent.restart_policy(station.cluster.spec, len(osds)).asked
+    ):
+        return
+    cache, key = station.world.cache, station.cluster.key
+    cache.restarts[key] = Restarts(waiting=(osd,))
+    cache.facts.pop(key, None)
+    cluster = daemons.look(station).cluster
+    del cache.restarts[key]
+    for answer in (cluster and cluster.ok_to_stop) or ():
+        if not answer.ok:
+            _refuse(f"osd.{osd} may not restart: {answer.reason}")
 
 
 def _run(station: app.Workstation, patience: float, lock_seconds: float) -> Result | None:

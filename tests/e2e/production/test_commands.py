@@ -55,6 +55,13 @@ def test_a_bundle_has_no_secret(admin, tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("store")
+def test_radosgw_admin_finds_the_store(admin):
+    assert "alice" in json.loads(admin("radosgw-admin -- user list"))
+    assert "default.rgw.meta" not in admin.site.ceph("osd pool ls")
+
+
+@pytest.mark.long
 def test_ceph_has_a_terminal(admin):
     ours, theirs = pty.openpty()
     with admin.start("ceph", stdin=theirs, stdout=theirs, stderr=theirs) as shell:
@@ -85,7 +92,10 @@ def test_a_restart_that_would_stop_clients_is_refused(admin):
     osd = next(
         name for name, row in rows.items() if (row["type"], row["host"]) == ("osd", "ceph-1")
     )
-    assert "may not restart" in admin.tries(f"restart {osd}").err
+    refused = admin.tries(f"restart {osd}")
+    assert (refused.code, "may not restart" in refused.err) == (BLOCKED, True), refused.text
+    later = admin.tries(f"restart mgr.b {osd}").err
+    assert "would become inactive. To give up" in later, later
     assert osd in admin("restart --cancel")
     admin("run")
     assert admin.daemons()[osd]["age_seconds"] > rows[osd]["age_seconds"] + 60
