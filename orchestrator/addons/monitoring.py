@@ -201,6 +201,17 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     )
 
 
+def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
+    """The mgr also exports the health checks that are muted, and each would be an alert."""
+    for code, wish in cluster.spec.health_check.mute_health_warning.items():
+        if wish.policy == "mute":
+            yield {
+                "source_labels": ["__name__", "name"],
+                "regex": f"ceph_health_detail;{code}",
+                "action": "drop",
+            }
+
+
 def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, facts: Facts) -> Addon:
     folder = wanted.folder(PROMETHEUS)
     alertmanagers = [wanted.endpoint(address, PORTS[ALERTMANAGER]) for address in peers.values()]
@@ -211,7 +222,12 @@ def _prometheus(host: Host, peers: Mapping[str, str], cluster: CephCluster, fact
             "rule_files": ["/etc/prometheus/ceph/*.yml", f"{folder}/*.rules.yml"],
             "alerting": {"alertmanagers": [{"static_configs": [{"targets": alertmanagers}]}]},
             "scrape_configs": [
-                {"job_name": "ceph", "honor_labels": True, "static_configs": scraped}
+                {
+                    "job_name": "ceph",
+                    "honor_labels": True,
+                    "static_configs": scraped,
+                    "metric_relabel_configs": list(_muted_checks(cluster)),
+                }
             ],
         },
         "own.rules.yml": {"groups": [{"name": "own", "rules": [_EXPIRY_RULE, _MGRS_AS_ONE]}]},

@@ -10,6 +10,7 @@ from orchestrator.kinds.filesystems import mds
 from orchestrator.kinds.object_stores import found_gateways, gateways, zone_pools
 from orchestrator.kinds.pools import owners, statistics
 from orchestrator.kinds.pools.spec import PoolSpec
+from orchestrator.model import certificates
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.options import option_values
@@ -119,7 +120,7 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
             gateway=without_empty(
                 port=(foreign or found)[0].ports[0],
                 securePort=int(own.get("securePort", 0)),
-                sslCertificateRef=own.get("given_files.certificate.name"),
+                sslCertificateRef=own.get(certificates.OF_GATEWAY),
                 instances=len({*daemons, *added}),
                 rgwConfig=_common_options(foreign) if foreign else _given_options(found),
             ),

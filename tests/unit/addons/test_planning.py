@@ -123,3 +123,13 @@ def test_it_goes_with_its_annotation_and_stays_with_an_unlisted_store():
 )
 def test_mistakes_in_annotations(name, value):
     assert len(list(addon_requests.mistakes({f"ceph-orchestrator/{name}": value}))) == 1
+
+
+def test_a_muted_check_gives_no_alert():
+    policies = {"OSD_DOWN": {"policy": "unmute"}, "MON_DISK_LOW": {"policy": "mute"}}
+    asked = replace(
+        cluster(healthCheck={"muteHealthWarning": policies}),
+        annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"},
+    )
+    text = str([step.hosts for step in plan(Objects(cluster=asked), facts.healthy()).steps])
+    assert ("ceph_health_detail;MON_DISK_LOW" in text, "OSD_DOWN" in text) == (True, False)

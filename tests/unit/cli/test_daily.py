@@ -1,17 +1,22 @@
 """The parts of the daily commands that need no cluster."""
 
 import sys
+from dataclasses import replace
 
+import click
 import pytest
 from click.testing import CliRunner
 
 from orchestrator.ansible.kubernetes.certificates import certificates
 from orchestrator.cli import cli
-from orchestrator.cli.daily import bundle_contents, logs
+from orchestrator.cli.daily import bundle_contents, logs, zones
 from orchestrator.cli.daily.programs import disk
 from orchestrator.cli.init import checks
+from orchestrator.model.certificates import OF_GATEWAY, expiries
 from orchestrator.model.disks import smart
+from orchestrator.model.facts import Certificate, DaemonType
 from tests import pem
+from tests.fakes import facts
 
 
 @pytest.fixture
@@ -106,3 +111,17 @@ def test_certificates_are_judged():
     problems = {words: one["problem"] for words, one in certificates(secrets).items()}
     assert problems[""] == ""
     assert [words for words in secrets if words not in problems[words]] == []
+
+
+def test_radosgw_admin_guesses_no_store():
+    assert "--rgw-zone=a" in zones.of_only_store(["a"], facts.healthy())
+    for stores, words in ((["a", "b"], "--rgw-zone=b"), ([], "no object store")):
+        with pytest.raises(click.UsageError, match=words):
+            zones.of_only_store(stores, facts.healthy())
+
+
+def test_a_certificate_that_no_gateway_has_is_not_watched():
+    ends = dict.fromkeys(("used", "former"), Certificate(expires="2030-01-01T00:00:00Z"))
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", described={OF_GATEWAY: "used"})
+    host = replace(facts.healthy().hosts["store-a"], certificates=ends, daemons=(gateway,))
+    assert list(expiries(facts.changed(facts.healthy(), host))) == ["used"]
