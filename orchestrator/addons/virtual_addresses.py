@@ -279,7 +279,7 @@ class _Address:
                 f"RuntimeDirectory={run}",
                 "KillMode=mixed",
                 "ExecReload=/bin/kill -HUP $MAINPID",
-                *([f"ExecStopPost=-/bin/sh {follow} standby"] if follow else ()),
+                *([f"ExecStopPost=-/usr/bin/bash {follow} standby"] if follow else ()),
             ),
         )
         return Addon(
@@ -290,6 +290,7 @@ class _Address:
             packages=("keepalived",),
             unit=unit,
             files=files,
+            probe=follow and f"nfs://{wanted.endpoint(self.address, self.child.spec.server.port)}",
             protocol="vrrp",
             peers=self._peers,
         )

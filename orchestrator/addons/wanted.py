@@ -44,7 +44,7 @@ class Addon:
         digests = [self.host.secrets.get(one.name, {}).get(one.key) for one in sources]
         given = {"its Secret": records.config_hash(digests=digests)[:6]} if digests else {}
         shown = {**self.shown, "hosts": " ".join(self.peers), **given}
-        whole = records.config_hash(unit=self.unit, files=self.files, **given)
+        whole = records.config_hash(unit=self.unit, files=self.files, probe=self.probe, **given)
         return Description(whole, records.as_texts(shown))
 
     @property

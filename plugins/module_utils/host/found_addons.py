@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from ..common import records
+from ..daemon import probes
 from ..systemd import unit_states
 
 KIND = "addon"
@@ -75,6 +76,9 @@ def problem(url: str) -> str:
     if not url:
         return ""
     parts = urlsplit(url)
+    if parts.scheme == "nfs":
+        why = probes.nfs_problem(parts.hostname or "", parts.port or 0)
+        return why and f"at {parts.hostname}, {why}"
     try:
         with closing(http.client.HTTPConnection(parts.netloc, timeout=_SECONDS)) as connection:
             connection.request("GET", parts.path)

@@ -44,13 +44,13 @@ def goes_on(address):
             began, before = time.monotonic(), count()
             eventually(lambda: count() > before + 2, 280, pause=2)
             print(f"writes go on after {time.monotonic() - began:.0f} s")  # noqa: T201
-            read = "dd if=/mnt/lines iflag=direct bs=1M status=none; mktemp -p /mnt"
+            read = "dd if=/mnt/lines iflag=direct bs=1M status=none && mktemp -p /mnt"
             assert client.ssh("ceph-1", read).split()[:before] == [
                 str(n + 1) for n in range(before)
             ]
 
         client.ssh(
-            "ceph-1", f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt; echo 0 >/run/count"
+            "ceph-1", f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt && echo 0 >/run/count"
         )
         client.ssh("ceph-1", f"systemd-run -u writer python3 -c {shlex.quote(WRITER)}")
         check()
