@@ -74,14 +74,16 @@ def test_a_client_goes_on_after_a_restart(admin, goes_on):
 
 def test_a_client_goes_on_after_both_hosts_had_the_address(admin, address, goes_on):
     for host, other in (EDGE, EDGE[::-1]):
-        admin.site.ssh(host, f"ip route add blackhole {admin.address(other)}")
+        admin.site.ssh(
+            host, f"ip neighbour replace {admin.address(other)} dev eth0 lladdr 2:0:0:0:0:1"
+        )
     try:
         for host in EDGE:
             eventually(lambda h=host: admin.site.ssh(h, "pgrep -f '[a]ctive.conf' || true"), 60)
         time.sleep(10)
     finally:
         for host in EDGE:
-            admin.site.ssh(host, "ip route flush type blackhole")
+            admin.site.ssh(host, "ip neighbour flush dev eth0 nud permanent")
     time.sleep(3)
     goes_on()
     assert admin.holder(address)
