@@ -3,6 +3,7 @@
 import json
 import shlex
 import time
+from functools import partial
 
 import pytest
 
@@ -33,46 +34,47 @@ def address(admin, shares):
 
 
 @pytest.fixture(scope="module")
-def goes_on(address):
-    with thrown_away("nfs-client", "--own-kernel", "--hosts", "1", "--disks", "0") as client:
-
-        def count():
-            said = "systemctl -q is-active writer && cat /run/count || journalctl -o cat -u writer"
-            return int(client.ssh("ceph-1", said))
-
-        def check():
-            began, before = time.monotonic(), count()
-            eventually(lambda: count() > before + 2, 280, pause=2)
-            print(f"writes go on after {time.monotonic() - began:.0f} s")  # noqa: T201
-            read = "dd if=/mnt/lines iflag=direct bs=1M status=none && mktemp -p /mnt"
-            assert client.ssh("ceph-1", read).split()[:before] == [
-                str(n + 1) for n in range(before)
-            ]
-
-        client.ssh(
-            "ceph-1", f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt && echo 0 >/run/count"
-        )
-        client.ssh("ceph-1", f"systemd-run -u writer python3 -c {shlex.quote(WRITER)}")
-        check()
-        yield check
+def client(address):
+    with thrown_away("nfs-client", "--own-kernel", "--hosts", "1", "--disks", "0") as lab:
+        shell = partial(lab.ssh, "ceph-1")
+        shell(f"mount -t nfs -o nfsvers=4.1 {address}:/files /mnt && echo 0 >/run/count")
+        shell(f"systemd-run -u writer python3 -c {shlex.quote(WRITER)}")
+        assert_writes_go_on(shell)
+        yield shell
 
 
-def test_a_client_goes_on_after_a_power_cut(admin, address, goes_on):
+def assert_writes_go_on(client):
+    def count():
+        return int(client("systemctl status writer >&2 && cat /run/count"))
+
+    began, before = time.monotonic(), count()
+    eventually(lambda: count() > before + 2, 280, pause=2)
+    print(f"writes go on after {time.monotonic() - began:.0f} s")  # noqa: T201
+    assert_nothing_is_lost(client)
+
+
+def assert_nothing_is_lost(client):
+    count = int(client("cat /run/count"))
+    lines = client("dd if=/mnt/lines iflag=direct bs=1M status=none && mktemp -p /mnt").split()
+    assert lines[:count] == [str(number + 1) for number in range(count)]
+
+
+def test_a_client_goes_on_after_a_power_cut(admin, address, client):
     admin.site.lab("kill", lost := admin.holder(address))
     try:
-        goes_on()
+        assert_writes_go_on(client)
     finally:
         admin.site.lab("start", lost)
     admin("run")
     assert admin.holder(address) != lost
 
 
-def test_a_client_goes_on_after_a_restart(admin, goes_on):
+def test_a_client_goes_on_after_a_restart(admin, client):
     admin("restart nfs.files")
-    goes_on()
+    assert_writes_go_on(client)
 
 
-def test_a_client_goes_on_after_both_hosts_had_the_address(admin, address, goes_on):
+def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client):
     for host, other in (EDGE, EDGE[::-1]):
         admin.site.ssh(
             host, f"ip neighbour replace {admin.address(other)} dev eth0 lladdr 2:0:0:0:0:1"
@@ -85,7 +87,7 @@ def test_a_client_goes_on_after_both_hosts_had_the_address(admin, address, goes_
         for host in EDGE:
             admin.site.ssh(host, "ip neighbour flush dev eth0 nud permanent")
     time.sleep(3)
-    goes_on()
+    assert_nothing_is_lost(client)  # a request to the server that was shut out may have failed
     assert admin.holder(address)
 
 
