@@ -14,8 +14,9 @@ from ..cluster import cluster
 from ..common import daemon_types, managed_file
 from ..common.managed_file import HostError
 from ..conf import ceph_conf
+from ..host import probes
 from ..systemd import systemctl
-from . import endpoints, probes, running_options
+from . import endpoints, running_options
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -8,10 +8,10 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     endpoints,
-    probes,
     serving,
     serving_setup,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import probes
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
 
 from orchestrator.kinds.object_stores import frontends
