@@ -97,7 +97,8 @@ class PodShell:
         told, _ = shells.outputs(
             nodes, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
         )
-        pairs = '[]."pods"[].[podRef.uid, memory.workingSetBytes]'
+        # The figure of a young pod is 0, while its containers have theirs.
+        pairs = '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
         return dict(jmespath.search(pairs, list(map(json.loads, told.values()))))
 
     @cached_property
