@@ -43,6 +43,7 @@ def store(built: Site):
 def test_daemons_logs_and_ceph(built: Site):
     rows = json.loads(ask(built, "daemons --type rgw -o json"))["daemons"]
     assert [row["serves"] for row in rows] == [True, True]
+    assert rows[0]["ports"] == [8080, 8443]
     assert any(row["memory_bytes"] for row in rows)
     assert "starting handler: beast" in ask(built, "logs rgw.objects --since 1h")
     assert "HEALTH_" in ask(built, "ceph -- health")

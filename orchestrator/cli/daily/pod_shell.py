@@ -14,6 +14,7 @@ from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
 from orchestrator.cli.daily import shells
 from orchestrator.cli.options import Target
+from orchestrator.kinds.object_stores import frontends
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
@@ -82,9 +83,7 @@ class PodShell:
                 if began
                 else text_at(_main_status(pod), "state", "waiting", "reason") or row.state,
                 serves=bool(ready) if len(pods) > 1 else row.serves,
-                ports=tuple(
-                    sorted(jmespath.search("spec.containers[].ports[].containerPort", pod))
-                ),
+                ports=_ports(pod),
                 memory_bytes=self._memory.get(pod["metadata"]["uid"]) or None,
                 age_seconds=int((datetime.now(UTC) - began).total_seconds()) if began else None,
             )
@@ -136,6 +135,15 @@ class PodShell:
 
 def _labels(body: Raw) -> Raw:
     return body["metadata"].get("labels") or {}
+
+
+def _ports(pod: Raw) -> tuple[int, ...]:
+    """As in Rook, a gateway on the network of pods has its ports only in its arguments."""
+    listed = jmespath.search("spec.containers[].ports[].containerPort", pod)
+    for word in pod["spec"]["containers"][0].get("args", ()):
+        if word.startswith("--rgw-frontends="):
+            listed += (endpoint.port for endpoint in frontends.endpoints(word.partition("=")[2]))
+    return tuple(sorted(set(listed)))
 
 
 def _main_status(pod: Raw) -> Raw:
