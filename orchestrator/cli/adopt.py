@@ -10,8 +10,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
 import click
+from click.core import ParameterSource
 
-from orchestrator.cli import ending, options, passwords
+from orchestrator.cli import ending, options, passwords, sources
+from orchestrator.cli.folder import INVENTORY
 
 if TYPE_CHECKING:
     from orchestrator.model.facts import Facts
@@ -20,7 +22,16 @@ MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
 
 
 @click.command()
-@options.inventory_option
+@options.optional_inventory_option
+@click.option(
+    "-f",
+    "--filename",
+    "specs",
+    multiple=True,
+    type=click.Path(allow_dash=True),
+    callback=lambda _context, _option, values: tuple(sources.parse_paths(values)),
+    help="In place of -i: translate these specs of cephadm, and look at no host.",
+)
 @click.option(
     "-o",
     "--output",
@@ -38,13 +49,14 @@ MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
 )
 @passwords.password_options
 @ending.report_user_errors
-def adopt(
+def adopt(  # noqa: PLR0913 - one for each option
     inventories: tuple[Path, ...],
     folder: Path,
     name: str,
     asked: passwords.Asked,
     *,
     take_options: bool,
+    specs: tuple[Path, ...],
 ) -> NoReturn:
     """Write the manifests that describe a running cluster.
 
@@ -55,6 +67,16 @@ def adopt(
     from orchestrator.console import links, plans
 
     _check_arguments(name, folder, inventories)
+    if specs:
+        if (
+            take_options
+            or click.get_current_context().get_parameter_source("inventories")
+            is ParameterSource.COMMANDLINE
+        ):
+            raise click.UsageError("-f translates files alone; omit -i and --take-options")
+        _translate(specs, folder, name)
+    if not inventories:
+        raise click.UsageError("Missing option '-i' / '--inventory'.")
     facts, variables = _gather_facts(inventories, asked)
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
@@ -62,9 +84,20 @@ def adopt(
         ending.print_to_stderr("\n".join((*lines, *links.help_lines(found.refused))))
         sys.exit(ending.BLOCKED)
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
-    sources = [word for path in inventories for word in ("-i", str(path))]
+    given = [word for path in inventories for word in ("-i", str(path))]
     click.echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
-    click.echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *sources])}")
+    click.echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *given])}")
+    sys.exit(ending.CONVERGED)
+
+
+def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
+    from orchestrator.adoption import cephadm
+
+    _refuse_to_overwrite(folder / INVENTORY)
+    found = cephadm.translate(sources.Sources(specs).read(), name)
+    _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests, INVENTORY: found.inventory})
+    click.echo(f"wrote {folder / MANIFESTS} and {folder / INVENTORY}, for a new cluster")
+    click.echo(f"next: read {folder / NOTES}, which lists what they do not say")
     sys.exit(ending.CONVERGED)
 
 
@@ -76,7 +109,11 @@ def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> 
     if any(folder.resolve().is_relative_to(path.resolve()) for path in inventories):
         text = "is inside the inventory, where Ansible would read it; choose another folder"
         raise click.UsageError(f"-o {folder} {text}")
-    for path in (folder / MANIFESTS, folder / NOTES):
+    _refuse_to_overwrite(folder / MANIFESTS, folder / NOTES)
+
+
+def _refuse_to_overwrite(*paths: Path) -> None:
+    for path in paths:
         if path.exists():
             raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
 

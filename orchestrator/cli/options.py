@@ -67,6 +67,7 @@ manifest_option = _manifest(required=True)
 known_manifest_option = _manifest("Not needed if only one cluster is known here.")
 name_option = click.option("--name", default="", help="Which CephCluster, if there are several.")
 inventory_option = _inventory(required=True)
+optional_inventory_option = _inventory()
 
 
 def output_option(command: Callable[..., R]) -> Callable[..., R]:

@@ -80,7 +80,7 @@ def commands(group, words=()):
     for name, command in group.commands.items():
         if isinstance(command, click.Group):
             yield from commands(command, (*words, name))
-        elif any("-f" in option.opts for option in command.params):
+        elif any(option.name == "manifest" for option in command.params):
             yield pytest.param((*words, name), command, id=" ".join((*words, name)))
 
 

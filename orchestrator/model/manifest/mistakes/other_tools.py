@@ -46,7 +46,7 @@ def cephadm_spec(document: Document) -> Problem | None:
         return None
     ours = _SERVICES.get(service)
     remedy = f"write it as {ours}" if ours else "remove it: this service has no counterpart here"
-    message = "this is a service spec of cephadm, which is not read"
+    message = "this is a service spec of cephadm, which only `adopt -f` reads"
     return document.field_problem("service_type", message, remedy)
 
 

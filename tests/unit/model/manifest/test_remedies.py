@@ -57,7 +57,10 @@ TOPIC = document(
         ("resources: [a.yaml]", "remedy: give the output of `kustomize build`"),
         ("kind: " + "".join(chr(ord(sign) + 0xFEE0) for sign in "CephCluster"), "did you mean"),
         ("cephBlockPools: []", "remedy: give the output of `helm template`"),
-        ("service_type: rgw", "cephadm, which is not read; remedy: write it as a CephObjectStore"),
+        (
+            "service_type: rgw",
+            "cephadm, which only `adopt -f` reads; remedy: write it as a CephObjectStore",
+        ),
         ("service_type: ingress", "has no counterpart here"),
         (cluster() + POOL, "a.yaml:5: another object begins here, and the line --- before it"),
         (f"{ALERT}---\n{cluster('mon: {}, mon: {}')}", "a.yaml:7: has the key 'mon' a second"),

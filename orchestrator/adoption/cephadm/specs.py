@@ -1,0 +1,124 @@
+"""Reads the specs of cephadm's hosts and services."""
+
+from collections.abc import Mapping, Sequence
+from fnmatch import fnmatchcase
+from typing import Any, Literal, Self
+
+from pydantic import BaseModel, ConfigDict, ValidationError, field_validator, model_validator
+
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.manifest import SpecError, documents
+from orchestrator.model.manifest.mistakes.problems import Problem
+from orchestrator.model.manifest.text.nodes import without_nulls
+from orchestrator.model.spec import patterns
+
+_REMEDY = "give the output of `ceph orch ls --export` and of `ceph orch host ls --format yaml`"
+_REPORTS = ("spec", "service_name", "status", "events")
+
+
+class _Model(BaseModel):
+    model_config = ConfigDict(extra="allow", coerce_numbers_to_str=True)
+
+
+class Host(_Model):
+    hostname: str
+    addr: str = ""
+    labels: Sequence[str] = ()
+    location: Mapping[str, str] = {}
+
+
+class Pattern(_Model):
+    pattern: str
+    pattern_type: Literal["fnmatch", "regex"] = "fnmatch"
+
+    @model_validator(mode="after")
+    def _compiles(self) -> Self:
+        self.matches("")
+        return self
+
+    def matches(self, name: str) -> bool:
+        if self.pattern_type == "regex":
+            return bool(patterns.search(f"^(?:{self.pattern})", name))
+        return fnmatchcase(name, self.pattern)
+
+
+class Placement(_Model):
+    model_config = ConfigDict(extra="forbid")  # a misspelt key would mean all hosts
+
+    count: int = 0
+    count_per_host: int = 1
+    hosts: Sequence[str] = ()
+    label: str = ""
+    host_pattern: Pattern | None = None
+
+    @field_validator("host_pattern", mode="before")
+    @classmethod
+    def _glob(cls, value: object) -> object:
+        return {"pattern": value} if isinstance(value, str) else value
+
+    @property
+    def selects(self) -> bool:
+        return bool(self.hosts or self.label or self.host_pattern)
+
+    @property
+    def named(self) -> list[str]:
+        """An entry may be `host:network=id`."""
+        return [entry.partition("=")[0].partition(":")[0] for entry in self.hosts]
+
+    def among(self, hosts: Sequence[Host]) -> list[str]:
+        usable = [host for host in hosts if "_no_schedule" not in host.labels]
+        if self.hosts:
+            return [host.hostname for host in usable if host.hostname in self.named]
+        return [
+            host.hostname
+            for host in usable
+            if not self.label or self.label in host.labels
+            if not self.host_pattern or self.host_pattern.matches(host.hostname)
+        ]
+
+
+class Service(_Model):
+    service_type: str
+    service_id: str = ""
+    placement: Placement = Placement()
+    unmanaged: bool = False
+
+    @property
+    def name(self) -> str:
+        return f"{self.service_type}.{self.service_id}".rstrip(".")
+
+    def settings(self) -> dict[str, Any]:
+        """Return a copy of all other fields. What the translation leaves in it gets a note."""
+        return {key: value for key, value in (self.model_extra or {}).items() if value}
+
+
+def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
+    """As with `ceph orch apply`, a later spec of the same name wins. Errors quote no secret."""
+    found, problems = documents.read(files)
+    hosts, services = dict[str, Host](), dict[str, Service]()
+    for document in found:
+        raw = without_nulls({**document.raw, **mapping_at(document.raw, "spec")})
+        fields = {key: value for key, value in raw.items() if key not in _REPORTS}
+        try:
+            if raw.get("service_type", "host" if "hostname" in raw else "") == "host":
+                host = Host.model_validate(fields)
+                hosts[host.hostname] = host
+            else:
+                service = Service.model_validate(fields)
+                services[service.name] = service
+        except ValidationError as error:
+            problems += (
+                document.problem(
+                    f"{'.'.join(map(str, one['loc']))}: {one['msg']}", _REMEDY, one["loc"]
+                )
+                for one in error.errors()
+            )
+    if not hosts and not problems:
+        problems.append(
+            Problem(
+                source=", ".join(files), line=1, column=1, message="has no hosts", remedy=_REMEDY
+            )
+        )
+    if problems:
+        raise SpecError(tuple(problems))
+    return list(hosts.values()), list(services.values())

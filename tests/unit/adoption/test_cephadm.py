@@ -1,0 +1,127 @@
+"""`adopt -f` translates the specs of cephadm, and takes no disk that they would not take."""
+
+import pytest
+import yaml
+from click.testing import CliRunner
+
+from orchestrator.adoption import cephadm
+from orchestrator.cli import cli
+from orchestrator.model.manifest import SpecError
+
+HOSTS = """\
+{hostname: a1, addr: 192.0.2.1, labels: [_admin, edge], status: ''}
+---
+{service_type: host, hostname: a2, labels: [edge], location: {rack: r1}}
+---
+{service_type: host, hostname: ba}
+---
+{service_type: host, hostname: a4, labels: [_no_schedule]}
+"""
+SERVICES = (
+    (
+        "service_type: ingress, spec: {backend_service: rgw.s3, virtual_ip: 192.0.2.9/24,"
+        " frontend_port: 81, monitor_password: hunter2}"
+    ),
+    "service_type: rgw, service_id: s3, placement: {label: edge}, spec: {rgw_frontend_port: 8080}",
+    "service_type: mds, service_id: files",
+    "service_type: nfs, service_id: shares, placement: {hosts: ['ba:192.0.2.3=x']}",
+    "service_type: rbd-mirror",
+    "service_type: cephfs-mirror",
+    "service_type: prometheus, placement: {count: 1}",
+    "service_type: grafana",
+)
+
+
+def translated(*specs):
+    text = "".join(f"---\n{{{spec}}}\n" for spec in specs)
+    found = cephadm.translate({"hosts.yaml": HOSTS, "specs.yaml": text}, "ceph")
+    assert "Correct line" not in found.notes
+    return {one["kind"]: one for one in yaml.safe_load_all(found.manifests)}, found
+
+
+def nodes(*specs, placement="{hosts: [a1]}"):
+    kinds, found = translated(
+        *(
+            f"service_type: osd, service_id: {n}, placement: {placement}, {one}"
+            for n, one in enumerate(specs)
+        )
+    )
+    return kinds["CephCluster"]["spec"].get("storage", {}).get("nodes", []), found.notes
+
+
+def test_services_become_resources_and_the_rest_is_named():
+    kinds, found = translated(*SERVICES)
+    store = kinds["CephObjectStore"]
+    assert (len(kinds), kinds["CephCluster"]["spec"]["mon"]) == (6, {"count": 3})
+    assert store["spec"]["gateway"].items() >= {"port": 8080, "instances": 2}.items()
+    assert list(store["metadata"]["annotations"].values()) == ["192.0.2.9/24", "81"]
+    assert "'values': ['ba']" in str(kinds["CephNFS"])
+    assert "topology.rook.io/rack: r1" in found.inventory
+    for words in (
+        "grafana: left out",
+        "translated: monitor_password",
+        "a1: not translated: _admin",
+    ):
+        assert words in found.notes
+    assert "hunter2" not in str(found)
+
+
+@pytest.mark.parametrize("pattern", ["'a*'", "{pattern: a, pattern_type: regex}"])
+def test_a_filter_goes_to_the_hosts_of_its_pattern(pattern):
+    spec = "spec: {data_devices: {rotational: false}, encrypted: true, filter_logic: AND}"
+    selection = {"useAllDevices": True, "config": {"encryptedDevice": "true", "rotational": "0"}}
+    found, _ = nodes(spec, placement=f"{{host_pattern: {pattern}}}")
+    assert found == [{"name": name, **selection} for name in ("a1", "a2")]
+
+
+def test_an_osd_spec_without_a_placement_is_for_no_host():
+    assert nodes("data_devices: {all: true}", placement="{}")[0] == []
+
+
+def test_the_paths_of_two_specs_keep_their_own_settings():
+    fast = "data_devices: {paths: [/dev/sdc]}, db_devices: {paths: [/dev/sdd]}"
+    assert nodes("data_devices: {paths: [/dev/sdb]}", fast)[0][0]["devices"] == [
+        {"name": "/dev/sdb"},
+        {"name": "/dev/sdc", "config": {"metadataDevice": "/dev/sdd"}},
+    ]
+
+
+@pytest.mark.parametrize(
+    ("specs", "words"),
+    [
+        (["data_devices: {all: true}, unmanaged: true"], "unmanaged"),
+        (["data_devices: {all: true}, preview_only: true"], "preview_only"),
+        (["data_devices: {all: false}"], "data_devices"),
+        (["data_devices: {all: true, actuators: 2}"], "data_devices"),
+        (["data_devices: {rotational: 1}, db_devices: {rotational: 0}"], "db_devices"),
+        (["data_devices: {all: true}", "data_devices: {paths: [/dev/sdb]}"], "beside another"),
+    ],
+)
+def test_what_does_not_translate_whole_takes_no_disk(specs, words):
+    found, notes = nodes(*specs)
+    assert (found, words in notes) == ([], True)
+
+
+@pytest.mark.parametrize(
+    ("spec", "words"),
+    [
+        ("service_type: osd, placement: {lable: x}", "placement.lable"),
+        (
+            "service_type: mon, placement: {host_pattern: {pattern: (, pattern_type: regex}}",
+            "host_pattern",
+        ),
+        ("kind: CephCluster", "service_type"),
+    ],
+)
+def test_a_mistake_is_named_with_its_place(spec, words):
+    with pytest.raises(SpecError, match=rf"specs.yaml:2.*{words}"):
+        translated(spec)
+
+
+def test_the_command_needs_hosts_and_overwrites_nothing(tmp_path):
+    def adopt(text):
+        return CliRunner().invoke(cli, ["adopt", "-f", "-", "-o", str(tmp_path)], input=text)
+
+    assert "has no hosts" in adopt("service_type: mon").output
+    assert [adopt(HOSTS).exit_code, adopt(HOSTS).exit_code] == [0, 2]
+    assert "ansible_host: 192.0.2.1" in (tmp_path / "inventory.yml").read_text()
