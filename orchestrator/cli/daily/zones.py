@@ -6,13 +6,11 @@ import click
 
 from orchestrator import app
 from orchestrator.cli.daily import daemons
-from orchestrator.kinds import known
 from orchestrator.kinds.object_stores import found_gateways, planning
 from orchestrator.model.facts import Facts
 
 _ABOUT_SITES = {"realm", "zonegroup", "zone", "period"}
 _CHOICES = ("--rgw-zone", "--rgw-realm", "--zone-id", "--realm-id", "--help", "--version")
-_META = ".rgw.meta"
 
 
 def arguments(words: Sequence[str], station: app.Workstation) -> list[str]:
@@ -29,8 +27,7 @@ def arguments(words: Sequence[str], station: app.Workstation) -> list[str]:
 
 def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
     """A store that has left the manifest is known by its pools."""
-    pools = (name for name in known.pools(facts.cluster) if name.endswith(_META))
-    stores = stores or [name.removesuffix(_META) for name in pools]
+    stores = stores or found_gateways.zones_with_pools(facts.cluster)
     choices = sorted({_flags(store, facts) for store in stores} - {()})
     if len(choices) != 1:
         listed = "".join(f"\n  {' '.join(flags)}" for flags in choices)

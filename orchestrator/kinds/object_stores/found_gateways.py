@@ -148,6 +148,10 @@ def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
     return {one.name: one.value for who in sections for one in cluster.config if one.who == who}
 
 
+def zones_with_pools(cluster: Cluster | None) -> list[str]:
+    return [name.removesuffix(_META) for name in known.pools(cluster) if name.endswith(_META)]
+
+
 def _only_zone(cluster: Cluster) -> str:
-    pools = [pool.name for pool in cluster.pools or () if pool.name.endswith(_META)]
-    return pools[0].removesuffix(_META) if len(pools) == 1 else ""
+    zones = zones_with_pools(cluster)
+    return zones[0] if len(zones) == 1 else ""
