@@ -8,7 +8,8 @@ from typing import Any
 
 import click
 
-from lab import disks, guests, hosts, images, keys, labs, network, proc, trial
+from lab import disks, guests, hosts, images, keys, labs, network, proc, registry, trial
+from lab.cephadm import Cephadm
 from lab.kubernetes import binaries, cluster
 from lab.kubernetes.cli import kubernetes
 from lab.proc import LabError
@@ -56,6 +57,8 @@ def cli(context: click.Context, folder: str) -> None:
 @click.option("--cluster-network", is_flag=True, default=None, help="Add a second network.")
 @click.option("--own-kernel", is_flag=True, default=None, help="Needed for LVM and encryption.")
 @click.option("--empty", is_flag=True, default=None, help="Debian without Ceph's packages.")
+@click.option("--podman", is_flag=True, default=None, help="A registry, and ceph_runtime: podman.")
+@click.option("--cephadm", is_flag=True, default=None, help="podman and cephadm, but no Ceph.")
 @click.option("--rebuild", is_flag=True, help="If the options have changed, rebuild the lab.")
 def up(lab: Lab, count: int | None, rebuild: bool, **asked: str | int | None) -> None:  # noqa: FBT001
     """Start the hosts that don't run yet."""
@@ -121,6 +124,26 @@ def add_disk(lab: Lab, host: str, size: str | None) -> None:
     print(labs.add_disk(lab, host, size))
 
 
+@command()
+@click.argument("ceph", type=click.Choice([str(major) for major in SUITES]))
+def image(lab: Lab, ceph: str) -> None:
+    """Put a release of Ceph into the lab's registry, and print the image's name."""
+    if not _options(lab, {}).has_containers:
+        raise LabError("only a lab with --podman or --cephadm has a registry")
+    print(registry.offer(labs.subnet(lab), int(ceph)))
+
+
+@command(name="cephadm")
+def build_with_cephadm(lab: Lab) -> None:
+    """Let cephadm build a cluster with a filesystem and gateways, to try a take-over."""
+    if not _options(lab, {}).cephadm:
+        raise LabError("this needs a lab with --cephadm")
+    builder = Cephadm(lab)
+    builder.pull()
+    builder.build()
+    builder.add_applications()
+
+
 @command(name="try")
 def try_cluster(lab: Lab) -> None:
     """Wait until the cluster of examples/demo.yaml has settled, and store data in it."""
@@ -135,6 +158,7 @@ def remove_images(_lab: Lab) -> None:
     """Remove the images of all labs, their cached tarballs and Kubernetes' programs."""
     images.remove_all()
     guests.remove_all()
+    registry.remove_images()
     binaries.remove_all()
 
 

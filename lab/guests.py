@@ -25,18 +25,21 @@ NO_CONNECTION = 255
 CPU_SHARES = 4096  # otherwise a whole guest gets as little as one process
 
 
-def folder(suite: str = SUITE) -> Path:
+def folder(recipe: images.Recipe | None = None) -> Path:
     """Return the folder with the kernel and the system disk for new guests."""
-    newest = suite == SUITE
-    parent, script = (cache.folder("guests"), SETUP) if newest else (folder() / suite, OLDER_SETUP)
-    text = f"{images.recipe(suite).image}\n{script.read_text()}"
-    return parent / hashlib.sha256(text.encode()).hexdigest()[:12]
+    recipe = recipe or images.recipe(SUITE)
+    newest = recipe == images.recipe(SUITE)
+    parent = cache.folder("guests") if newest else folder() / f"{recipe.suite}{recipe.kind}"
+    script = SETUP if recipe.suite == SUITE else OLDER_SETUP
+    return (
+        parent / hashlib.sha256(f"{recipe.image}\n{script.read_text()}".encode()).hexdigest()[:12]
+    )
 
 
-def ensure(suite: str = SUITE) -> str:
+def ensure(recipe: images.Recipe | None = None) -> str:
     """Build the kernel and system disk for guests if missing. Return their container image."""
     with cache.one_at_a_time(folder().parent):
-        for one in (SUITE, suite):
+        for one in filter(None, (images.recipe(SUITE), recipe)):
             if not folder(one).exists():
                 _make(one)
     return images.ensure(SUITE)
@@ -57,7 +60,7 @@ def disk_names(lab: Lab, host: str) -> dict[str, str]:
 
 def words(lab: Lab, host: str, image: str) -> Iterator[str]:
     """Yield the options of podman that only guests need."""
-    system = folder((lab.options() or Options()).suite)
+    system = folder(images.host_recipe(lab.options() or Options()))
     # Leave podman's default cgroup. There, all containers together get only as much CPU time as one
     # process.
     yield from ("--cgroup-parent", "/", "--cpu-shares", str(CPU_SHARES))
@@ -76,8 +79,8 @@ def ready(lab: Lab, name: str, address: str) -> subprocess.CompletedProcess[str]
     return podman.attempt("exec", name, "false")
 
 
-def _make(suite: str) -> None:
-    image, wanted = images.ensure(suite), folder(suite)
+def _make(recipe: images.Recipe) -> None:
+    image, wanted = images.ensure_recipe(recipe), folder(recipe)
     older = ("--volume", f"{folder()}:/newest:ro", "--volume", f"{OLDER_SETUP}:/older.sh:ro")
     print("making the kernel and the disk of guests (half a minute, once)", flush=True)
     part = wanted.with_suffix(".part")
@@ -85,7 +88,7 @@ def _make(suite: str) -> None:
     podman.run(
         *("run", "--rm", "--network", "host", "--privileged", "--systemd=false", *podman.limits()),
         *("--volume", f"{part}:/out", "--volume", f"{SETUP}:/setup.sh:ro", "--pull", "never"),
-        *((image, "/setup.sh") if suite == SUITE else (*older, image, "/older.sh")),
+        *((image, "/setup.sh") if recipe.suite == SUITE else (*older, image, "/older.sh")),
         timeout=1800,
     )
     for old in wanted.parent.glob("[0-9a-f]*"):

@@ -94,7 +94,9 @@ def remove_all(lab: Lab) -> None:
 def create_command(lab: Lab, host: str, image: str, address: str) -> list[str]:
     """Return the podman command that creates a host."""
     name, folder = lab.container(host), lab.host_dir(host)
-    container = ("--tmpfs", "/run", "--pull", "never", image, f"{INSIDE}/entry.sh")
+    # On the overlay that is a host's root, podman would copy the whole image for each container.
+    store = ("--volume", "/var/lib/containers")
+    container = (*store, "--tmpfs", "/run", "--pull", "never", image, f"{INSIDE}/entry.sh")
     return [
         *("run", "--detach", "--name", name, "--hostname", host),
         *("--label", f"{LABEL}={lab.id}", "--privileged", "--systemd=false"),
@@ -124,7 +126,7 @@ def _boot(lab: Lab, host: str, image: str, net: IPv4Network, *, exists: bool) ->
         trouble = _trouble(name, address, ask)
         if not trouble or states(lab).get(host) == "running":
             return _complain(host, trouble)
-    podman.run("rm", "--force", "--ignore", "--time", "0", name)
+    podman.run("rm", "--force", "--ignore", "--time", "0", "--volumes", name)
     podman.run(*create_command(lab, host, image, address))
     if _has_cluster_network(lab):
         _connect_cluster_network(lab, host)

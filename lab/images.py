@@ -27,6 +27,7 @@ NFS_AND_MIRRORS = (
     "cephfs-mirror libnfs-utils nfs-ganesha nfs-ganesha-ceph nfs-ganesha-rados-grace "
     "nfs-ganesha-rgw rbd-mirror"
 )
+CEPHADM = "catatonit cephadm crun cryptsetup-bin curl docker-registry kmod logrotate lvm2 podman"
 NODE_SUITE = "bookworm"
 NODE = (
     "conntrack containerd containernetworking-plugins dbus ethtool iproute2 iptables iputils-ping "
@@ -109,6 +110,19 @@ def empty_recipe(suite: str) -> Recipe:
     return dataclasses.replace(recipe(suite), packages=tuple(EMPTY.split()), kind="-empty")
 
 
+def cephadm_recipe() -> Recipe:
+    """Return the recipe for a host with podman and cephadm, and no other package of Ceph."""
+    newest = recipe(settings.SUITES[max(settings.SUITES)])
+    packages = tuple(f"{EMPTY} {CEPHADM}".split())
+    return dataclasses.replace(newest, packages=packages, kind="-cephadm")
+
+
+def host_recipe(options: settings.Options) -> Recipe:
+    if options.cephadm:
+        return cephadm_recipe()
+    return empty_recipe(options.suite) if options.empty else recipe(options.suite)
+
+
 def node_recipe() -> Recipe:
     """Return the recipe for a node of Kubernetes. Its image has no programs of Kubernetes."""
     return dataclasses.replace(
@@ -171,7 +185,7 @@ def remove_outdated() -> None:
 
 def _all_recipes() -> list[Recipe]:
     hosts = [make(suite) for make in (recipe, empty_recipe) for suite in settings.SUITES.values()]
-    return [*hosts, node_recipe(), plain_recipe(), older_recipe()]
+    return [*hosts, cephadm_recipe(), node_recipe(), plain_recipe(), older_recipe()]
 
 
 def _tarball(wanted: Recipe) -> Path:
@@ -201,6 +215,11 @@ def _import(wanted: Recipe, tarball: Path) -> None:
 
 
 if __name__ == "__main__":  # needs only the standard library: make runs it while pip installs
-    NAMED = {"node": node_recipe, "plain": plain_recipe, "older": older_recipe}
+    NAMED = {
+        "cephadm": cephadm_recipe,
+        "node": node_recipe,
+        "plain": plain_recipe,
+        "older": older_recipe,
+    }
     for word in sys.argv[1:]:
         ensure_recipe(NAMED[word]() if word in NAMED else recipe(settings.SUITES[int(word)]))

@@ -18,10 +18,11 @@ all:
 MGRS = 2
 
 
-def text(addresses: Mapping[str, str], letters: str) -> str:
+def text(addresses: Mapping[str, str], letters: str, *, podman: bool = False) -> str:
     """Return the inventory as YAML."""
     hosts = list(addresses)
-    lines = ["    osd_devices:" if letters else "    osd_devices: []"]
+    lines = ["    ceph_runtime: podman"] if podman else []
+    lines.append("    osd_devices:" if letters else "    osd_devices: []")
     lines += [f"      - path: /dev/disk/by-id/lab-disk-{letter}" for letter in letters]
     lines.append("  hosts:")
     for host, address in addresses.items():

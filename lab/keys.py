@@ -46,6 +46,7 @@ def ssh_command(lab: Lab, address: str) -> list[str]:
         "ssh",
         *("-i", str(private_key(lab)), "-o", "IdentitiesOnly=yes"),
         *("-o", f"UserKnownHostsFile={known_hosts(lab)}", "-o", "LogLevel=ERROR"),
+        *("-o", "KexAlgorithms=curve25519-sha256"),  # the default costs 0.1 s for each login
         f"root@{address}",
     ]
 

@@ -4,7 +4,7 @@ import dataclasses
 import os
 from ipaddress import IPv4Network
 
-from lab import disks, guests, hosts, images, inventory, keys, memory, network, settings
+from lab import disks, guests, hosts, images, inventory, keys, memory, network, registry, settings
 from lab.proc import LabError
 from lab.settings import Lab, Options
 
@@ -32,13 +32,16 @@ def up(lab: Lab, count: int | None, options: Options, *, rebuild: bool = False) 
     if options.cluster_network:
         network.ensure(network.second(lab), ipv6=options.ipv6)
     _prepare(lab, names, options, net)
+    if options.has_containers:
+        registry.start(lab, net)
+        registry.offer(net, options.ceph)
     return hosts.boot(lab, names, image, net)
 
 
 def _ensure_image(options: Options) -> str:
     if options.own_kernel:
-        return guests.ensure(options.suite)
-    return images.ensure(options.suite, empty=options.empty)
+        return guests.ensure(images.host_recipe(options))
+    return images.ensure_recipe(images.host_recipe(options))
 
 
 def _refuse_deep(lab: Lab) -> None:
@@ -58,6 +61,7 @@ def down(lab: Lab) -> None:
     keys.close_connections(lab)
     memory.forget_clusters(lab.container(host) for host in hosts.states(lab))
     hosts.remove_all(lab)
+    registry.remove(lab)
     network.remove(lab)
     network.remove(network.second(lab))
     disks.detach_all(lab)
@@ -128,5 +132,8 @@ def _prepare(lab: Lab, names: list[str], options: Options, net: IPv4Network) -> 
     addresses = {host: network.address(net, host) for host in names}
     keys.write_known_hosts(lab, addresses)
     lines = [f"{address} {host}\n" for host, address in addresses.items()]
+    if options.has_containers:
+        lines.append(f"{registry.address(net)} {registry.NAME}\n")
     (lab.dir / "hosts.txt").write_text("127.0.0.1 localhost\n" + "".join(lines))
-    lab.inventory.write_text(inventory.text(addresses, settings.disk_letters(options.disks)))
+    letters = settings.disk_letters(options.disks)
+    lab.inventory.write_text(inventory.text(addresses, letters, podman=options.podman))

@@ -26,6 +26,12 @@ class Options:
     cluster_network: bool = False
     own_kernel: bool = False
     empty: bool = False
+    podman: bool = False
+    cephadm: bool = False
+
+    @property
+    def has_containers(self) -> bool:
+        return self.podman or self.cephadm
 
     @property
     def suite(self) -> str:

@@ -10,6 +10,7 @@ mount --bind /lab/class-block /sys/class/block
 "${0%/*}/disks.sh"
 
 "${0%/*}/identity.sh"
+"${0%/*}/containers.sh"
 
 # systemd 258 and later need cgroup v2 alone, but this machine may have both v1 and v2. So make a v2
 # group for this host, which the host sees as the root.

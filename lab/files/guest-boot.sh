@@ -13,6 +13,7 @@ echo "$name" > /proc/sys/kernel/hostname
 cat /host/etc/hosts > /etc/hosts
 install -m 0644 /lab/disks.rules /etc/udev/rules.d/99-lab-disks.rules
 /usr/local/lib/lab/identity.sh
+/usr/local/lib/lab/containers.sh
 ip link set lo up
 ip link set vec0 up
 ip address replace "$address" dev vec0

@@ -1,0 +1,48 @@
+#!/bin/sh
+# Lets podman and cephadm work in a lab host, also if they are installed later. Runs at each boot.
+set -eu
+grep -qw registry.lab /etc/hosts || exit 0
+mkdir -p /etc/containers/registries.conf.d /etc/containers/containers.conf.d
+
+# The usual names of images lead to the lab's registry, and none leads outside.
+cat > /etc/containers/registries.conf.d/lab.conf <<'CONF'
+[[registry]]
+prefix = "quay.io"
+location = "registry.lab:5000"
+insecure = true
+[[registry]]
+location = "registry.lab:5001"
+insecure = true
+[[registry]]
+location = "docker.io"
+blocked = true
+CONF
+ln -sf /dev/null /etc/systemd/system/docker-registry.service
+
+# cephadm wants a time service. A real one would set the clock of the whole machine.
+printf '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n' \
+  > /etc/systemd/system/ntpd.service
+ln -sf ../ntpd.service /etc/systemd/system/multi-user.target.wants/ntpd.service
+
+# The rest is for hosts that share the machine's kernel.
+[ -n "${LAB_CGROUP:-}" ] || exit 0
+cat > /usr/local/sbin/sysctl <<'SCRIPT'
+#!/bin/sh
+case $1 in
+  --system | --load*) ;;
+  -a) /usr/sbin/sysctl -a 2> /dev/null || true ;;
+  *) exec /usr/sbin/sysctl "$@" ;;
+esac
+SCRIPT
+# Such a host has no cgroup controller, so crun would refuse any limit.
+cat > /usr/local/bin/lab-crun <<'SCRIPT'
+#!/bin/sh
+previous=
+for word; do
+  [ "$previous" != --bundle ] || sed -Ei 's/"(pids|memory|cpu)":\{/"no-\1":{/g' "$word/config.json"
+  previous=$word
+done
+exec /usr/bin/crun "$@"
+SCRIPT
+chmod +x /usr/local/sbin/sysctl /usr/local/bin/lab-crun
+printf '[engine.runtimes]\ncrun = ["/usr/local/bin/lab-crun"]\n' > /etc/containers/containers.conf.d/lab.conf
