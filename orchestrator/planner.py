@@ -4,7 +4,7 @@
 module says in which order they and the rest take their turns. It changes none of its arguments.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from types import MappingProxyType
 
@@ -17,9 +17,10 @@ from orchestrator.model.facts import Facts, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import PackageStep, Plan
+from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason
 from orchestrator.planning import requested_restarts, skipped_steps
-from orchestrator.planning.adoption import release
+from orchestrator.planning.adoption import from_cephadm, release
+from orchestrator.planning.packages import conversions, demands, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
 from orchestrator.planning.retirement import in_service
 from orchestrator.planning.skipped_steps import ChangeKey
@@ -60,19 +61,23 @@ class Memory:
 
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    """Plan all work: packages first, then the cluster, then its resources."""
+    """Plan all work: packages and images first, then the cluster, then its resources."""
     objects = addons.with_options(objects, facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
     if cluster.deleting and facts.identity is None:
         facts = replace(facts, identity=memory.wiped)
+    if refused := tuple(_refusals(objects, facts, memory)):
+        return Plan(blocked=refused)
     facts = upgrading.mark_daemons(objects, facts)
     packages = _packages(objects, facts, memory)
     facts = packages.predict_facts(facts)
+    pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
+    facts = conversions.mark_daemons(pulls.predict_facts(facts))
 
     despite = consent.tolerated_fsids(cluster.annotations)
     whole = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
-    whole = packages.prepend_to(whole)
+    whole = packages.prepend_to(pulls.prepend_to(whole))
     if not cluster.deleting:
         whole = _with_resources(whole, objects, facts, memory)
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
@@ -88,6 +93,31 @@ def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts
             hosts[name], reachable=False, error=text, refusal="HostFailed", devices=()
         )
     return replace(facts, hosts=MappingProxyType(hosts)) if failed else facts
+
+
+def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
+    cluster = objects.cluster
+    # Without these steps, the rest would fight with cephadm or lack its programs.
+    needed = (CephadmStep, ImageStep) if demands.is_new(facts) else (CephadmStep,)
+    for why in {why: None for key, why in memory.given_up.items() if key[0] in needed}:
+        yield Reason(code="StepFailed", message=why)
+    if isinstance(memory.errand, Release):
+        return
+    avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
+    if (memory.errand or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
+        yield from_cephadm.STILL_ON
+    elif not (memory.errand or cluster.deleting):
+        yield from from_cephadm.refusals(facts)
+        yield from images.refusals(cluster.spec, facts)
+
+
+def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
+    if objects.cluster.deleting or memory.errand:
+        return images.ImagePlan()
+    if failed := {why: None for key, why in memory.given_up.items() if key[0] is ImageStep}:
+        reasons = tuple(Reason(code="StepFailed", message=why) for why in failed)
+        return replace(images.without_packages(facts), blocked=reasons)
+    return images.plan_images(objects, facts, held=held)
 
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
@@ -110,4 +140,5 @@ def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: 
     whole = resources.plan(objects, facts, cluster_plan)
     whole = addons.add_to_plan(whole, objects, facts)
     whole = requested_restarts.add_to_plan(objects.cluster.spec, whole, facts)
+    whole = from_cephadm.prepend_to(conversions.add_to_plan(whole, facts), facts)
     return leaving.add_not_in_manifest_notices(whole, objects, facts)

@@ -171,7 +171,7 @@ class _Address:
         """
         is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
         for place, (host, daemon) in enumerate(self._placed):
-            unit = f"{supervisor.unit_name(daemon.type, daemon.id)}.service"
+            unit = f"{supervisor.unit_name(daemon)}.service"
             watched = supervisor.addon_unit(f"haproxy.{self.service}") if self.is_store else unit
             proxy = (self._haproxy(host), self._drain(host, unit)) if self.is_store else ()
             late = place > 0 if is_new else not self._is_set_up(host)

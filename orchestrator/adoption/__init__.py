@@ -12,6 +12,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from orchestrator.adoption import addons, cluster_spec, notes, refusals, resources, trial
+from orchestrator.adoption.cephadm import running
 from orchestrator.adoption.documents import Document, as_yaml
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
@@ -40,11 +41,12 @@ def describe(
         return Description(refused=refused)
     spec = cluster_spec.build_spec(facts, cluster, take_options=take_options)
     main = Document(kind="CephCluster", name=name, spec=spec, annotations=addons.of_cluster(facts))
+    others = resources.describe_resources(facts, cluster)
+    if cluster.cephadm:
+        main, *others = (running.placed(one, facts, cluster.cephadm) for one in (main, *others))
     if refused := tuple(trial.cluster_refusals(main, seen)):
         return Description(refused=refused)
-    kept, left_out = trial.keep_exact_resources(
-        main, resources.describe_resources(facts, cluster), facts
-    )
+    kept, left_out = trial.keep_exact_resources(main, others, facts)
     return Description(
         manifests=as_yaml(main, *kept),
         notes=notes.as_markdown(facts, cluster, (main, *kept), left_out, variables),

@@ -35,7 +35,7 @@ MEANINGS = {
         "not read; what they have set up stays, and new hosts do not get it"
     ),
     r"(handler_)?health_.*|.*_wait_osd_up": "not read; a restart waits until Ceph allows it",
-    r"ceph_.{0,40}(docker|container)_.*": "not read; no daemon runs in a container",
+    r"ceph_.{0,40}(docker|container)_.*": "not read; see `spec.cephVersion.image`",
 }
 """Explanations of ceph-ansible variables, by name pattern. The first matching pattern is used."""
 

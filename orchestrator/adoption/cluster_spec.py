@@ -25,7 +25,7 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     options = {**as_found.DEFAULTS, **stored}
     mutes = {one.code: {"policy": "mute"} for one in cluster.mutes if one.sticky}
     spec = without_empty(
-        cephVersion={"image": f"quay.io/ceph/ceph:v{min(running_versions(cluster))}"},
+        cephVersion={"image": _image(facts, min(running_versions(cluster)))},
         dataDirHostPath="/var/lib/rook",
         mon=_count(facts, DaemonType.MON, len(cluster.mons)),
         mgr=_count(facts, DaemonType.MGR, 1 + len(cluster.mgr.standbys))
@@ -44,6 +44,14 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
     ):
         sections.setdefault(section, {})[name] = value
     return spec | without_empty(cephConfig=sections)
+
+
+def _image(facts: Facts, version: str) -> str:
+    """Return the image of the mons. A digest gets a tag, which tells readers the release."""
+    found = (host.containers.image for host, _ in facts.daemons(DaemonType.MON))
+    name = next((one.name for one in found if one), f"quay.io/ceph/ceph:v{version}")
+    has_tag = ":" in name.partition("@")[0].rpartition("/")[2]
+    return name if has_tag else name.replace("@", f":v{version}@")
 
 
 def running_versions(cluster: Cluster) -> set[str]:
@@ -106,7 +114,7 @@ def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
 
 def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
     found = cluster.mgr_modules
-    for name in sorted({*found.enabled} - {*found.always_on, *modules.FIELDS}):
+    for name in sorted({*found.enabled} - {*found.always_on, *modules.FIELDS, "cephadm"}):
         if name in found.available:
             yield {"name": name, "enabled": True}
     mode, active = options["mgr/balancer/mode"], _is_true(options["mgr/balancer/active"])
@@ -137,6 +145,7 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
     on = any(one.name == "crash" and (one.enabled or one.running) for one in services)
+    on |= any("ceph-crash@" in "".join(one.adoption.other_units) for one in facts.hosts.values())
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
 

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from orchestrator.adoption import ceph_ansible, cluster_spec
+from orchestrator.adoption.cephadm import running
 from orchestrator.adoption.documents import Document
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, Facts
@@ -26,6 +27,7 @@ def as_markdown(
         "Not managed": [*left_out, *_unmanaged(facts, documents)],
         "CRUSH map and disks": [*_crush(facts, cluster), *_disks(facts)],
         "Options": list(_options(facts, cluster, documents[0])),
+        "cephadm": list(running.notes(cluster, cluster.cephadm)) if cluster.cephadm else [],
         "Variables of ceph-ansible": list(ceph_ansible.notes(variables)),
     }
     lines = [f"# What the manifests of {cluster.fsid} do not say", "", "All of it stays as it is."]
@@ -41,7 +43,11 @@ def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
     described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
         others = (one.name for one in host.daemons if not one.type.about.kept)
-        if names := [*(one for one in others if one not in described), *host.adoption.other_units]:
+        if names := [
+            *(one for one in others if one not in described),
+            *host.adoption.other_units,
+            *host.containers.unmanaged,
+        ]:
             yield f"{host.name}: {', '.join(names)}"
         if host.conf.present and not host.daemons:
             yield f"{host.name}: ceph.conf; update its mon_host yourself when mons move"

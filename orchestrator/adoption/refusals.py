@@ -8,14 +8,13 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
-from orchestrator.planning.adoption import as_found, file_options, whole_cluster
+from orchestrator.planning.adoption import as_found, file_options, from_cephadm, whole_cluster
 from orchestrator.planning.identity import other_clusters
 
 KEEPERS = {
-    "cephadm": "cephadm manages the cluster {}, with its own folders and units; only Ceph's "
-    "packaged units can be adopted, so keep using cephadm or move the data to a new cluster",
-    other_clusters.CONTAINERS: "ceph-ansible has put the cluster {} into containers; only daemons "
-    "from packages can be adopted",
+    "cephadm": "cephadm has the cluster {} there, which is stopped or not the only one; start it, "
+    "or let /etc/ceph/ceph.conf name the one to adopt and stop the other",
+    other_clusters.CONTAINERS: "ceph-ansible's containers of {} are stopped; start them",
     other_clusters.ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
     "Rook": "Rook has made the cluster {}; deploy the operator in its Kubernetes to take it over",
 }
@@ -31,6 +30,8 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
         one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
     ]:
         yield from others
+    elif unready := list(from_cephadm.refusals(facts)):
+        yield from (one for one in unready if not one.host or facts.hosts[one.host].reachable)
     elif facts.cluster is None:
         yield reason(
             "the mons have no quorum; bring it back first"

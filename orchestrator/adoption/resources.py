@@ -15,6 +15,7 @@ from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Fac
 from orchestrator.planning.adoption import file_options
 from orchestrator.planning.options import option_values
 
+_OF_CEPHADM = ("agent.", "ceph-exporter.", "cephfs-mirror.", "iscsi.", "nfs.", "nvmeof.", "smb.")
 PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
 """The pool parameters that are copied into the manifest of an adopted pool.
 
@@ -166,7 +167,9 @@ def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
 def _clients(cluster: Cluster) -> Iterator[Document]:
     for user in cluster.auth:
         kind, _, name = user.entity.partition(".")
-        internal = name.startswith(("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror."))
+        internal = name.startswith(
+            ("bootstrap-", "osd-lockbox.", "crash.", "rbd-mirror.", *_OF_CEPHADM)
+        )
         if kind == "client" and not internal and not client_rules.name_error(name):
             label = re.sub(r"[^a-z0-9]+", "-", name.lower()).strip("-")
             spec = {**without_empty(name=label != name and name), "caps": dict(user.caps)}

@@ -131,7 +131,7 @@ class Runner:
         self._artifacts = artifacts
         self._keys: dict[str, str] = {}
         self._neutral: dict[str, dict[str, Any]] = {}
-        self.variable_names: frozenset[str] = frozenset()  # of the inventory, once it is listed
+        self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
         self._late = LateHosts()
         self._listed = threading.Event()
         self._processes = Processes(artifacts.with_name("processes"))
@@ -156,7 +156,7 @@ class Runner:
             raise InventoryError(error_messages.inventory_error_message(done.stderr, _lines))
         listing = json.loads(done.stdout)
         variables = listing.get("_meta", {}).get("hostvars", {})
-        self.variable_names = frozenset(name for own in variables.values() for name in own)
+        self.variables = variables
         self._keys = self._repaired_ssh_keys(variables)
         self._neutral = {
             name: role_defaults.defaults_to_restore(own) for name, own in variables.items()

@@ -7,7 +7,7 @@ import sys
 import tempfile
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 from click.core import ParameterSource
@@ -16,6 +16,7 @@ from orchestrator.cli import ending, options, passwords, sources
 from orchestrator.cli.folder import INVENTORY
 
 if TYPE_CHECKING:
+    from orchestrator.ansible.passwords import Passwords
     from orchestrator.model.facts import Facts
 
 MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
@@ -60,10 +61,13 @@ def adopt(  # noqa: PLR0913 - one for each option
 ) -> NoReturn:
     """Write the manifests that describe a running cluster.
 
+    For a cluster of cephadm, the inventory needs only one host with a mon; a whole one is written.
+
     Nothing is written on its hosts. The first `run` with these manifests takes the cluster over
     without a restart, and `release` gives it back. The exit code is 3 if the cluster is refused.
     """
     from orchestrator import adoption
+    from orchestrator.adoption.inventory import is_whole
     from orchestrator.console import links, plans
 
     _check_arguments(name, folder, inventories)
@@ -77,12 +81,17 @@ def adopt(  # noqa: PLR0913 - one for each option
         _translate(specs, folder, name)
     if not inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
-    facts, variables = _gather_facts(inventories, asked)
+    facts, variables, inventory = _find_all_hosts(inventories, asked)
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
         lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
         ending.print_to_stderr("\n".join((*lines, *links.help_lines(found.refused))))
         sys.exit(ending.BLOCKED)
+    if inventory:
+        _refuse_to_overwrite(folder / INVENTORY)
+        _write(folder, {INVENTORY: inventory})
+        click.echo(f"wrote {folder / INVENTORY}")
+        inventories = (*(() if is_whole(facts) else inventories), folder / INVENTORY)
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
     given = [word for path in inventories for word in ("-i", str(path))]
     click.echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
@@ -118,10 +127,31 @@ def _refuse_to_overwrite(*paths: Path) -> None:
             raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
 
 
-def _gather_facts(
+def _find_all_hosts(
     inventories: tuple[Path, ...], asked: passwords.Asked
-) -> tuple[Facts, frozenset[str]]:
-    """Gather facts, and return them with the names of all inventory variables.
+) -> tuple[Facts, set[str], str]:
+    """Return the facts, the names of the inventory's variables, and a new inventory if needed.
+
+    The first look may find only containers, and the next one cephadm's list of hosts.
+    """
+    from orchestrator.adoption import inventory
+
+    given = passwords.prompt_for_passwords(asked)
+    facts, variables = _gather_facts(inventories, given)
+    first, text = inventories[0].absolute(), ""
+    home = str(first if first.is_dir() else first.parent)
+    for _look in range(2 * inventory.is_needed(facts)):
+        if text != (text := inventory.text(facts, variables, home)):
+            with tempfile.TemporaryDirectory() as scratch:
+                _write(Path(scratch), {INVENTORY: text})
+                facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), given)
+    return facts, {name for own in variables.values() for name in own}, text
+
+
+def _gather_facts(
+    inventories: tuple[Path, ...], given: Passwords
+) -> tuple[Facts, dict[str, dict[str, Any]]]:
+    """Gather facts, and return them with the inventory's variables.
 
     Nothing is saved in the state directory.
     """
@@ -130,7 +160,7 @@ def _gather_facts(
     from orchestrator.ansible.run import Runner
     from orchestrator.cli import reading
 
-    interruption, given = app.Interruption(), passwords.prompt_for_passwords(asked)
+    interruption = app.Interruption()
     with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
         runner = Runner(
             inventories=inventories,
@@ -145,7 +175,7 @@ def _gather_facts(
     if reconcile.failed_before_any_result(seen):
         ending.print_to_stderr(ending.failure_text(seen))
         sys.exit(ending.FAILED)
-    return answers.build_facts(members, seen), runner.variable_names
+    return answers.build_facts(members, seen), runner.variables
 
 
 def _write(folder: Path, files: Mapping[str, str]) -> None:

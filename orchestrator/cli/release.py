@@ -32,7 +32,9 @@ def release(  # noqa: PLR0913 - one for each option
     lock_seconds: float,
     asked: passwords.Asked,
 ) -> NoReturn:
-    """Stop managing an adopted cluster. Its daemons keep running.
+    """Stop managing a cluster. Its daemons keep running.
+
+    A cluster in containers goes to cephadm, whoever made it. One from packages must be adopted.
 
     Files, users and units become as they were found. What the manifest has added or changed since,
     such as OSDs, pools and options, stays. Another `run` adopts the cluster again.

@@ -21,6 +21,7 @@ from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.applications.realms import Realm
 from orchestrator.model.applications.store_contents import ObjectStores
 from orchestrator.model.applications.workloads import Workload
+from orchestrator.model.daemons.containers import Cephadm, Containers, Runtime
 from orchestrator.model.daemons.daemon_types import (
     DaemonType as DaemonType,  # noqa: PLC0414 - who reads facts has it from here
 )
@@ -219,6 +220,9 @@ class Daemon(Supervised):
     store: Store = Store.USUAL
     not_serving: str = ""
     stuck: bool = False
+    unit: str = ""
+    image: str = ""
+    outdated: str = ""
     uptime: float = field(default=-1.0, compare=False)
     memory_bytes: int = field(default=0, compare=False)
 
@@ -478,6 +482,8 @@ class Host:
     ceph_version: str = ""
     packages: Packages = field(default_factory=Packages)
     package_policy: Policy = Policy.UNSET
+    runtime: Runtime = Runtime.UNSET
+    containers: Containers = field(default_factory=Containers)
     binaries: tuple[str, ...] = ()
     conf: Conf = field(default_factory=Conf)
     running_options: Mapping[str, Mapping[str, RunningOption]] = field(default_factory=dict)
@@ -870,6 +876,7 @@ class Cluster:
     object_stores: ObjectStores = field(default_factory=ObjectStores)
     realms: Mapping[str, Realm] = field(default_factory=dict)
     gateways_with_peers: Mapping[str, str] | None = None
+    cephadm: Cephadm | None = None
     files: Files = field(default_factory=Files)
     mirroring: Mapping[str, Mirrored] = field(default_factory=dict)
     status: Mapping[str, Any] = field(default_factory=dict)

@@ -346,6 +346,7 @@ class Base:
     admin_host: HostName
     services: tuple[HostServices, ...] = ()
     only_restarts: bool = False
+    renewed: tuple[str, ...] = ()  # daemons that now get their host's runtime and image
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -550,6 +551,16 @@ class ClaimStep(ObjectStep):
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RestartStep(ObjectStep):
     """Restarts one daemon, because somebody has asked for that."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImageStep(ObjectStep):
+    """Pulls Ceph's image, lets hosts use it or their packages, or removes former images."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CephadmStep(ObjectStep):
+    """Takes the cluster from cephadm, or gives it to cephadm."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

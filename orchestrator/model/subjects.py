@@ -20,6 +20,7 @@ class Noun(StrEnum):
     GROUP = "group {}"
     HEALTH_CHECK = "health {}"
     HOST = "host {}"
+    IMAGE = "image {}"
     JOB = "Job {}"
     KEY = "key of {}"
     MGR_MODULE = "mgr module {}"

@@ -55,6 +55,8 @@ def _files_to_write(
     if lines:
         yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
     yield "a drop-in orchestrator.conf for the unit of each"
+    if any(one.unit for one in adopted_daemons):
+        yield "a file unit.more for each, which its unit.run reads"
     kinds = {one.type for one in adopted_daemons}
     if DaemonType.MON in kinds:
         yield KEYRINGS

@@ -69,10 +69,10 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import cluster
-from ..module_utils.common import as_found, daemon_types, managed_file
+from ..module_utils.common import as_found, daemon_types, layout, managed_file
 from ..module_utils.common.managed_file import ManagedFile
 from ..module_utils.conf import ceph_conf, conf_record
-from ..module_utils.daemon import daemon_description, found_daemons, removal
+from ..module_utils.daemon import container_setup, daemon_description, found_daemons, removal
 from ..module_utils.host import bucket_files, client_keyrings, file_paths
 from ..module_utils.mon import mon_store
 from ..module_utils.osd import prepare_records
@@ -132,9 +132,11 @@ class Changes:
 
 def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
-    aside = found_daemons.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
+    aside = layout.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
     folders = [Path(one.data_dir) for one in daemons] + sorted(aside)
+    folders += container_setup.shared_paths(fsid, without={one.data_dir for one in daemons})
     in_use = any(_SYSTEMD.glob(_DROP_INS))
+    tools = (*map(str, container_setup.shortcuts()), *file_paths.TOOLS)
     return State(
         conf=text,
         whose=ceph_conf.parse(text).get("global", {}).get("fsid", "").lower(),
@@ -142,7 +144,7 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
         folders=tuple(str(path) for path in folders if path.is_symlink() or path.exists()),
         keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
-        tools=tuple(path for path in file_paths.TOOLS if Path(path).exists() and not in_use),
+        tools=tuple(path for path in tools if Path(path).exists() and not in_use),
         records=tuple(one for one in prepare_records.all_records() if one.fsid == fsid),
     )
 
@@ -164,7 +166,7 @@ def _keyrings() -> list[str]:
 def _local_fsids() -> Iterator[str]:
     """Yield the cluster fsid of each mon store and OSD on this host. An unknown fsid is ""."""
     yield from (store.fsid for store in mon_store.observe())
-    for path in found_daemons.DATA.glob("osd/*/ceph_fsid"):
+    for path in layout.DATA.glob("osd/*/ceph_fsid"):
         with contextlib.suppress(OSError):
             yield path.read_text("utf-8", "replace").strip()
 

@@ -65,6 +65,15 @@ options:
     description: Whether to read all that is otherwise read in turns.
     type: bool
     default: false
+  runtime:
+    description:
+      - Whose programs and version are reported, those of the packages or of the image. By default
+        it is
+        what the host uses.
+      - With V(podman), the containers of cephadm and ceph-ansible count as daemons, not as another
+        cluster.
+    type: str
+    choices: [packages, podman]
   speaks:
     description:
       - Whether to describe the cluster also if the host's mon follows a leader. This helps if the
@@ -137,6 +146,18 @@ host:
       description: The installed release, or an empty text if Ceph is not fully installed.
       type: str
       sample: 20.2.4
+    containers:
+      description:
+        - Empty, unless O(runtime=podman) or the host has had an image from
+          M(ceph_orchestrator.ceph.ceph_image).
+        - C(image) is the host's image, C(in_use) says whether new daemons get it, C(pulled) is the
+          next one, and C(unused) are former ones. C(has_commands) is about Ceph's commands.
+        - C(services) has cephadm's service of each container. C(made_here) are those with our
+          script, and C(unmanaged) those that are left alone.
+        - For a take-over, C(own_confs) says whether containers have their own ceph.conf,
+          C(obstacles) what prevents it, and C(scraped_mgrs) which mgrs cephadm's Prometheus asks.
+      type: dict
+      sample: {}
     packages:
       description:
         - C(manager) is V(apt), V(dnf) or empty. C(ours) says whether the role C(packages) has
@@ -249,6 +270,7 @@ host:
         - C(record) is the hash of the description with which the daemon was last set up. C(drifted)
           lists files that are missing or have changed since then.
         - C(version) is the version that the process runs. It is empty if that does not answer.
+        - A container has its C(unit) and C(image), and in C(outdated) why it needs a new start.
         - Mons also have C(mon_state), C(monmap) and C(monmap_epoch), from the running mon or else
           from its store. The epoch is 0 if the mon was never in a quorum, and -1 if it is unknown.
         - C(running_seconds) says how long a mon's process has run, and C(monmap_age) how many
@@ -540,6 +562,7 @@ cluster:
     object_stores: {names: [zone objects], stores: {objects: {users: {alice: null}}}}
     safe_to_destroy: [7]
     mirroring: {}
+    cephadm: null
     files: {}
     rados_namespaces: {}
     gateways_with_peers: null
@@ -576,8 +599,16 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.cephadm import prometheus
 from ..module_utils.cluster import locks
-from ..module_utils.daemon import adoption, found_daemons, running_options
+from ..module_utils.common import layout
+from ..module_utils.daemon import (
+    adoption,
+    container_facts,
+    container_services,
+    found_daemons,
+    running_options,
+)
 from ..module_utils.disk import devices, lvm_list
 from ..module_utils.host import (
     addresses,
@@ -587,13 +618,12 @@ from ..module_utils.host import (
     file_paths,
     firewall,
     found_addons,
-    found_services,
     listeners,
     other_clusters,
 )
 from ..module_utils.osd import prepare_records
 from ..module_utils.packages import installation
-from ..module_utils.systemd.supervisor import SUPERVISOR
+from ..module_utils.systemd.supervisor import Programs
 from ..module_utils.views import cluster_view
 
 if TYPE_CHECKING:
@@ -653,7 +683,7 @@ def observe(
         "osds_lvm": [osd.result() for osd in on_volumes],
         "volumes_error": "; ".join(unlisted) if unknown else "",
         "unfinished": unfinished,
-        "services": found_services.collect(errors),
+        "services": container_services.facts(errors),
         "addons": found_addons.collect(errors),
         "keyrings": client_keyrings.collect(),
         "bucket_files": bucket_files.collect(),
@@ -696,7 +726,7 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
     hostname, fqdn = addresses.hostname_and_fqdn(_NAMES_SECONDS)
     known = addresses.collect()
-    packages = installation.facts()
+    packages, programs = installation.facts(), container_facts.programs()
     return {
         "hostname": hostname,
         "fqdn": fqdn,
@@ -705,11 +735,12 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "interfaces": addresses.interface_names(known),
         "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),
-        "ceph_version": "" if packages["unfinished"] else SUPERVISOR.version(errors),
+        "ceph_version": "" if packages["unfinished"] else programs.version(errors),
         "packages": packages,
-        "binaries": ceph_install.programs(),
-        "smartctl": SUPERVISOR.has_program("smartctl"),
-        "mgr_modules": SUPERVISOR.mgr_modules(),
+        "containers": {**container_facts.collect(), **prometheus.facts()},
+        "binaries": ceph_install.programs(programs),
+        "smartctl": bool(Programs().path_of("smartctl")),
+        "mgr_modules": programs.mgr_modules(),
         "admin_keyring": ceph_install.ADMIN_KEYRING.is_file(),
         "put_aside": found_daemons.removed_with_kept_data(),
         "recovering": file_paths.RECOVERY.exists(),
@@ -758,11 +789,13 @@ def main() -> None:
             "thorough": {"type": "bool", "default": False},
             "package_query": {"type": "dict", "default": {}},
             "package_repository": {"type": "raw"},
+            "runtime": {"type": "str", "choices": ["packages", "podman"]},
             "speaks": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
     given = module.params
+    layout.CALLER.runtime = given["runtime"] or ""
     waiting = cluster_view.Waiting(
         given["restarting_osds"],
         given["restarting_at_once"],

@@ -103,7 +103,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import keyring
-from ..module_utils.common import as_found, keyring_record, managed_file, program
+from ..module_utils.common import as_found, keyring_record, layout, managed_file, program
 from ..module_utils.conf import ceph_conf
 from ..module_utils.host import client_keyrings
 
@@ -232,7 +232,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    entries, noted = module.params["keyrings"], module.params["noted"]
+    entries = [{**one, "path": layout.on_host(one["path"])} for one in module.params["keyrings"]]
+    noted = module.params["noted"]
     empty = [one["path"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")

@@ -65,6 +65,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster
+from ..module_utils.common import layout
 from ..module_utils.host import addresses
 from ..module_utils.mon import mon_store, monmap
 
@@ -74,11 +75,11 @@ if TYPE_CHECKING:
 
 def observe(parameters: Mapping[str, Any]) -> dict[str, Any]:
     mon_ids = mon_store.local_ids()
-    keyrings = sorted(mon_store.DATA.with_name("mgr").glob("ceph-*/keyring"))
+    mgrs = [mgr for mgr in layout.with_folders("mgr") if (mgr.folder / "keyring").exists()]
     report: dict[str, Any] = {
         "addresses": _own_addresses(),
         "mons": [{"id": mon_id} for mon_id in mon_ids],
-        "mgrs": [{"id": path.parent.name.removeprefix("ceph-")} for path in keyrings],
+        "mgrs": [{"id": mgr.id} for mgr in mgrs],
     }
     views = []
     for mon_id in mon_ids:

@@ -82,7 +82,7 @@ from ..module_utils.ceph import config_keys
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.cephfs import export_changes
-from ..module_utils.nfs import ganesha_conf, rados_objects
+from ..module_utils.nfs import rados_objects
 from ..module_utils.nfs.ganesha_conf import POOL
 
 if TYPE_CHECKING:
@@ -119,21 +119,6 @@ def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[comm
     return [] if pool["application_metadata"] else [tag]
 
 
-def _prepare(connection: Any, wanted: Mapping[str, Any], *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
-    objects = rados_objects.Namespace(connection, wanted["name"], check=check)
-    objects.create()
-    objects.mend_index()
-    objects.set_principal(wanted["principal"])
-    objects.add_servers(wanted["servers"])
-    return objects.actions
-
-
-def _remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
-    objects = rados_objects.Namespace(connection, ganesha_conf.cluster_of(server), check=check)
-    objects.remove_servers([server])
-    return objects.actions
-
-
 def _note_new_pool(client: CephClient, name: str, pool_id: int) -> None:
     """Ask for a restart of the servers if they watch objects in a pool that was deleted."""
     record = str(config_keys.get(client, f"{made_objects.PREFIX}{KIND}/{name}") or "").strip('"')
@@ -147,7 +132,7 @@ def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: boo
         client.command(command.prefix, **command.arguments)
     done, pool = [one.shown for one in needed], _find_pool(client)
     for wanted in given["clusters"] if pool else ():
-        done += client.call(partial(_prepare, wanted=wanted, check=check))
+        done += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
         if pool and wanted["record"]:
             if not check:
                 _note_new_pool(client, wanted["name"], pool["pool_id"])
@@ -163,7 +148,7 @@ def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: boo
 def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
     done: list[str] = []
     for server in given["former_servers"] if given["former_servers"] and _find_pool(client) else ():
-        done += client.call(partial(_remove_server, server=server, check=check))
+        done += client.call(partial(rados_objects.remove_server, server=server, check=check))
     for server in () if check else given["former_servers"]:
         made_objects.delete_record(client, SERVER, server)
     for name in () if check else given["former_clusters"]:

@@ -50,6 +50,14 @@ options:
         they have a quorum. Otherwise mons of a failed creation would start again after a reboot.
     type: bool
     default: true
+  renewed:
+    description:
+      - Daemons, such as C(osd.3), that restart now with what M(ceph_orchestrator.ceph.ceph_image)
+        has
+        chosen for the host. So they get its image, or move between packages and a container.
+    type: list
+    elements: str
+    default: []
   upgraded:
     description:
       - Names of daemons, such as V(mon.a), that restart unless they run the installed version.
@@ -144,12 +152,14 @@ waiting:
 
 import time
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types, managed_file, program, records
+from ..module_utils.common import daemon_types, layout, managed_file, program, records
 from ..module_utils.daemon import (
+    container_setup,
+    conversion,
     daemon_description,
     daemon_setup,
     daemon_upgrade,
@@ -157,6 +167,9 @@ from ..module_utils.daemon import (
     removal,
     serving_setup,
 )
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
 
 _LISTS = ("actions", "daemons", "diff")
 _STEP = {
@@ -191,9 +204,39 @@ _DAEMON: dict[str, dict[str, Any]] = {
 }
 
 
+def _placed(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
+    kind, name = entry["type"], entry["id"]
+    fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
+    layout.CALLER.fsid = fsid
+    if entry["state"] == "absent":
+        return daemon_description.placed(entry, layout.of(kind, name))
+    moves = f"{kind}.{name}" in given["renewed"]
+    return daemon_description.placed(
+        entry, container_setup.place_for(kind, name, fsid, moves=moves)
+    )
+
+
+def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
+    """Move daemons between packages and containers, and give containers their scripts."""
+    moving = [one for one in daemons if one.place != layout.of(one.type, one.id)]
+    serving_setup.check_certificates(moving)
+    for daemon in moving:
+        conversion.check(daemon)
+    places = [one.place for one in daemons]
+    actions = [f"put {one.name} into {one.data_dir}" for one in moving]
+    actions += [f"write {file.path}" for file in container_setup.lacking_files(places)]
+    if not module.check_mode:
+        for daemon in daemons:
+            if daemon in moving:
+                conversion.move(daemon)
+            conversion.settle_owner(daemon)
+        container_setup.ensure(places)
+    return actions
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     files = [daemon_description.parse_file(entry) for entry in module.params["files"]]
-    entries = module.params["daemons"]
+    entries = [_placed(entry, module.params) for entry in module.params["daemons"]]
     gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
     given = [
         daemon_description.parse(
@@ -244,16 +287,20 @@ def _ensure_daemons(
     daemons = [one for one in known if one not in waiting]
     program.require(sorted({one.program for one in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
+    prepared = _prepare_places(module, daemons)
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
     upgraded = [one.name for one in daemons if one.name in module.params["upgraded"]]
     outdated = set(daemon_upgrade.outdated_units(upgraded))
+    outdated |= {one.unit for one in daemons if one.name in module.params["renewed"]}
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
     if not module.check_mode:
         began = time.time()
+        for place in (one.place for one in daemons if one.unit in outdated):
+            container_setup.renew_image(place)
         daemon_setup.apply(changes, daemons, module.params["wait"])
         daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
         if module.params["serve_wait"]:
@@ -261,8 +308,8 @@ def _ensure_daemons(
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {
-        "changed": bool(changes.actions()),
-        "actions": changes.actions(),
+        "changed": bool(prepared or changes.actions()),
+        "actions": [*prepared, *changes.actions()],
         "daemons": [
             {
                 "name": one.name,
@@ -288,6 +335,7 @@ def main() -> None:
             "enabled": {"type": "bool", "default": True},
             "files": {"type": "list", "elements": "dict", "default": [], "options": _FILE},
             "secrets": {"type": "dict", "default": {}, "no_log": True},
+            "renewed": {"type": "list", "elements": "str", "default": []},
             "upgraded": {"type": "list", "elements": "str", "default": []},
             "wait": {"type": "float", "default": 60.0},
             "serve_wait": {"type": "float", "default": 0.0},

@@ -48,7 +48,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import keyring
-from ..module_utils.common import daemon_types, keyring_record, managed_file
+from ..module_utils.common import daemon_types, keyring_record, layout, managed_file
 from ..module_utils.common.managed_file import HostError, ManagedFile
 from ..module_utils.conf import ceph_conf
 from ..module_utils.systemd.supervisor import SUPERVISOR
@@ -57,7 +57,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 ETC = Path("/etc/ceph")
-DATA = Path("/var/lib/ceph")
 _RESTART_SECONDS = 300.0
 
 
@@ -65,8 +64,9 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
     """Return the files that must hold the user's new key, in the order of writing."""
     if user in ("mon.", "client.admin"):
         shared = [ETC / "ceph.client.admin.keyring", ETC / "ceph.mon.keyring"]
+        shared.append(layout.DATA / layout.fsid() / "config" / shared[0].name)  # of cephadm shell
         return _keyrings_with_new_key(
-            [*shared, *sorted(DATA.glob("mon/ceph-*/keyring"))], user, key
+            [*shared, *(mon.folder / "keyring" for mon in layout.with_folders("mon"))], user, key
         )
     if user == "client.crash":
         files = _keyrings_with_new_key([ETC / f"ceph.{user}.keyring"], user, key)
@@ -81,7 +81,7 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
 
 def _daemon_files(user: str, key: str) -> list[ManagedFile]:
     kind, daemon_id = daemon_types.of_entity(user)
-    folder = DATA / kind.folder / kind.data(daemon_id)
+    folder = layout.of(kind.name, daemon_id).folder
     files = _keyrings_with_new_key([folder / "keyring"], user, key)
     if not files:
         raise HostError(f"{folder}/keyring has no key of {user}, so it cannot get a new one")
@@ -114,6 +114,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             written.append(file.path)
             if not module.check_mode:
                 managed_file.write(file)
+    if str(ETC / "ceph.client.crash.keyring") in written:  # a container keeps the former file
+        restarts += [one.name for one in layout.containers() if one.type == "crash"]
     for daemon in () if module.check_mode else restarts:
         _restart(daemon)
     return {"changed": bool(written or restarts), "written": written}

@@ -127,7 +127,12 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file, program
-from ..module_utils.daemon import daemon_description, service_setup
+from ..module_utils.daemon import (
+    container_services,
+    container_setup,
+    daemon_description,
+    service_setup,
+)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -135,8 +140,17 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     services = [service_setup.parse(entry, module.params["descriptions"]) for entry in entries]
     wanted = {one["program"] for one in entries if one["state"] == "present" and one["program"]}
     program.require(sorted(wanted))
+    services, contained = (
+        list(map(container_services.adapted, services)),
+        container_setup.uses_containers(),
+    )
+    for crash in (one for one in services if one.name == "crash" and not module.check_mode):
+        if crash.present and contained:
+            container_services.prepare_collector()
+        else:
+            container_services.remove_collector()
     state = service_setup.observe(services)
-    service_setup.check(state, services)
+    service_setup.check(state, [] if contained else services)
     changes = service_setup.difference(state, services)
     shown = service_setup.diff(changes)
     if not module.check_mode:

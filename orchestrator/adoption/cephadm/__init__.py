@@ -1,6 +1,5 @@
 """Translates cephadm's specs into an inventory and manifests. It looks at no cluster."""
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -15,13 +14,6 @@ from orchestrator.model.manifest import SpecError
 
 _COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
 """Those of cephadm for a service without a placement. Others get one daemon."""
-_LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
-_LEVELS = {
-    **dict.fromkeys(("region", "zone"), "topology.kubernetes.io"),
-    **dict.fromkeys(
-        ("datacenter", "room", "pod", "pdu", "row", "rack", "chassis"), "topology.rook.io"
-    ),
-}
 _ALWAYS = (
     "Specs have no pools, users, exports, active MDS or release. Pools got three copies here.",
     "Labels and patterns became lists of hosts, so add a new host to these lists too.",
@@ -86,14 +78,8 @@ class _Draft:
     notes: list[str] = field(default_factory=list)
 
     def variables(self, host: Host) -> Fields:
-        labels = {label: "true" for label in host.labels if _LABEL.fullmatch(label)}
-        place = {
-            f"{_LEVELS[key]}/{key}": name for key, name in host.location.items() if key in _LEVELS
-        }
-        lost = {*host.labels, *host.location} - {*labels, *_LEVELS, "_no_schedule"}
-        self._lose(host.hostname, sorted(lost))
-        taints = "_no_schedule" in host.labels and ["no-schedule:NoSchedule"]
-        return without_empty(ansible_host=host.addr, ceph_labels=labels | place, ceph_taints=taints)
+        self._lose(host.hostname, host.untranslated())
+        return host.variables()
 
     def add(self, service: Service) -> None:
         kind, placement, rest = service.service_type, service.placement, service.settings()
@@ -153,18 +139,7 @@ class _Draft:
         return True
 
     def _affinity(self, hosts: Sequence[str]) -> Fields:
-        if len(hosts) == len(self.hosts):
-            return {}
-        term = {
-            "matchExpressions": [
-                {"key": "kubernetes.io/hostname", "operator": "In", "values": hosts}
-            ]
-        }
-        return {
-            "nodeAffinity": {
-                "requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}
-            }
-        }
+        return {} if len(hosts) == len(self.hosts) else specs.on_hosts(hosts)
 
     def _lose(self, owner: str, names: Sequence[str]) -> None:
         """Only names, because values may be keys and passwords."""

@@ -1,18 +1,23 @@
 """Reads the specs of cephadm's hosts and services."""
 
+import re
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 from typing import Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, ValidationError, field_validator, model_validator
 
+from orchestrator.adoption.documents import Fields, without_empty
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest import SpecError, documents
 from orchestrator.model.manifest.mistakes.problems import Problem
 from orchestrator.model.manifest.text.nodes import without_nulls
+from orchestrator.model.mons.mon_zones import TOPOLOGY_LABELS
 from orchestrator.model.spec import patterns
+from orchestrator.planning.placement.pods import HOSTNAME
 
 _REMEDY = "give the output of `ceph orch ls --export` and of `ceph orch host ls --format yaml`"
+_LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _REPORTS = ("spec", "service_name", "status", "events")
 
 
@@ -25,6 +30,29 @@ class Host(_Model):
     addr: str = ""
     labels: Sequence[str] = ()
     location: Mapping[str, str] = {}
+
+    def variables(self) -> Fields:
+        labels = {label: "true" for label in self.labels if _LABEL.fullmatch(label)}
+        place = {
+            TOPOLOGY_LABELS[key]: name
+            for key, name in self.location.items()
+            if key in TOPOLOGY_LABELS
+        }
+        taints = "_no_schedule" in self.labels and ["no-schedule:NoSchedule"]
+        return without_empty(ansible_host=self.addr, ceph_labels=labels | place, ceph_taints=taints)
+
+    def untranslated(self) -> list[str]:
+        labels = {label for label in self.labels if not _LABEL.fullmatch(label)}
+        return sorted({*labels, *self.location} - {*TOPOLOGY_LABELS, "_no_schedule"})
+
+
+def affinity(expression: Fields) -> Fields:
+    terms = {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}
+    return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+
+
+def on_hosts(names: Sequence[str]) -> Fields:
+    return affinity({"key": HOSTNAME, "operator": "In", "values": names})
 
 
 class Pattern(_Model):

@@ -7,6 +7,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Order, Policy
 
 REPOSITORY = "ceph_package_repository"
@@ -34,6 +35,14 @@ def policy(variables: Mapping[str, Any]) -> Policy:
     if value not in (Policy.MANAGED, Policy.UNMANAGED):
         raise VariableError(f"ceph_packages: {value!r}; remedy: write managed or unmanaged")
     return Policy(value)
+
+
+def runtime(variables: Mapping[str, Any]) -> Runtime:
+    if "ceph_runtime" not in variables:
+        return Runtime.UNSET
+    if (value := variables["ceph_runtime"]) not in (Runtime.PACKAGES, Runtime.PODMAN):
+        raise VariableError(f"ceph_runtime: {value!r}; remedy: write packages or podman")
+    return Runtime(value)
 
 
 def _check_repository(given: object) -> None:

@@ -66,6 +66,7 @@ def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
         "upgrade_respawning_mgrs": [
             {"name": mgr.name, "host": str(host.name)}
             for host, mgr in mgrs
+            if not mgr.image  # a container keeps its libraries
             if host.reachable and host.ceph_version.split(".")[0] != mgr.version.split(".")[0]
         ],
     }

@@ -64,6 +64,7 @@ def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
             allow_loop_devices=_is_true(variables.get(name, {}).get("ceph_allow_loop_devices")),
             firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
             package_policy=_read_checked(name, variables, packages.policy),
+            runtime=_read_checked(name, variables, packages.runtime),
             labels=_read_checked(name, variables, labels),
             taints=_read_checked(name, variables, taints),
         )

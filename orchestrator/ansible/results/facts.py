@@ -12,6 +12,7 @@ from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Offers, Policy
 from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.mons import endpoints
@@ -30,6 +31,7 @@ SAID = (
     "allow_loop_devices",
     "firewall_managed",
     "package_policy",
+    "runtime",
     "labels",
     "taints",
     "pods",
@@ -52,6 +54,7 @@ class Member:
     allow_loop_devices: bool = False
     firewall_managed: bool = False
     package_policy: Policy = Policy.UNSET
+    runtime: Runtime = Runtime.UNSET
     pods: bool = False
     labels: Mapping[str, str] = field(default_factory=dict)
     taints: tuple[Taint, ...] = ()

@@ -19,6 +19,7 @@ from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
 
 _PLAYBOOK = "connect.yml"
+_OF_IMAGE = ("sh", "-c", 'PATH=/usr/local/libexec/ceph-orchestrator:$PATH; exec "$@"', "sh")
 _AS_ROOT = ("sh", "-c", '[ "$(id -u)" = 0 ] || exec sudo -- "$@"; exec "$@"', "sh")
 
 
@@ -50,7 +51,7 @@ class SshShell:
         return _through(self.folder / name, (*_AS_ROOT, *words) if as_root else words)
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
-        return _through(self._admin, (*_AS_ROOT, *words), terminal=terminal)
+        return _through(self._admin, (*_AS_ROOT, *_OF_IMAGE, *words), terminal=terminal)
 
     @cached_property
     def _admin(self) -> Path:
@@ -70,7 +71,7 @@ class SshShell:
         names = supervisor.addon_unit(daemon.service), ""
         if isinstance(daemon, Row):
             names = (
-                supervisor.unit_name(daemon.type, daemon.id),
+                daemon.unit,
                 daemon.type.about.entity(daemon.id),
             )
         return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))

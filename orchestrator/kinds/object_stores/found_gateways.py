@@ -125,7 +125,14 @@ def is_made_here(daemon: Daemon) -> bool:
 def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
     sections = file_options.sections_of(daemon)
     shared = _stored_options(cluster, *_SHARED_SECTIONS)
-    own = _stored_options(cluster, sections[0])
+    own = _stored_options(
+        cluster,
+        *(
+            who
+            for who in reversed(file_options.stored_sections_of(daemon))
+            if who not in _SHARED_SECTIONS
+        ),
+    )
     for section in reversed(sections):
         own |= host.conf.sections.get(section, {})
     running = host.running_options.get(daemon.name, {})

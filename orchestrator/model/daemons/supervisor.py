@@ -41,8 +41,14 @@ class Supervised:
         return self.active or without_unit
 
 
-def unit_name(kind: DaemonType, daemon_id: str) -> str:
-    return kind.about.names.unit(daemon_id).removesuffix(".service")
+def unit_name(daemon: "Daemon") -> str:
+    return (daemon.unit or daemon.type.about.names.unit(daemon.id)).removesuffix(".service")
+
+
+def folder(daemon: "Daemon") -> str:
+    if not daemon.unit:
+        return daemon.type.about.folder(daemon.id)
+    return f"/var/lib/ceph/{unit_name(daemon).removeprefix('ceph-').replace('@', '/')}"
 
 
 def addon_unit(name: str) -> str:
@@ -56,7 +62,8 @@ def addon_restart_command(name: str) -> str:
 def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
         return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"
-    return f"journalctl -u {unit_name(kind, daemon_id)}"
+    unit = next((one.unit for one in host.daemons_of(kind) if one.id == daemon_id), "")
+    return f"journalctl -u {(unit or kind.about.names.unit(daemon_id)).removesuffix('.service')}"
 
 
 def pods_command(namespace: str, selector: str) -> str:

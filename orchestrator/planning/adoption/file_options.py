@@ -48,6 +48,12 @@ def sections_of(daemon: Daemon) -> tuple[str, ...]:
     return entity, entity.partition(".")[0], "global"
 
 
+def stored_sections_of(daemon: Daemon) -> tuple[str, ...]:
+    """Like `sections_of`, for the mons' options. There `mds.files` is for `mds.files.a` too."""
+    words = sections_of(daemon)[0].split(".")
+    return *(".".join(words[:count]) for count in range(len(words), 0, -1)), "global"
+
+
 def options_in_files(facts: Facts) -> list[FileOption]:
     """Return the options from the ceph.conf files of all hosts that have daemons.
 
@@ -108,5 +114,5 @@ def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
     Each of the `sources` holds the option's values by section, such as
     `{"global": "1", "osd": "2"}`. The first source with a value for the daemon wins.
     """
-    found = (one[name] for one in sources for name in sections_of(daemon) if name in one)
+    found = (one[name] for one in sources for name in stored_sections_of(daemon) if name in one)
     return next(found, None)

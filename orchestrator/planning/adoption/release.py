@@ -6,7 +6,7 @@ from orchestrator.model.adoption import Sections
 from orchestrator.model.facts import Cluster, Facts, Host
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.adoption import as_found, whole_cluster
+from orchestrator.planning.adoption import as_found, to_cephadm, whole_cluster
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.options import option_values
@@ -14,7 +14,8 @@ from orchestrator.planning.options import option_values
 NOT_ADOPTED = Reason(
     code="NotAdopted",
     message="the cluster has no record of an adoption, so there is no earlier state to restore; "
-    "its daemons keep running if you stop calling `orchestrator run`",
+    "its daemons keep running if you stop calling `orchestrator run`. To give it to cephadm, first "
+    "move it into containers with ceph_runtime: podman",
 )
 NO_ANSWER = Reason(
     code="CephUnanswered",
@@ -46,6 +47,8 @@ def plan(usual: Plan, seen: Facts) -> Plan:
         return Plan(blocked=usual.blocked or (NO_ANSWER,), fsid=usual.fsid)
     if refused := tuple(_obstacles(facts, cluster)):
         return Plan(blocked=refused, fsid=usual.fsid)
+    if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
+        return to_cephadm.plan(usual, facts, cluster, usual.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_records(host)]
     found, now = as_found.stored_record(cluster), as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))

@@ -121,7 +121,7 @@ def did_not_come_back(daemon: Daemon, record: str) -> bool:
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
-    unit = supervisor.unit_name(daemon.type, daemon.id)
+    unit = supervisor.unit_name(daemon)
     if not daemon.running:
         return Action.START, f"{unit} is {daemon.state_text()}"
     if not daemon.enabled:
@@ -147,6 +147,8 @@ def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
 
 def _differences(daemon: Daemon, record: str) -> tuple[str, tuple[Delta, ...]]:
     text, own = records.compare(record, daemon.described)
+    if daemon.outdated:
+        return daemon.outdated, own if daemon.described else ()
     if not daemon.stale:
         return text, own
     of_pod = records.between(*map(records.as_texts, daemon.pod_settings or ({}, {})))

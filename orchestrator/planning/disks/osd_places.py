@@ -110,7 +110,7 @@ def _place_on_other_host(host: Host, daemon: Daemon, locations: Places) -> Place
 
 def moved_osd_notice(moved_osd: Moved) -> Reason:
     """Say that the disk of an OSD has moved, and what happens to the unit on the old host."""
-    unit = supervisor.unit_name(moved_osd.daemon.type, moved_osd.daemon.id)
+    unit = supervisor.unit_name(moved_osd.daemon)
     text = (
         f"the disk of {moved_osd.daemon.name} is now {moved_osd.new.path} on {moved_osd.new.host}; "
     )

@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.consent import DESPITE
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats.wording import pluralize
@@ -135,7 +136,7 @@ def fsids_on_host(host: Host) -> Iterator[Claim]:
         yield Claim(fsid=host.conf.fsid, where=f"{host.name}:/etc/ceph/ceph.conf")
     for mon in host.daemons_of(DaemonType.MON):
         if mon.fsid:
-            where = f"{host.name}:/var/lib/ceph/mon/ceph-{mon.id}"
+            where = f"{host.name}:{supervisor.folder(mon)}"
             yield Claim(fsid=mon.fsid, where=where, alive=mon.running)
     for osd in host.daemons_of(DaemonType.OSD):
         if osd.fsid and osd.running:
@@ -174,7 +175,7 @@ def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
                 message=f"{mon.name} does not tell its cluster: {mon.problem}"
                 if mon.problem
                 else f"{mon.name} has data whose fsid cannot be read; "
-                f"look at /var/lib/ceph/mon/ceph-{mon.id}",
+                f"look at {supervisor.folder(mon)}",
                 transient=bool(mon.problem) and not mon.store,
             )
 

@@ -7,6 +7,7 @@ not answer. The placement rules choose the hosts for new mons.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats.wording import pluralize
@@ -155,7 +156,7 @@ def _stray_mon_reasons(places: Places, planned_mons: Sequence[PlacedMon]) -> Ite
                 host=host.name,
                 message=f"{mon.name} was made by an earlier try that never reached quorum, and "
                 "the manifest or inventory now asks for other places. It holds no data yet: "
-                f"remove /var/lib/ceph/mon/ceph-{mon.id} there, or restore the old input",
+                f"remove {supervisor.folder(mon)} there, or restore the old input",
             )
 
 

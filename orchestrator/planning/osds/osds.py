@@ -385,8 +385,12 @@ def _needs(
             location=location,
         )
         restarts = osd_trials.needs_restart(daemon, turn, expected) or osd_growth.is_due(daemon)
-        if restarts and not turn.upgrade_to and context.survey.selector(host) is None:
-            continue  # only an upgrade restarts an OSD that the manifest omits
+        if (
+            restarts
+            and not (turn.upgrade_to or daemon.outdated)
+            and context.survey.selector(host) is None
+        ):
+            continue  # only new programs restart an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.daemons.upgrade import ORDER, Upgrade
 from orchestrator.model.disks import retirement
@@ -58,15 +59,15 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     Otherwise we assume that the admins install the packages themselves.
     """
     hosts = facts.hosts.values()
-    requests = retirement.host_requests(facts)
-    resting = {one.host for one in requests if one.goal is retirement.HostGoal.MAINTENANCE}
-    fills_empty = _is_new(facts) or any(host.packages.ours for host in hosts)
+    resting = in_maintenance(facts)
+    fills_empty = is_new(facts) or any(host.packages.ours for host in hosts)
     return [
         host
         for host in hosts
         if host.reachable
         and host.name not in resting
         and host.packages.manager
+        and host.runtime is not Runtime.PODMAN
         and (
             host_target.is_managed(host)
             or (
@@ -78,7 +79,12 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     ]
 
 
-def _is_new(facts: Facts) -> bool:
+def in_maintenance(facts: Facts) -> set[str]:
+    requests = retirement.host_requests(facts)
+    return {one.host for one in requests if one.goal is retirement.HostGoal.MAINTENANCE}
+
+
+def is_new(facts: Facts) -> bool:
     return facts.cluster is None and not any(host.daemons for host in facts.hosts.values())
 
 
@@ -108,19 +114,23 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
     installed = releases.parse_version(host.ceph_version)
     if unfinished := releases.parse_version(host.packages.unfinished):
         return replace(joining, tag=asked if _is_other_patch(asked, unfinished) else unfinished)
-    if installed is None or (not matching(usual, [installed]) and _is_new(facts)):
+    if installed is None or (not matching(usual, [installed]) and is_new(facts)):
         return joining
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
-        due = _has_turn(host, upgrade) or _cannot_wait(joining, upgrade, facts)
+        due = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, facts)
         return replace(joining, tag=target, upgrades=True, due=due)
-    if not upgrade and installed < usual and not any(one.running for one in host.daemons):
+    if (
+        not upgrade
+        and installed < usual
+        and not any(one.running and not one.image for one in host.daemons)
+    ):
         return joining  # it has missed an upgrade
     if not upgrade and facts.cluster and _may_be_cured(host, asked):
         return replace(joining, tag=asked)
     return replace(joining, tag=installed) if needs.lacking(host, joining.programs) else None
 
 
-def _has_turn(host: Host, upgrade: Upgrade) -> bool:
+def has_turn(host: Host, upgrade: Upgrade) -> bool:
     """Return whether it is this host's turn to get the new packages of an upgrade.
 
     An upgrade handles one daemon type after another, mons first. A host gets the packages when

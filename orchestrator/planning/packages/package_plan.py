@@ -13,7 +13,7 @@ from orchestrator.model.plan import Action, Change, PackageStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
-from orchestrator.planning.packages import demands, needs, version_notices
+from orchestrator.planning.packages import demands, images, needs, version_notices
 from orchestrator.planning.packages.demands import Demand
 from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
 from orchestrator.planning.upgrades.host_target import Tag
@@ -149,7 +149,7 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
     Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
     cannot be downgraded.
     """
-    served = {one.host.name for one in found}
+    served = {one.host.name for one in found} | {one.name for one in images.podman_hosts(facts)}
     for host in _old_hosts(facts):
         if host.daemons_of(DaemonType.MON) and host.name not in served:
             why = host.error or "end its maintenance"

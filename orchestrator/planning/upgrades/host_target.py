@@ -12,8 +12,9 @@ example manifest.
 import re
 from collections.abc import Iterable
 
+from orchestrator.model.daemons.containers import Image, Runtime
 from orchestrator.model.daemons.packages import Policy
-from orchestrator.model.facts import Facts, Host
+from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import known_versions, releases
 from orchestrator.planning.upgrades.releases import Version
@@ -31,6 +32,19 @@ def image_tag(spec: CephClusterSpec) -> Tag:
     return tuple(map(int, found[1].split("."))) if found else ()
 
 
+def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
+    """Return what the manifest's image meant when it was first pulled. A tag may move later."""
+    hosts = sorted(facts.hosts.values(), key=lambda host: not host.daemons_of(DaemonType.MON))
+    held = [host.containers for host in hosts if host.runtime is Runtime.PODMAN]
+    images = (*(one.image for one in held), *(one.pulled for one in held))
+    return next((one for one in images if one and one.is_called(spec.ceph_version.image)), None)
+
+
+def asked_version(spec: CephClusterSpec, facts: Facts) -> Tag:
+    image = pinned_image(spec, facts)
+    return (image and releases.parse_version(image.version)) or image_tag(spec)
+
+
 def matching(asked: Tag, found: Iterable[Version]) -> set[Version]:
     return {one for one in found if one[: len(asked)] == asked}
 
@@ -41,8 +55,10 @@ def versions(texts: Iterable[str]) -> set[Version]:
 
 def is_managed(host: Host) -> bool:
     """Return whether we may change the version of the host's packages."""
+    if host.runtime is Runtime.PODMAN:
+        return True
     if host.package_policy is Policy.UNSET:
-        return host.packages.ours
+        return host.packages.ours or host.containers.in_use
     return host.package_policy is Policy.MANAGED
 
 
@@ -67,7 +83,7 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     Return None if no upgrade is asked for. A tag such as `v20` causes no upgrade if all
     daemons already run a version 20.x.y.
     """
-    asked = image_tag(spec)
+    asked = asked_version(spec, facts)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
     kinds = {*releases.ALWAYS_UPGRADED, *(one.type for host in hosts for one in host.daemons)}

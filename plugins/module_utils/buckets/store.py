@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
@@ -77,11 +77,7 @@ class Store:
 
     def lifecycle_digest(self, bucket: str) -> str:
         """Return the digest that a look will see, or "" if the zone cannot be read."""
-
-        def read(connection: object) -> Any:  # noqa: ANN401 - JSON
-            zone = self._location.get("zone") or self.name
-            return zone_reader.ZoneReader(zone_reader.Pools(connection), zone).bucket(bucket)
-
+        read = partial(_read_bucket, self._location.get("zone") or self.name, bucket)
         try:
             return str((self._ceph.call(read) or {}).get("lifecycle", ""))
         except CephError:
@@ -148,3 +144,7 @@ class ExternalStore(Store):
         if "--quota-scope=bucket" in words:  # the API also wants the owner
             words += (f"--uid={self.owner(words[2].removeprefix('--bucket='))}",)
         return user_commands.run(self._location, words)
+
+
+def _read_bucket(zone: str, bucket: str, connection: object) -> Any:  # noqa: ANN401 - JSON
+    return zone_reader.ZoneReader(zone_reader.Pools(connection), zone).bucket(bucket)

@@ -11,9 +11,10 @@ import json
 import os
 import re
 import time
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ..common import child, redact
+from ..common import bindings, child, redact
 from . import repeated_commands
 
 if TYPE_CHECKING:
@@ -87,7 +88,7 @@ class CephClient:
 
     def __enter__(self) -> CephClient:  # noqa: PYI034 - Self is younger than the targets' Python
         settings = self._settings
-        self._child = child.Child(lambda channel: _serve(channel, settings))
+        self._child = bindings.start(partial(_serve, settings=settings))
         try:
             self._receive_answer()
         except CephError:
@@ -159,12 +160,12 @@ class CephClient:
         """Run `work` in a child process and return its result.
 
         `work` gets its own `rados.Rados` connection, so it can access RADOS objects or files.
-        `seconds` replaces the client's timeout.
+        See `bindings` for what it may be. `seconds` replaces the client's timeout.
         """
         seconds = seconds or self._timeout
         settings = {**self._settings, "timeout": seconds}
         try:
-            return child.call(lambda: _call(work, settings), seconds + _GRACE_SECONDS)
+            return bindings.call(partial(_call, work, settings), seconds + _GRACE_SECONDS)
         except TimeoutError:
             raise CephError(errno.ETIMEDOUT, f"no answer within {seconds:g} s") from None
         except child.ChildGoneError as error:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephClient, CephError
+from ..common import layout
 from ..mon import own_mon
 
 if TYPE_CHECKING:
@@ -39,6 +40,7 @@ ARGUMENTS: dict[str, dict[str, Any]] = {
 @contextmanager
 def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     """Connect as client.admin, and refuse a cluster whose fsid is not the expected one."""
+    layout.CALLER.fsid = parameters["fsid"]
     with ExitStack() as stack:
         client = _connect(stack, parameters["timeout"])
         wanted, found = parameters["fsid"], fsid_of(client)

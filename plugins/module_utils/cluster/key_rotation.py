@@ -23,6 +23,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import cephx_keys, owned
 from ..ceph.ceph_client import CephClient, CephError
+from ..common import program
 from . import intents
 
 if TYPE_CHECKING:
@@ -178,7 +179,13 @@ def _tell(daemon: str, command: str, key: str) -> None:
     argv = ["ceph", "--ms-client-mode=secure", "tell", daemon, command, "-i", "-"]
     try:
         done = subprocess.run(
-            argv, input=key, text=True, capture_output=True, timeout=_TELL_SECONDS, check=False
+            argv,
+            input=key,
+            text=True,
+            capture_output=True,
+            timeout=_TELL_SECONDS,
+            check=False,
+            **program.start_options("ceph"),
         )
     except (OSError, subprocess.TimeoutExpired) as error:
         raise CephError(errno.EIO, f"{daemon} did not take its new key: {error}") from error

@@ -21,9 +21,13 @@ import subprocess
 import time
 from typing import TYPE_CHECKING, Any
 
+from . import host_image
+
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
 
+PROTOCOL = 4
+"""The version of pickle. The other end may have another Python."""
 _LENGTH = struct.Struct(">Q")
 _REAP_SECONDS = 0.05
 _SLOW_SECONDS = 0.2
@@ -42,7 +46,7 @@ class Channel:
         self.end = end
 
     def send(self, value: object) -> None:
-        payload = pickle.dumps(value)
+        payload = pickle.dumps(value, PROTOCOL)
         try:
             self.end.sendall(_LENGTH.pack(len(payload)) + payload)
         except OSError as error:
@@ -142,7 +146,8 @@ def run(command: Sequence[str]) -> tuple[int, str, str]:
     Use this function only inside a child process, which has its own time limit.
     """
     environment = {**os.environ, "LC_ALL": "C", "PATH": os.environ.get("PATH", "") + _MORE_PATH}
-    done = subprocess.run(command, check=False, capture_output=True, env=environment)
+    options = host_image.start_options(command[0], environment)
+    done = subprocess.run(command, check=False, capture_output=True, **options)
     return done.returncode, decode_output(done.stdout), decode_output(done.stderr)
 
 

@@ -6,17 +6,15 @@ Files are replaced atomically. Diffs hide Ceph keys.
 from __future__ import annotations
 
 import contextlib
-import grp
 import hashlib
 import os
-import pwd
 import tempfile
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..conf import ceph_conf, conf_record
-from . import redact
+from . import host_image, redact
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -108,8 +106,16 @@ def make_folder(path: str, owner: str, mode: int) -> None:
     if Path(path).is_dir():
         return
     Path(path).mkdir(parents=True, exist_ok=True)
-    os.chown(path, *uid_and_gid(owner))
+    os.chown(path, *uid_and_gid(owner, path))
     Path(path).chmod(mode)
+
+
+def give_tree(folder: str | Path, owner: str) -> None:
+    """Give a folder with all its content to a user. The folder itself is last, as a mark."""
+    ids = uid_and_gid(owner, folder)
+    for path in Path(folder).rglob("*"):
+        os.chown(path, *ids, follow_symlinks=False)
+    os.chown(folder, *ids)
 
 
 def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
@@ -126,13 +132,13 @@ def diff(files: Iterable[ManagedFile]) -> list[dict[str, str]]:
     ]
 
 
-def uid_and_gid(owner: str) -> tuple[int, int]:
-    """Return the uid of a user and the gid of the group with the same name.
+def uid_and_gid(owner: str, path: str | Path = "") -> tuple[int, int]:
+    """Return the uid of a user and the gid of the group with the same name, for a file.
 
     Raise HostError if either does not exist. Ceph's packages create the user `ceph`.
     """
     try:
-        return pwd.getpwnam(owner).pw_uid, grp.getgrnam(owner).gr_gid
+        return host_image.ids(owner, path)
     except KeyError:
         raise HostError(f"there is no user {owner} here: install the package ceph-common") from None
 
@@ -189,7 +195,7 @@ def _attributes(file: ManagedFile) -> tuple[int, int, int]:
     if file.keep and Path(file.path).exists():
         status = Path(file.path).stat()
         return status.st_uid, status.st_gid, status.st_mode & 0o7777
-    return (*uid_and_gid(file.owner), file.mode)
+    return (*uid_and_gid(file.owner, file.path), file.mode)
 
 
 def _is_same(file: ManagedFile) -> bool:

@@ -12,9 +12,9 @@ import shutil
 import subprocess
 import time
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from . import redact
+from . import host_image, redact
 from .managed_file import HostError
 
 if TYPE_CHECKING:
@@ -66,13 +66,20 @@ class ProgramError(HostError):
 
 def require(programs: Iterable[str]) -> None:
     """Check that the programs are installed. Raise a HostError that names all missing ones."""
-    missing = [name for name in programs if not shutil.which(name, path=_PATH)]
+    missing = [name for name in programs if not _is_present(name)]
+    if missing and host_image.root_with(missing[0]):
+        raise HostError(f"the image {host_image.name()} lacks {', '.join(missing)}")
     if missing:
         packages = sorted({_PACKAGES.get(name, name) for name in missing})
         raise HostError(
             f"{', '.join(missing)} not found on {os.uname().nodename}: "
             f"install {', '.join(packages)}"
         )
+
+
+def _is_present(name: str) -> bool:
+    image = host_image.root_with(name)
+    return host_image.has_program(image, name) if image else bool(shutil.which(name, path=_PATH))
 
 
 def run(
@@ -90,7 +97,7 @@ def run(
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
-        env=environment_with(environment or {}),
+        **start_options(argv[0], environment),
     ) as done:
         try:
             out, errors = (text.decode("utf-8", "replace") for text in _wait(done, argv, seconds))
@@ -125,6 +132,11 @@ def _stays_full() -> bool:
     states = "+".join(pgs["state_name"] for pgs in status["pgmap"].get("pgs_by_state", ()))
     moves = "backfilling" in states or "recovering" in states
     return "OSD_FULL" in status["health"]["checks"] and not moves
+
+
+def start_options(name: str, environment: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """Return the arguments for `subprocess`, for a caller that `run` does not serve."""
+    return host_image.start_options(name, environment_with(environment or {}))
 
 
 def environment_with(environment: Mapping[str, str]) -> dict[str, str]:

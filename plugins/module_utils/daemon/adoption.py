@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import cluster
-from ..common import as_found, daemon_types, managed_file
+from ..common import as_found, daemon_types, layout, managed_file
 from ..conf import ceph_conf
 from ..systemd import unit_states
-from . import found_daemons
+from . import container_unit, found_daemons
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -22,7 +22,8 @@ if TYPE_CHECKING:
 DROP_IN = "orchestrator.conf"
 
 _OTHER_UNITS = re.compile(
-    r"(ceph-(rbd-mirror|radosgw|exporter|immutable)|cephfs-mirror|nfs-ganesha|rbd-target).*service"
+    r"(ceph-(rbd-mirror|radosgw|exporter|immutable|crash@)|cephfs-mirror|nfs-ganesha|rbd-target)"
+    r".*service"
 )
 _START_COMMAND = re.compile(r"^[ \t]*ExecStartPre\s*=\s*\S", re.MULTILINE)
 
@@ -50,7 +51,7 @@ def record_files() -> list[managed_file.ManagedFile]:
         return []
     keyrings = (
         *Path(cluster.CONF).parent.glob("*keyring"),
-        *found_daemons.DATA.glob("*/*/keyring"),
+        *layout.DATA.glob("*/*/keyring"),
     )
     ours = dependent_osds(as_found.HostAsFound())  # an earlier release has left their drop-ins
     record = as_found.HostAsFound(
@@ -93,14 +94,10 @@ def daemons() -> dict[str, str]:
 
     Only OSDs have a uuid. Other daemons get "".
     """
-    found = {}
-    for kind in daemon_types.TYPES.values():
-        for folder in found_daemons.DATA.glob(kind.folders):
-            name = (
-                f"{kind.name}.{daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY))}"
-            )
-            found[name] = managed_file.read(f"{folder}/fsid").strip() if folder.is_dir() else ""
-    return found
+    return {
+        f"{one.type}.{one.id}": layout.text_of(one.folder / "fsid").strip()
+        for one in layout.with_folders()
+    }
 
 
 def links() -> list[str]:
@@ -115,7 +112,8 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
     - The OSD's key was rotated. The drop-in installs the new key.
     """
-    return sorted(
+    made = [one.name for one in layout.with_folders("osd") if container_unit.is_ours(one)]
+    return made + sorted(
         name
         for name, uuid in daemons().items()
         for kind, __, number in [name.partition(".")]

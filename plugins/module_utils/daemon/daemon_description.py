@@ -1,27 +1,27 @@
-"""Parses an Ansible role's description of a daemon, and renders the daemon's systemd files.
-
-The functions are pure: they read and write no file.
-"""
+"""Parses an Ansible role's description of a daemon, and renders the daemon's systemd files."""
 
 from __future__ import annotations
 
 import hashlib
 import json
+import re
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types
+from ..common import daemon_types, host_image, layout
 from ..common.managed_file import ManagedFile
+from ..host import container_confs
 from ..nfs import host_server
 from ..systemd import systemctl
-from . import given_files
+from . import container_unit, given_files
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
 RECORDS = "/var/lib/ceph-orchestrator"
 _UNITS = systemctl.FOLDER
+_HOST_FOLDERS = ("/etc/", "/opt/", "/srv/", "/usr/local/")
 LIMITS = {
     "memory_limit": {"type": "int", "default": 0},
     "cpu_limit": {"type": "int", "default": 0},
@@ -84,6 +84,12 @@ class Daemon:
     restart_on: str = ""
     port: int = 0  # only NFS servers tell it
     described: Mapping[str, str] = field(default_factory=dict, hash=False)
+    fsid: str = ""  # only a container has it
+    start_lines: tuple[str, ...] = ()  # what an NFS server adds to the script of its container
+
+    @property
+    def place(self) -> layout.Place:
+        return layout.Place(self.type, self.id, self.fsid)
 
     @property
     def name(self) -> str:
@@ -95,11 +101,11 @@ class Daemon:
 
     @property
     def unit(self) -> str:
-        return daemon_types.by_name(self.type).unit(self.id)
+        return self.place.unit
 
     @property
     def target(self) -> str:
-        return daemon_types.by_name(self.type).target
+        return self.place.target
 
     @property
     def unit_files(self) -> tuple[str, ...]:
@@ -108,7 +114,7 @@ class Daemon:
         Every daemon gets a drop-in. An NFS server also gets a unit file, because no package
         provides a unit for it.
         """
-        own = (host_server.unit_path(self.id),) if self.type == "nfs" else ()
+        own = (host_server.unit_path(self.place),) if self.type == "nfs" else ()
         return (*own, self.drop_in().path)
 
     @property
@@ -122,9 +128,37 @@ class Daemon:
         return hashlib.sha256(repr((*self.environment, *more, *self.mounts)).encode()).hexdigest()
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
-        return (*self.files, self.drop_in())
+        return (*self.files, self.drop_in(), *([self._additions()] if self.fsid else []))
+
+    def _additions(self) -> ManagedFile:
+        options = [f"--env={name}={value}" for name, value in self.environment]
+        options += [f"--volume={source}:{seen}:z" for seen, source in self.mounts]
+        commands = [step.argv for step in self.before_start]
+        lines = container_unit.osd_lines(self.place, commands) if commands else self.start_lines
+        return container_unit.additions(self.place, options, self._host_files(), lines)
+
+    def _host_files(self) -> list[str]:
+        """List the host's files that the daemon reads, such as a certificate in an option."""
+        usual = {"mgr": [container_unit.ORCH_MODULE], "nfs": host_server.KERBEROS_FILES}
+        options = container_confs.options_for(self.entity, layout.text_of(layout.CONF))
+        words = re.split(r"[\s=,]", " ".join({**options, **dict(self.settings)}.values()))
+        script = container_unit.script_of(self.place)  # podman refuses a second mount in one place
+        named = {word for word in words if word.startswith(_HOST_FOLDERS) and word not in script}
+        return [*usual.get(self.type, ()), *sorted(named)]
 
     def drop_in(self) -> ManagedFile:
+        lines = self._container_settings() if self.fsid else self._packaged_settings()
+        path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
+        return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
+
+    def _container_settings(self) -> list[str]:
+        # podman reports a daemon that SIGTERM has ended with this exit code.
+        lines = ["SuccessExitStatus=143", *limits(dict(self.resources))]
+        # Without the daemon's folder, unit.stop is gone too.
+        lines.append(f"ExecStop=-/usr/bin/podman stop --ignore {self.place.container}")
+        return [*lines, PATIENCE] if self.before_start else lines
+
+    def _packaged_settings(self) -> list[str]:
         lines = [
             f'Environment="{escape_for_systemd(f"{name}={value}")}"'
             for name, value in self.environment
@@ -144,8 +178,7 @@ class Daemon:
                 "ExecStartPre=",
                 *(_exec_start_pre_line(step.argv) for step in self.before_start),
             ]
-        path = f"{_UNITS}/{self.unit}.d/orchestrator.conf"
-        return ManagedFile(path, _DROP_IN + "".join(f"{line}\n" for line in lines))
+        return lines
 
     def record_file(self) -> ManagedFile:
         """Return the JSON file that records this daemon's setup for later runs."""
@@ -176,13 +209,25 @@ def limits(resources: Mapping[str, str]) -> list[str]:
     ]
 
 
+def placed(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
+    """Return a description with the host's paths. Roles write those that the daemon sees."""
+    if host_image.is_of_ceph_ansible(place):
+        return {**entry, "before_start": []}  # its container does that
+    if not place.fsid:
+        return entry
+    paths = json.dumps({name: entry[name] for name in ("data_dir", "init", "before_start")})
+    moved = json.loads(paths.replace(entry["data_dir"], str(place.folder)))
+    return {**entry, **moved, "fsid": place.fsid}
+
+
 def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon:
     """Parse a daemon's description from the Ansible module's arguments.
 
     `files` lists the files that all daemons share.
     """
     is_nfs, about = entry["type"] == "nfs", entry.get("about") or {}
-    own = host_server.files(entry["id"], entry["data_dir"], about) if is_nfs else ()
+    place = layout.Place(entry["type"], entry["id"], entry.get("fsid", ""))
+    own = host_server.files(place, entry["data_dir"], about) if is_nfs else ()
     return Daemon(
         type=entry["type"],
         id=entry["id"],
@@ -201,6 +246,8 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         restart=entry.get("restart", True),
         restart_on=entry.get("restart_on", ""),
         port=host_server.port_of(about) if is_nfs else 0,
+        fsid=place.fsid,
+        start_lines=host_server.start_lines(place, about) if is_nfs else (),
     )
 
 

@@ -16,7 +16,14 @@ from ..common import daemon_types, managed_file, program
 from ..common.managed_file import HostError, ManagedFile
 from ..nfs import host_server
 from ..systemd import systemctl
-from . import daemon_description, given_files, serving, serving_setup
+from . import (
+    container_setup,
+    container_unit,
+    daemon_description,
+    given_files,
+    serving,
+    serving_setup,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -217,6 +224,8 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
             _run(one, step)
     began = time.time()
     serving_setup.kill_if_unused(changes.starting(daemons))
+    for place in (one.place for one in daemons if one.unit in changes.start):
+        container_setup.renew_image(place)
     _apply_unit_changes(changes)
     # The facts tell whether these daemons serve. Their record must say what they were started with
     # even if that fails, or the former manifest would look as if it were in effect.
@@ -232,13 +241,18 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
 
 
 def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> None:
+    command = (
+        ("bash", "-c", container_unit.in_image(daemon.place, step.argv))
+        if daemon.fsid
+        else step.argv
+    )
     if not step.staging:
-        program.run(step.argv, _INIT_SECONDS)
+        program.run(command, _INIT_SECONDS)
         return
     shutil.rmtree(step.staging, ignore_errors=True)
     managed_file.make_folder(step.staging, daemon.owner, _FOLDER_MODE)
-    program.run(step.argv, _INIT_SECONDS)
-    _chown(step.staging, daemon.owner)
+    program.run(command, _INIT_SECONDS)
+    managed_file.give_tree(step.staging, daemon.owner)
     target = Path(step.staging).parent
     entries = sorted(Path(step.staging).iterdir(), key=lambda path: _is_step_marker(path, step))
     for entry in entries:
@@ -248,12 +262,6 @@ def _run(daemon: daemon_description.Daemon, step: daemon_description.Step) -> No
 
 def _is_step_marker(path: Path, step: daemon_description.Step) -> bool:
     return path.name == Path(step.creates).name
-
-
-def _chown(folder: str, owner: str) -> None:
-    for root, folders, files in os.walk(folder):
-        for name in (".", *folders, *files):
-            os.chown(Path(root) / name, *managed_file.uid_and_gid(owner), follow_symlinks=False)
 
 
 def _apply_unit_changes(changes: Changes) -> None:
@@ -305,7 +313,7 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
     for one in servers:
         running = state.units[one.unit].running
         host_server.check_port(one.id, one.data_dir, one.port, running=running)
-    packaged = {one.unit for one in daemons if one not in servers}
+    packaged = {one.unit for one in daemons if one not in servers and not one.fsid}
     missing = sorted(unit for unit in packaged if not state.units[unit].loaded)
     if missing:
         names = ", ".join(missing)

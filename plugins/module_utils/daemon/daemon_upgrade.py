@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ..common import layout
 from ..common.managed_file import HostError
 from ..systemd import systemctl
 from ..systemd.supervisor import SUPERVISOR
-from . import readiness, running_version
+from . import container_setup, readiness, running_version
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -39,6 +40,9 @@ def restart(units: Sequence[str], seconds: float) -> None:
 
     The time that OSDs need to open their disks does not count towards the timeout.
     """
+    for place in layout.containers():
+        if place.unit in units:
+            container_setup.renew_image(place)
     systemctl.restart(units, wait=False)
     systemctl.wait_running(units, _STOP_SECONDS + seconds)
 

@@ -12,23 +12,22 @@ import re
 import time
 from dataclasses import asdict, dataclass, field
 from datetime import datetime, timezone
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring, owned
 from ..ceph.ceph_client import CephError
-from ..common import daemon_types, records
+from ..common import daemon_types, host_image, layout, records
 from ..host import listeners
 from ..mon import mon_reach, monmap, store_problem
 from ..osd import osd_sizes
 from ..systemd import unit_states
 from ..systemd.supervisor import SUPERVISOR
-from . import endpoints, running_version, serving
+from . import container_facts, endpoints, running_version, serving
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from pathlib import Path
 
-DATA = Path("/var/lib/ceph")
 ASIDE_PREFIX = "removed-"
 """When we remove a daemon but keep its data, we rename its data directory with this prefix.
 
@@ -58,6 +57,9 @@ class Daemon:
     version: str = ""
     uptime: float = -1.0
     memory_bytes: int = 0
+    unit: str = ""
+    image: str = ""
+    outdated: str = ""
     described: dict[str, str] = field(default_factory=dict)
 
     def result(self) -> dict[str, Any]:
@@ -95,8 +97,7 @@ _MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd, **dict.fromkeys(servin
 
 
 def data_dir(kind: str, daemon_id: str) -> Path:
-    known = daemon_types.by_name(kind)
-    return DATA / known.folder / known.data(daemon_id)
+    return layout.of(kind, daemon_id).folder
 
 
 def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]:
@@ -138,7 +139,7 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
 
 def _is_starting(name_and_unit: tuple[str, unit_states.Unit]) -> bool:
     """Return whether a systemd unit is a newly started mon that does not answer yet."""
-    kind, daemon_id = daemon_types.parse_unit_name(name_and_unit[0]) or ("", "")
+    kind, daemon_id = layout.parse_unit_name(name_and_unit[0]) or ("", "")
     if kind != "mon" or not 0 <= name_and_unit[1].running_seconds() < _STARTING_SECONDS:
         return False
     try:
@@ -165,13 +166,7 @@ def _stopped_mon_ids(
 
 
 def _daemons_with_data() -> set[tuple[str, str]]:
-    return {
-        (one.name, daemon_types.extract_id(folder.name, pattern))
-        for one in daemon_types.TYPES.values()
-        for pattern in [one.data(daemon_types.ANY)]
-        for folder in (DATA / one.folder).glob(pattern)
-        if _has_content(folder)
-    }
+    return {(one.type, one.id) for one in layout.with_folders() if _has_content(one.folder)}
 
 
 def removed_with_kept_data() -> list[dict[str, str]]:
@@ -182,7 +177,8 @@ def removed_with_kept_data() -> list[dict[str, str]]:
     found = {
         (one.name, daemon_id, match[2] or "")
         for one in daemon_types.TYPES.values()
-        for folder in (DATA / one.folder).glob(f"{ASIDE_PREFIX}*")
+        for cluster in {"", layout.fsid()}
+        for folder in (layout.removed_folder(cluster) / one.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _PUT_ASIDE.fullmatch(folder.name))
         and (daemon_id := daemon_types.extract_id(match[1], one.data(daemon_types.ANY)))
     }
@@ -191,7 +187,7 @@ def removed_with_kept_data() -> list[dict[str, str]]:
 
 def _has_content(folder: Path) -> bool:
     try:
-        return any(folder.iterdir())
+        return any(not path.name.startswith(("unit.", "config")) for path in folder.iterdir())
     except (FileNotFoundError, NotADirectoryError):
         return False
     except OSError:  # an unreadable folder may have data
@@ -210,16 +206,15 @@ def _is_mkfs_unfinished(folder: Path) -> bool:
 def _all_identities(
     identities: Iterable[tuple[str, str]], states: Mapping[str, unit_states.Unit] | None
 ) -> list[tuple[str, str]]:
-    loaded = {
-        daemon_types.parse_unit_name(name) for name, unit in (states or {}).items() if unit.wanted
-    }
+    loaded = {layout.parse_unit_name(name) for name, unit in (states or {}).items() if unit.wanted}
     return sorted({*identities, *(identity for identity in loaded if identity)})
 
 
 def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | None) -> Daemon:
-    folder, record = data_dir(kind, daemon_id), records.read(kind, daemon_id)
+    place, record = layout.of(kind, daemon_id), records.read(kind, daemon_id)
+    folder = place.folder
     unknown = unit_states.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
-    unit = (states or {}).get(SUPERVISOR.unit(kind, daemon_id), unknown)
+    unit = (states or {}).get(place.unit, unknown)
     daemon = _MORE.get(kind, Daemon)(
         type=kind,
         id=daemon_id,
@@ -234,6 +229,12 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
         memory_bytes=unit.resident_bytes(),
         version=running_version.ask_daemon(kind, daemon_id) if unit.active == "active" else "",
     )
+    if place.fsid:
+        daemon.unit, daemon.image = place.unit, place.image
+        daemon.drifted += container_facts.drift(place) if record.text else []
+    elif kind == "osd" and host_image.is_of_ceph_ansible(place):
+        daemon.data = daemon.keyring = True  # only its container sees the folder's content
+    daemon.outdated = container_facts.why_outdated(place, unit)
     if isinstance(daemon, (Mon, Server)):
         daemon.running_seconds = unit.running_seconds()
     if isinstance(daemon, Osd):

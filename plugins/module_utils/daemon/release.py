@@ -11,11 +11,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ..cluster import cluster
-from ..common import as_found, daemon_types, managed_file, records
+from ..common import as_found, daemon_types, layout, managed_file, records
 from ..conf import ceph_conf, conf_record, conf_restore
 from ..host import file_paths
 from ..systemd import systemctl, unit_states
-from . import adoption
+from . import adoption, container_setup, container_unit
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -57,11 +57,21 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     """
     record = as_found.read()
     osds = adoption.dependent_osds(record or as_found.HostAsFound())
-    files, remove = [], [*_unit_files(osds), *_service_files()]
+    files, remove = [], [*container_setup.shortcuts(), *_unit_files(osds), *_service_files()]
     if record:
         new = adoption.daemons().keys() - record.daemons.keys()
         files = managed_file.outdated_files([_conf(new, returning, mons_changed=mons_changed)])
         remove += [*_added_keyrings(record, new), *_added_links(record, new)]
+    for place in layout.containers():
+        if (script := container_unit.script_of(place)) and not container_unit.is_ours(place):
+            original = container_unit.file(place, "run", container_unit.without_hook(script))
+            files += managed_file.outdated_files([original])
+            remove.append(place.folder / "unit.more")
+    if layout.containers() and record and not layout.text_of(as_found.conf_path()):
+        keeps_key = (
+            Path(cluster.ADMIN_KEYRING).exists() and Path(cluster.ADMIN_KEYRING) not in remove
+        )
+        remove += [] if keeps_key else [Path(cluster.CONF)]
     forget = [*sorted(records.FOLDER.glob("*.json")), as_found.conf_path(), as_found.record_path()]
     return Changes(
         files=files,
@@ -76,7 +86,7 @@ def apply(found: Changes) -> None:
         managed_file.write(file)
     systemctl.run("disable", found.stop, "--now")
     for path in found.remove:
-        managed_file.remove(path)
+        path.unlink() if path.is_relative_to("/usr/local/bin") else managed_file.remove(path)
     if found.actions():
         systemctl.run("daemon-reload")
     for path in found.forget:
@@ -123,7 +133,8 @@ def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
     for path in sorted(unit_states.ETC.glob(f"ceph*.service.d/{adoption.DROP_IN}")):
         if _daemon_of(path.parent.stem) not in dependent_osds:
             yield path
-    for folder in () if dependent_osds else file_paths.TOOLS:
+    needed = dependent_osds or any(one.fsid for one in layout.with_folders("nfs"))
+    for folder in () if needed else file_paths.TOOLS:
         yield from sorted(Path(folder).glob("*"))
 
 
@@ -133,7 +144,7 @@ def _service_files() -> Iterator[Path]:
 
 def _services_started_by_us() -> Iterator[str]:
     yield from (path.name for path in _service_files() if path.suffix == ".timer" and path.exists())
-    if records.read("service", "crash").was_on is False:
+    if records.read("service", "crash").was_on is False and not layout.containers():
         yield "ceph-crash.service"
 
 
@@ -148,8 +159,12 @@ def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Itera
     kinds = {name.partition(".")[0] for name in record.daemons}
     had_mon = "mon" in kinds and not any(name.startswith("mon.") for name in new)
     for path in (cluster.MON_KEYRING, CRASH_KEYRING, *([cluster.ADMIN_KEYRING] if had_mon else [])):
-        if path not in record.keyrings:
+        if path not in record.keyrings and not (path == CRASH_KEYRING and _has_own_collector()):
             yield Path(path)
+
+
+def _has_own_collector() -> bool:
+    return any(one.type == "crash" and container_unit.is_ours(one) for one in layout.containers())
 
 
 def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
@@ -161,6 +176,8 @@ def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator
     - all Ceph targets, if `new` is not empty
     - the OSDs that cannot start without our systemd drop-in
     """
+    if layout.containers():  # the units that these daemons once had are gone
+        return
     targets = () if new else ("ceph.target", *(one.target for one in daemon_types.TYPES.values()))
     for link in map(Path, sorted({*adoption.links()} - {*record.links})):
         name = _daemon_of(link.name)
@@ -169,4 +186,4 @@ def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator
 
 
 def _daemon_of(unit: str) -> str:
-    return ".".join(daemon_types.parse_unit_name(unit) or ())
+    return ".".join(layout.parse_unit_name(unit) or ())

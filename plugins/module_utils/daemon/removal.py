@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
 from ..cluster import cluster
-from ..common import managed_file
+from ..common import layout, managed_file
 from ..common.managed_file import HostError, ManagedFile
 from ..conf import ceph_conf, conf_record
 from ..host import mounts
@@ -210,6 +210,11 @@ def _verify_stopped(units: Sequence[str]) -> None:
 
 def aside_path(path: Path, fsid: str) -> Path:
     """Return a free name for a daemon's data that no daemon uses. It has the cluster's fsid."""
+    if layout.is_of_container(path):  # beside the others, cephadm would take it for a daemon
+        kind, __, daemon_id = path.name.partition(".")
+        usual = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)
+        path = layout.removed_folder(path.parent.name) / usual
+        path.parent.mkdir(parents=True, exist_ok=True)
     name, number = "-".join(filter(None, (f"{ASIDE_PREFIX}{path.name}", fsid))), 1
     while os.path.lexists(target := path.parent / f"{name}-{number}"):
         number += 1

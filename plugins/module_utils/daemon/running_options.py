@@ -7,16 +7,15 @@ Values from the mons' config database and Ceph's defaults are not local.
 from __future__ import annotations
 
 import time
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import admin_socket, ceph_client, owned
-from ..common import daemon_types, managed_file, redact
+from ..common import daemon_types, layout, managed_file, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
+    from pathlib import Path
 
-SOCKETS = Path("/var/run/ceph")
 SOURCES = ("cmdline", "env", "file", "override")
 """Ceph's names for the config sources that take priority over the mons' config database.
 
@@ -84,4 +83,5 @@ def ask(daemon: str, command: Mapping[str, Any]) -> Any:  # noqa: ANN401 - JSON
 def sockets(daemon: str) -> list[Path]:
     kind, __, daemon_id = daemon.partition(".")
     stem = f"ceph-{daemon_types.by_name(kind).entity(daemon_id)}"
-    return [*SOCKETS.glob(f"{stem}.asok"), *SOCKETS.glob(f"{stem}.[0-9]*.[0-9]*.asok")]
+    folder = layout.of(kind, daemon_id).sockets
+    return [*folder.glob(f"{stem}.asok"), *folder.glob(f"{stem}.[0-9]*.[0-9]*.asok")]

@@ -10,8 +10,7 @@ import re
 
 from ..ceph import admin_socket
 from ..ceph.ceph_client import CephError
-from ..common import daemon_types
-from ..mon import monmap
+from ..common import daemon_types, layout
 
 
 def ask_daemon(kind: str, daemon_id: str) -> str:
@@ -22,7 +21,7 @@ def ask_daemon(kind: str, daemon_id: str) -> str:
     """
     entity = daemon_types.by_name(kind).entity(daemon_id)
     own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
-    for path in monmap.RUN.glob("*.asok"):
+    for path in layout.of(kind, daemon_id).sockets.glob("*.asok"):
         if own.fullmatch(path.name):
             with contextlib.suppress(CephError, KeyError, TypeError):
                 return str(admin_socket.send_command(str(path), {"prefix": "version"})["version"])

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import cluster
-from ..common import daemon_types, managed_file
+from ..common import daemon_types, layout, managed_file
 from ..common.managed_file import HostError
 from ..conf import ceph_conf
 from ..host import probes
@@ -142,7 +142,7 @@ def _has_given_up(process: Process, own: Sequence[HeldPort]) -> bool:
 
 
 def _journal_of_start(process: Process) -> str:
-    unit = daemon_types.by_name(process.type).unit(process.id)
+    unit = layout.of(process.type, process.id).unit
     began = time.time() - process.seconds
     return systemctl.journal_tail(unit, since=began, until=began + START_SECONDS, most=5000)
 

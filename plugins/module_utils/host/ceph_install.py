@@ -6,13 +6,15 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import owned
-from ..common import redact
+from ..common import layout, redact
 from ..conf import ceph_conf, conf_record
 from ..nfs import host_server
-from ..systemd.supervisor import SUPERVISOR
+from . import container_confs
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    from ..systemd.supervisor import Programs
 
 CONF = Path("/etc/ceph/ceph.conf")
 ADMIN_KEYRING = Path("/etc/ceph/ceph.client.admin.keyring")
@@ -22,24 +24,31 @@ PROGRAMS = (
 )
 
 
-def programs() -> list[str]:
-    found = [name for name in PROGRAMS if SUPERVISOR.has_program(name)]
-    return [name for name in found if name != host_server.PROGRAM or host_server.can_serve_ceph()]
+def programs(source: Programs) -> list[str]:
+    usable = host_server.can_serve_ceph(source.root)
+    return [
+        name
+        for name in PROGRAMS
+        if source.path_of(name) and (usable or name != host_server.PROGRAM)
+    ]
 
 
 def conf_facts(errors: list[str]) -> dict[str, Any]:
     """Return facts from ceph.conf, such as `fsid` and `mon_host`.
 
-    If the file exists but cannot be read, `present` is still true.
+    If the file exists but cannot be read, `present` is still true. Before a take-over from
+    cephadm, the facts include what the containers have in their own files.
     """
     try:
         text = CONF.read_bytes().decode("utf-8", "backslashreplace")
     except FileNotFoundError:
-        return _conf({}, present=False)
+        text = ""
     except OSError as error:
         errors.append(f"{CONF}: {error.strerror}")
         return {**_conf({}, present=True), "crush_location": None}
-    return {**_conf(ceph_conf.parse(text), present=True), "ours": _our_share_of_conf(text)}
+    whole = container_confs.merged(text) if layout.accepts_containers() else text
+    present = bool(whole) or CONF.exists()
+    return {**_conf(ceph_conf.parse(whole), present=present), "ours": _our_share_of_conf(text)}
 
 
 def _our_share_of_conf(text: str) -> str:

@@ -36,17 +36,20 @@ class Service:
     stays: list[str] = field(default_factory=list)
 
 
-def collect(errors: list[str]) -> list[dict[str, Any]]:
+def collect(errors: list[str], crash_unit: str = "") -> list[dict[str, Any]]:
     """Describe our services `crash` and `logrotate` on this host.
 
-    If systemd does not answer, the list is empty and `errors` says why.
+    If systemd does not answer, the list is empty and `errors` says why. `crash_unit` is for a
+    collector in a container, which needs no package.
     """
+    names = {**UNITS, "crash": crash_unit or UNITS["crash"]}
     try:
-        units = {unit.get("Id"): unit for unit in unit_states.properties(UNITS.values())}
+        units = {unit.get("Id"): unit for unit in unit_states.properties(names.values())}
     except unit_states.UnitsError as error:
         errors.append(str(error))
         return []
-    return [asdict(_service(name, units.get(unit, {}))) for name, unit in UNITS.items()]
+    units.get(crash_unit, {})["LoadState"] = "loaded"
+    return [asdict(_service(name, units.get(unit, {}))) for name, unit in names.items()]
 
 
 def _has_program(program: str) -> bool:

@@ -10,7 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types
+from ..common import layout
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -104,7 +104,7 @@ def _links(folder: Path) -> Iterator[str]:
 
 def _daemon_name(process: Path) -> str:
     groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
-    return ".".join(next(filter(None, map(daemon_types.parse_unit_name, groups)), ()))
+    return ".".join(next(filter(None, map(layout.parse_unit_name, groups)), ()))
 
 
 def plain_address(address: str) -> str:

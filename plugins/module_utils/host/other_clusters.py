@@ -14,7 +14,7 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types
+from ..common import daemon_types, host_image, layout
 from ..conf import ceph_conf
 from ..systemd import unit_states
 
@@ -29,7 +29,6 @@ _CEPHADM_FOLDER = re.compile(_FSID)
 _CEPHADM_DAEMON = re.compile(r"[a-z][a-z-]*\..+")
 _CEPHADM_UNIT = re.compile(rf"ceph-({_FSID})@(.+)\.service")
 _ROOK_OSD = re.compile(rf"({_FSID})_.+")
-_CONTAINER = re.compile(r"^ExecStart=.*\b(?:podman|docker|ceph-[a-z]+-run)\b", re.MULTILINE)
 _OURS = ("ceph", "removed")
 ANOTHER_NAME = "another name"
 
@@ -63,9 +62,10 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
 
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
-    known = _cephadm_daemons()
+    known, ours = _cephadm_daemons(), layout.fsid() if layout.accepts_containers() else ""
     for link in unit_states.ETC.glob("*.wants/ceph-*@*.service"):
         _add_cephadm_unit(known, link.name)
+    known.pop(ours, None)
     patterns = [f"ceph-{fsid}@*.service" for fsid in sorted(known)]
     active = _active_units(patterns, errors)
     for name in active:
@@ -119,8 +119,8 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     ceph-ansible's systemd units have the usual names of Ceph's units, but they start containers.
     """
     every = daemon_types.TYPES.values()
-    types = [one for one in every if _starts_container(unit_states.ETC / one.template)]
-    if not types:
+    types = [one for one in every if host_image.ceph_ansible_unit(one.name)]
+    if not types or layout.accepts_containers():
         return
     daemons = {
         f"{one.name}.{daemon_id}"
@@ -133,10 +133,6 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
         running = bool(_active_units([one.unit(daemon_types.ANY) for one in types], errors))
         path = str(unit_states.ETC / types[0].template)
         yield OtherCluster(_fsid_of(CONF), "ceph-ansible", path, tuple(sorted(daemons)), running)
-
-
-def _starts_container(unit: Path) -> bool:
-    return _CONTAINER.search(_read(unit)) is not None
 
 
 def _find_rook() -> Iterator[OtherCluster]:

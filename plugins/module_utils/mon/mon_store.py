@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from pathlib import Path
 
 from ..ceph.ceph_client import CephError
+from ..common import layout
 from . import monmap
-
-DATA = Path("/var/lib/ceph/mon")
-_PREFIX = "ceph-"
 
 
 @dataclass(frozen=True)
@@ -34,7 +31,7 @@ class MonStore:
 
 def local_ids() -> list[str]:
     """List the ids of the mons that have a store on this host."""
-    return sorted(store.parent.name[len(_PREFIX) :] for store in DATA.glob(f"{_PREFIX}*/store.db"))
+    return [mon.id for mon in layout.with_folders("mon") if (mon.folder / "store.db").exists()]
 
 
 def observe() -> list[MonStore]:
@@ -43,7 +40,7 @@ def observe() -> list[MonStore]:
 
 
 def _inspect_store(mon_id: str) -> MonStore:
-    path = str(DATA / f"{_PREFIX}{mon_id}")
+    path = str(layout.of("mon", mon_id).folder)
     try:
         view = read_monmap(mon_id)
     except CephError as error:

@@ -7,8 +7,6 @@ the store. It runs as the user `ceph`, so that the store's files keep their owne
 from __future__ import annotations
 
 import errno
-import grp
-import pwd
 import re
 import shutil
 import tempfile
@@ -19,11 +17,9 @@ from typing import Any
 
 from ..ceph import admin_socket, cephx_keys
 from ..ceph.ceph_client import CephError
-from ..common import child
+from ..common import child, host_image, layout
 from . import store_problem
 
-RUN = Path("/run/ceph")
-DATA = Path("/var/lib/ceph/mon")
 _ASK_SECONDS = 10.0  # a mon with a slow disk answers late
 _EXTRACT_SECONDS = 30.0  # after a power cut the tool first replays the store's log
 NO_COMPACTION = (
@@ -102,7 +98,7 @@ def ip_of(address: str) -> str:
 
 
 def socket_of(mon_id: str) -> Path:
-    return RUN / f"ceph-mon.{mon_id}.asok"
+    return layout.of("mon", mon_id).sockets / f"ceph-mon.{mon_id}.asok"
 
 
 def read_from_socket(mon_id: str) -> MonView:
@@ -157,12 +153,12 @@ def _member(mon: dict[str, Any]) -> Member:
 def read_from_store(mon_id: str) -> MonView:
     """Read the monmap from a stopped mon's store. Raise CephError if this fails."""
     try:
-        user, group = pwd.getpwnam(_USER), grp.getgrnam(_USER)
+        user, group = host_image.ids(_USER, layout.of("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
     folder = Path(tempfile.mkdtemp(prefix="ceph-monmap-"))
     try:
-        shutil.chown(folder, user.pw_uid, group.gr_gid)
+        shutil.chown(folder, user, group)
         _extract(mon_id, folder / "monmap")
         return parse_monmaptool_output(
             _tool_output(["monmaptool", "--print", str(folder / "monmap")])
@@ -172,7 +168,10 @@ def read_from_store(mon_id: str) -> MonView:
 
 
 def _extract(mon_id: str, target: Path) -> None:
-    who = ["--id", mon_id, "--setuser", _USER, "--setgroup", _USER]
+    place = layout.of("mon", mon_id)
+    user, group = map(str, host_image.ids(_USER, place.folder))
+    who = ["--id", mon_id, "--setuser", user, "--setgroup", group]
+    who += [f"--mon-data={place.folder}"] if place.fsid else []
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]
     # Without this option, ceph-mon may exit on a busy host before it has printed its error.
     flush = "--log-flush-on-exit=true"
@@ -180,7 +179,7 @@ def _extract(mon_id: str, target: Path) -> None:
     code, out, errors = _run_tool(command)
     if code:
         number, cause = store_problem.explain_failure(
-            errors or out or f"exit code {code}", f"{DATA}/ceph-{mon_id}"
+            errors or out or f"exit code {code}", str(place.folder)
         )
         raise CephError(number, cause)
 

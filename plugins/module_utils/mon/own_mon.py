@@ -10,7 +10,7 @@ import os
 from pathlib import Path
 
 from ..ceph.ceph_client import CephError
-from ..common import managed_file
+from ..common import layout, managed_file
 from ..conf import ceph_conf
 from . import mon_store, monmap
 
@@ -67,5 +67,5 @@ def _mon_host() -> str:
 
 
 def _keyring() -> str:
-    known = (mon_store.DATA / f"ceph-{mon_id}" / "keyring" for mon_id in mon_store.local_ids())
+    known = (layout.of("mon", mon_id).folder / "keyring" for mon_id in mon_store.local_ids())
     return next((str(path) for path in known if path.exists()), "")

@@ -7,11 +7,12 @@ Each server has its own systemd unit and ganesha.conf. We leave the package's
 from __future__ import annotations
 
 import errno
+import shlex
 import socket
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types
+from ..common import image_view
 from ..common.managed_file import HostError, ManagedFile
 from ..systemd import systemctl
 from . import ganesha_conf
@@ -19,9 +20,17 @@ from . import ganesha_conf
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from ..common.layout import Place
+
 PROGRAM = "ganesha.nfsd"
 PACKAGED_UNIT = "nfs-ganesha.service"
-LIBRARIES = Path("/usr")
+KERBEROS_FILES = (
+    "/etc/krb5.conf",
+    "/etc/krb5.conf.d",
+    "/etc/krb5.keytab",
+    "/etc/idmapd.conf",
+    "/var/lib/sss/pipes",
+)
 _USUAL_PORT = 2049
 _UNIT = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
@@ -58,39 +67,73 @@ _CHOICE = """\
 # It stands by, unless keepalived says in this file that the host has the virtual address.
 Environment=CONF=ganesha.conf NODE={id}
 EnvironmentFile=-/run/ceph-keepalived.nfs.{cluster}/active
-ExecStartPre=-/usr/bin/ganesha-rados-grace --userid nfs-ganesha.{id} --pool {pool} \
---ns {cluster} --oid grace.${{NODE}} add ${{NODE}}
+"""
+_JOIN = (
+    "/usr/bin/ganesha-rados-grace --userid nfs-ganesha.{id} --pool {pool} --ns {cluster} "
+    "--oid grace.${{NODE}} add ${{NODE}}"
+)
+# The same signal after the start as in _UNIT.
+_CONTAINER = """\
+# Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
+[Service]
+{choice}ExecStartPre=/bin/rm -f {pid}
+ExecStartPost=-/bin/sh -c 'until [ -s {pid} ]; do kill -0 $MAINPID || exit; sleep 0.2; done; \
+sleep 0.5; podman kill --signal=HUP {container}'
+ExecReload=/usr/bin/podman kill --signal=HUP {container}
 """
 
 
-def can_serve_ceph() -> bool:
+def can_serve_ceph(root: Path) -> bool:
     """Return whether Ganesha has its plugin for CephFS. The plugin is in a separate package."""
     patterns = ("lib*/ganesha/libfsalceph.so", "lib/*/ganesha/libfsalceph.so")
-    return any(any(LIBRARIES.glob(one)) for one in patterns)
+    return any(any((root / "usr").glob(one)) for one in patterns)
 
 
-def unit_path(server_id: str) -> str:
-    return f"{systemctl.FOLDER}/{daemon_types.by_name('nfs').unit(server_id)}"
+def unit_path(place: Place) -> str:
+    return f"{systemctl.FOLDER}/{place.unit}{'.d/nfs.conf' if place.fsid else ''}"
 
 
-def files(server_id: str, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
+def files(place: Place, folder: str, settings: Mapping[str, Any]) -> tuple[ManagedFile, ...]:
     roles, conf, choice = {"ganesha.conf": ""}, "ganesha.conf", ""
     if settings.get("mode") == "failover":
         roles = {"ganesha.conf": ganesha_conf.STANDBY, "active.conf": ganesha_conf.ACTIVE}
-        cluster = ganesha_conf.cluster_of(server_id)
-        conf, choice = (
-            "${CONF}",
-            _CHOICE.format(id=server_id, cluster=cluster, pool=ganesha_conf.POOL),
-        )
-    level, port = settings.get("log_level") or "NIV_INFO", port_of(settings)
-    unit = _UNIT.format(
-        id=server_id, program=PROGRAM, conf=f"{folder}/{conf}", level=level, choice=choice
+        conf, choice = "${CONF}", _filled(_CHOICE, place)
+        choice += "" if place.fsid else f"ExecStartPre=-{_filled(_JOIN, place)}\n"
+    unit = (_CONTAINER if place.fsid else _UNIT).format(
+        id=place.id,
+        program=PROGRAM,
+        conf=f"{folder}/{conf}",
+        level=_level(settings),
+        choice=choice,
+        pid=place.sockets / f"{place.name}.pid",
+        container=place.container,
     )
-    texts = {name: ganesha_conf.render(server_id, port, role) for name, role in roles.items()}
+    port = port_of(settings)
+    texts = {name: ganesha_conf.render(place.id, port, role) for name, role in roles.items()}
     return (
         *(ManagedFile(f"{folder}/{name}", text) for name, text in texts.items()),
-        ManagedFile(unit_path(server_id), unit),
+        ManagedFile(unit_path(place), unit),
     )
+
+
+def start_lines(place: Place, settings: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return what the script of a server's container needs: its arguments, and a step before."""
+    words = ("-F", "-p", f"/run/ceph/{place.name}.pid", "-L", "STDERR", "-N", _level(settings))
+    arguments = f'arguments=({shlex.join(words)} -f "{place.inside}/${{CONF:-ganesha.conf}}")'
+    in_image = (
+        f'{image_view.PROGRAM} "$(< {place.folder}/unit.image)" {place.folder}:{place.inside}'
+    )
+    join = f"{in_image} {_filled(_JOIN, place)} || true"
+    return (arguments, join) if settings.get("mode") == "failover" else (arguments,)
+
+
+def _filled(text: str, place: Place) -> str:
+    cluster = ganesha_conf.cluster_of(place.id)
+    return text.format(id=place.id, cluster=cluster, pool=ganesha_conf.POOL)
+
+
+def _level(settings: Mapping[str, Any]) -> str:
+    return settings.get("log_level") or "NIV_INFO"
 
 
 def port_of(settings: Mapping[str, Any]) -> int:

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 from . import ganesha_conf
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator
+    from collections.abc import Callable, Collection, Iterator, Mapping
 
 _GRACE, _KERBEROS = "grace", "kerberos"
 _EPOCHS = struct.Struct("<QQ")
@@ -183,3 +183,22 @@ def _retry(write: Callable[[], None]) -> None:
         else:
             return
     write()
+
+
+def prepare(connection: Any, wanted: Mapping[str, Any], *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
+    objects = Namespace(connection, wanted["name"], check=check)
+    objects.create()
+    objects.mend_index()
+    objects.set_principal(wanted["principal"])
+    objects.add_servers(wanted["servers"])
+    return objects.actions
+
+
+def remove_server(connection: Any, server: str, *, check: bool) -> list[str]:  # noqa: ANN401 - rados.Rados
+    objects = Namespace(connection, ganesha_conf.cluster_of(server), check=check)
+    objects.remove_servers([server])
+    return objects.actions
+
+
+def do(work: Callable[[Namespace], Any], cluster: str, connection: Any, *, check: bool) -> Any:  # noqa: ANN401
+    return work(Namespace(connection, cluster, check=check))

@@ -86,7 +86,7 @@ def _run(
         stdin=subprocess.DEVNULL,
         stdout=stream,
         stderr=stream,
-        env=program.environment_with(environment),
+        **program.start_options(command[0], environment),
         pass_fds=lock_descriptors,
         start_new_session=True,  # a lost connection must not interrupt it
     )

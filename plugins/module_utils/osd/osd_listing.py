@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..common import managed_file
+from ..common import host_image, layout, managed_file
 from ..disk import blank, devices, lvm_list
 from ..systemd.supervisor import SUPERVISOR
 from . import prepare_orders
@@ -91,8 +91,10 @@ def _osd_layout(osd: lvm_list.LvmOsd | None) -> dict[str, Any]:
 
 
 def _folder_uuid(osd: Mapping[str, Any]) -> str:
-    """Return the OSD uuid stored in /var/lib/ceph/osd/ceph-<id>/fsid.
+    """Return the OSD uuid stored in the OSD's folder.
 
     Two disks may hold OSDs with the same id. The uuid shows which of these OSDs uses the folder.
     """
-    return managed_file.read(f"/var/lib/ceph/osd/ceph-{osd['id']}/fsid").strip()
+    if host_image.is_of_ceph_ansible(layout.of("osd", str(osd["id"]))):
+        return str(osd["uuid"])  # only its container sees the folder's content
+    return managed_file.read(str(layout.of("osd", str(osd["id"])).folder / "fsid")).strip()

@@ -203,6 +203,15 @@ def lacking_of(names: Sequence[str]) -> list[str]:
         return sorted(set(names) - set(manager.installed_of(names)))
 
 
+def add(names: Sequence[str]) -> None:
+    """Install packages of the host's own repositories."""
+    with locked_package_manager(None, "", _QUERY_SECONDS) as manager:
+        manager.refresh()
+        wanted = _others_to_install(manager, names)
+        manager.download(wanted)
+        manager.install(wanted)
+
+
 def add_unstarted(names: Sequence[str], source: object, release: str) -> None:
     """Install more packages, and leave Ceph as it is. Their own units would take our ports."""
     units = [f"{name}.service" for name in names if not name.startswith("ceph-")]

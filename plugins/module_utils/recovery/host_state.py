@@ -11,7 +11,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, managed_file, records
+from ..common import layout, managed_file, records
 from ..daemon import found_daemons
 from ..host import client_keyrings, file_paths
 from ..mon import mon_store
@@ -28,8 +28,10 @@ _DISKS_AT_ONCE = 4
 
 
 @contextmanager
-def scratch_folder(parent: Path = mon_store.DATA) -> Iterator[Path]:
+def scratch_folder(parent: Path | None = None) -> Iterator[Path]:
     """Yield an empty folder beside the mons. A killed command's task may still run: wait for it."""
+    packaged = any(not mon.fsid for mon in layout.with_folders("mon"))
+    parent = parent or layout.DATA / ("mon" if packaged else layout.fsid() or "mon")
     parent = parent if parent.is_dir() else Path("/var/lib")
     folder = parent / ".ceph-recovery"
     with ExitStack() as stack:
@@ -63,7 +65,9 @@ def begun(fsid: str) -> dict[str, Any]:
 
 def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[str, Any]:
     def read(osd: Mapping[str, Any]) -> dict[str, Any]:
-        return osd_maps.describe(osd, passphrases.get(osd["uuid"], ""))
+        return osd_maps.describe(
+            osd, passphrases.get(osd["uuid"], ""), layout.of("osd", str(osd["id"])).sockets
+        )
 
     with ThreadPoolExecutor(_DISKS_AT_ONCE) as pool:
         return {
@@ -86,8 +90,7 @@ def held_users() -> Iterator[dict[str, Any]]:
     """Yield the users of this host's keyrings, with their keys."""
     for path in (*Path("/etc/ceph").glob("ceph.*.keyring"), *client_keyrings.recorded_paths()):
         yield from users.parse(managed_file.read(str(path)))
-    for kind in daemon_types.TYPES.values():
-        for folder in found_daemons.DATA.glob(kind.folders):
-            uuid = managed_file.read(f"{folder}/fsid").strip() or None
-            for user in users.parse(managed_file.read(f"{folder}/keyring")):
-                yield {**user, "uuid": uuid}
+    for place in dict.fromkeys((*layout.with_folders(), *layout.containers())):
+        uuid = managed_file.read(f"{place.folder}/fsid").strip() or None
+        for user in users.parse(managed_file.read(f"{place.folder}/keyring")):
+            yield {**user, "uuid": uuid}

@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any
 from ..ceph import keyring
 from ..ceph.ceph_client import CephError
 from ..cluster import cluster
-from ..common import daemon_types, managed_file, program
+from ..common import layout, managed_file, program
 from ..common.managed_file import HostError, ManagedFile
 from ..conf import ceph_conf
-from ..daemon import found_daemons, removal
+from ..daemon import container_setup, found_daemons, removal
 from ..mon import mon_store, monmap
 from ..systemd import systemctl, unit_states
 from ..systemd.supervisor import SUPERVISOR
@@ -75,7 +75,10 @@ class Steps:
 
     def rebuild(self) -> None:
         given, name = self.given, self.given["mon"]
-        folder, new = found_daemons.data_dir("mon", name), self.scratch / "new"
+        folder, new = (
+            container_setup.place_for("mon", name, given["fsid"]).folder,
+            self.scratch / "new",
+        )
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
         sources = rebuild.sources_from(given, folder, self.scratch)
@@ -86,6 +89,7 @@ class Steps:
         self._begin(notes)
         self.notes.extend(notes)
         self._put_aside(name)
+        folder.parent.mkdir(parents=True, exist_ok=True)
         new.rename(folder)
         self._start_mon()
 
@@ -142,8 +146,9 @@ class Steps:
 
     def _start_mon(self) -> None:
         name = self.given["mon"]
-        unit, began = SUPERVISOR.unit("mon", name), time.time()
         self._point_to_mon()
+        unit, began = SUPERVISOR.unit("mon", name), time.time()
+        container_setup.ensure([layout.of("mon", name)])
         systemctl.restart([unit])
         systemctl.run("enable", [unit])
         if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.given["wait"]):
@@ -192,7 +197,7 @@ def _other_units() -> dict[str, unit_states.Unit]:
     return {
         name: unit
         for name, unit in unit_states.show(unit_states.enabled_names()).items()
-        if (daemon := daemon_types.parse_unit_name(name)) and daemon[0] != "mon"
+        if (daemon := layout.parse_unit_name(name)) and daemon[0] != "mon"
     }
 
 

@@ -18,9 +18,8 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import admin_socket
 from ..ceph.ceph_client import CephError
-from ..common import program
+from ..common import layout, program
 from ..common.managed_file import HostError
-from ..mon import monmap
 from . import stores
 
 if TYPE_CHECKING:
@@ -38,7 +37,7 @@ def status(number: int, sockets: Path) -> Mapping[str, Any]:
     return {}
 
 
-def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = monmap.RUN) -> dict[str, Any]:
+def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN) -> dict[str, Any]:
     """`osd` is an entry of `osd_listing.osds`."""
     locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
     told = status(osd["id"], sockets)
@@ -115,7 +114,7 @@ def _cryptsetup(passphrase: str, *words: str) -> bool:
         ["cryptsetup", "open", "--key-file=-", *words],
         input=passphrase.encode(),
         capture_output=True,
-        env=program.environment_with({}),
+        **program.start_options("cryptsetup"),
         check=False,
     )
     return done.returncode == 0

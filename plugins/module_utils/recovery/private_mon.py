@@ -46,7 +46,7 @@ def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=output,
-            env=program.environment_with({}),
+            **program.start_options("ceph-mon"),
         )
     try:
         until = time.monotonic() + _SECONDS

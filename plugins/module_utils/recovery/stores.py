@@ -10,7 +10,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from ..common import program
+from ..common import managed_file, program
 from ..mon import monmap
 
 SECONDS = 1800.0
@@ -109,5 +109,5 @@ def _unused_epoch() -> int:
 
 def hand_to_ceph(folder: Path) -> None:
     """Undo that the tools ran as root, and see that their work outlives a power cut."""
-    program.run(["chown", "--recursive", "ceph:ceph", f"{folder}/"], SECONDS)
+    managed_file.give_tree(folder, "ceph")
     program.run(["sync", "--file-system", f"{folder}/"], SECONDS)

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import child, daemon_types
+from ..common import child, host_image, image_view, layout
 from ..common.managed_file import HostError
 from . import systemctl
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-MGR_MODULES = Path("/usr/share/ceph/mgr")
+MGR_MODULES = "usr/share/ceph/mgr"
 _PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _NICE = re.compile(rb'^CEPH_GIT_NICE_VER = "(\d[^"]*)"', re.MULTILINE)
 _PRINTED = re.compile(r"ceph version (\S+)")
@@ -22,11 +24,11 @@ _HEAD = 8192
 _SECONDS = 5.0
 
 
-class PackagedUnits:
-    """Ceph's programs and their systemd units come from packages."""
+class Units:
+    """systemd keeps the daemons alive, be they from packages or containers."""
 
     def unit(self, kind: str, daemon_id: str) -> str:
-        return daemon_types.by_name(kind).unit(daemon_id)
+        return layout.of(kind, daemon_id).unit
 
     def running(self, kind: str, ids: Iterable[str]) -> set[str]:
         """Return the ids of the daemons that run. Without systemd, as in a pod, none does."""
@@ -45,27 +47,43 @@ class PackagedUnits:
     def log_command(self, kind: str, daemon_id: str) -> str:
         return f"journalctl -u {self.unit(kind, daemon_id).removesuffix('.service')}"
 
-    def has_program(self, name: str) -> bool:
-        return bool(shutil.which(name, path=_PATH))
+    def version(self, errors: list[str]) -> str:
+        """Return the version that a daemon gets when it is upgraded."""
+        return Programs(host_image.root()).version(errors)
+
+
+@dataclass(frozen=True)
+class Programs:
+    """Ceph's programs: those in the folder of an `image`, or else those of the host's packages."""
+
+    image: Path | None = None
+
+    @property
+    def root(self) -> Path:
+        return self.image or Path("/")
+
+    def path_of(self, name: str) -> str:
+        folders = (self.root / folder.lstrip("/") for folder in _PATH.split(":"))
+        found = filter(None, (shutil.which(name, path=folder) for folder in folders))
+        return next((path for path in found if os.path.realpath(path) != image_view.PROGRAM), "")
 
     def mgr_modules(self) -> list[str]:
-        """List the modules that a mgr on this host could load."""
-        return sorted(path.parent.name for path in MGR_MODULES.glob("*/module.py"))
+        return sorted(path.parent.name for path in (self.root / MGR_MODULES).glob("*/module.py"))
 
     def version(self, errors: list[str]) -> str:
-        """Return the version of Ceph on this host, or "" if Ceph is missing or the version unknown.
+        """Return the version of Ceph, or "" if Ceph is missing or the version unknown.
 
         The fast way reads the version from the source of the `ceph` script. The fallback runs a
         daemon binary with `--version`, which takes 0.1 s.
         """
-        script = shutil.which("ceph", path=_PATH)
+        script = self.path_of("ceph")
         if script:
             with Path(script).open("rb") as text:
                 found = _NICE.search(text.read(_HEAD))
             if found:
                 return found.group(1).decode("ascii", "replace")
         try:
-            return _version_from_binary()
+            return "" if self.image else _version_from_binary()
         except (OSError, child.ChildGoneError) as error:
             errors.append(f"version of Ceph: {error}")
             return ""
@@ -80,4 +98,4 @@ def _version_from_binary() -> str:
     return ""
 
 
-SUPERVISOR = PackagedUnits()
+SUPERVISOR = Units()

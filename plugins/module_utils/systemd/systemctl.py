@@ -27,8 +27,8 @@ _PROPERTIES = (
 _PAUSE = 0.15
 # systemd tries again after a failed start. Only a second failure counts.
 _RESTARTS = 2
-# ExecStartPre commands may open the volumes of many disks. That is slow, but it is not a failure.
-_PREPARING = "start-pre"
+# The start of an OSD may open the volumes of many disks. That is slow, but it is not a failure.
+_PREPARING = ("start-pre", "start")
 _PREPARING_SECONDS = 1800.0
 
 
@@ -131,7 +131,7 @@ def wait_running(
         now = time.monotonic()
         waiting = {name: unit for name, unit in state.items() if unit.queued or not unit.running}
         if any(
-            unit.sub == _PREPARING or unit.active == "deactivating" for unit in waiting.values()
+            unit.sub in _PREPARING or unit.active == "deactivating" for unit in waiting.values()
         ):
             until = min(now, begun + _PREPARING_SECONDS) + timeout
         hopeless = all(has_failed(unit, first[name]) for name, unit in waiting.items())

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import child, daemon_types
+from ..common import child, daemon_types, layout
 from . import systemctl
 
 if TYPE_CHECKING:
@@ -59,21 +59,28 @@ class Unit:
     def resident_bytes(self) -> int:
         """Return the memory of its process, or 0. systemd's figure would count cached files too."""
         try:
-            pages = Path(f"/proc/{self.pid}/statm").read_bytes().split()[1]
+            pages = [Path(f"/proc/{pid}/statm").read_bytes().split()[1] for pid in self.processes()]
         except OSError:
             return 0
-        return int(pages) * os.sysconf("SC_PAGE_SIZE")
+        return sum(map(int, pages)) * os.sysconf("SC_PAGE_SIZE")
+
+    def processes(self) -> list[str]:
+        """List the daemon's processes. A container has a cgroup beside that of podman's monitor."""
+        group = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
+        beside = Path("/sys/fs/cgroup", group).parent.glob("libpod-payload-*/**/cgroup.procs")
+        return " ".join(map(layout.text_of, beside)).split() or [self.pid]
 
 
 def enabled_names() -> set[str]:
     """List the names of all enabled Ceph units, even if systemd has not loaded them."""
     links = ETC.glob("*.wants/ceph-*@*.service")
-    return {link.name for link in links if daemon_types.parse_unit_name(link.name)}
+    return {link.name for link in links if layout.parse_unit_name(link.name)}
 
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
     """Return the states of the given units, and of all Ceph units that systemd has loaded."""
     patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
+    patterns += [f"ceph-{fsid}@*.service"] if (fsid := layout.fsid()) else []
     return parse(_run_systemctl_show([*sorted(names), *patterns]))
 
 
@@ -104,9 +111,7 @@ def _parse_properties(block: str) -> dict[str, str]:
 
 def parse(text: str) -> dict[str, Unit]:
     listed = map(_parse_properties, text.split("\n\n"))
-    return {
-        one["Id"]: as_unit(one) for one in listed if daemon_types.parse_unit_name(one.get("Id", ""))
-    }
+    return {one["Id"]: as_unit(one) for one in listed if layout.parse_unit_name(one.get("Id", ""))}
 
 
 def as_unit(values: dict[str, str]) -> Unit:

@@ -24,6 +24,7 @@ from ..ceph import (
     full_ratios,
     owned,
 )
+from ..cephadm import state as cephadm
 from ..cluster import intents, locks, made_objects, turns
 from ..cluster.cephfs import file_view, filesystems
 from ..cluster.mirroring import mirror_view
@@ -64,6 +65,7 @@ NAMESPACES = "rados namespaces"
 REALMS = "realms"
 PEERS = "zone peers"
 FILES = "files"
+CEPHADM = "cephadm"
 STORES = "object stores"
 MIRRORING = "mirroring"
 OWNED = f"config-key get {owned.KEY}"
@@ -173,6 +175,9 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     )
     questions[REQUESTS] = lambda: retirement_checks.request_states(
         client, answers.get(INTENTS), answers.get("osd dump"), answers.get("mgr dump")
+    )
+    questions[CEPHADM] = lambda: (
+        cephadm.describe(client) if cephadm.is_on(answers.get("mgr dump")) else None
     )
     if grown:
         questions[GROWN] = lambda: grown_osds.query(client, answers.get("mgr dump"))
@@ -452,6 +457,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "osds": (("osd dump", "osd tree"), osds),
     "safe_to_destroy": ((SPARE,), pass_through),
     "request_states": ((REQUESTS,), pass_through),
+    "cephadm": ((CEPHADM,), pass_through),
     "grown_osds": ((GROWN,), pass_through),
     "osd_usage": ((USAGE,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),

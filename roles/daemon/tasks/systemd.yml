@@ -14,6 +14,7 @@
     daemons: "{{ daemon_instances }}"
     descriptions: "{{ ceph_descriptions | default(omit) }}"
     enabled: "{{ daemon_enabled }}"
+    renewed: "{{ ceph_renewed | default(omit) }}"
     upgraded: "{{ upgrade_daemons | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"
     serve_wait: "{{ daemon_serve_timeout }}"

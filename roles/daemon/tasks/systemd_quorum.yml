@@ -2,9 +2,9 @@
 # Only now: if the creation fails, its mons must not start again after a reboot.
 - name: Enable the mons of a new cluster
   ansible.builtin.systemd_service:
-    name: "{{ 'mon' | ceph_orchestrator.ceph.unit(item.name) }}"
+    name: "{{ item.unit }}"
     enabled: true
-  loop: "{{ daemon_mons | selectattr('host', 'eq', inventory_hostname) }}"
+  loop: "{{ daemon_kept.daemons | default([]) }}"
   loop_control:
-    label: "mon.{{ item.name }}"
+    label: "{{ item.name }}"
   when: not daemon_enabled

@@ -12,5 +12,6 @@
     package_query: "{{ facts_package_query }}"
     package_repository: "{{ ceph_package_repository | default(omit) }}"
     thorough: "{{ facts_thorough }}"
+    runtime: "{{ ceph_runtime | default(omit) }}"
     speaks: "{{ facts_speaks }}"
   register: _facts_seen

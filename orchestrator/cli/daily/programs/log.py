@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import heapq
 import os
+import shutil
 import subprocess
 import sys
 import time
@@ -15,6 +16,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+_FSID = 36
 _STAMP = len("2026-01-31T12:00:00.000")
 
 
@@ -23,9 +25,14 @@ def _lines(*command: str) -> Iterator[bytes]:
         yield from process.stdout or ()
 
 
-def _file_of(entity: str) -> Path:
+def _file_of(unit: str, entity: str) -> Path:
     if not entity:  # an add-on has only the journal
         return Path(os.devnull)
+    fsid = unit.partition("@")[0].partition("-")[2]
+    if len(fsid) == _FSID:  # a container
+        return Path(f"/var/log/ceph/{fsid}/ceph-{entity}.log")
+    if not shutil.which("ceph-conf"):
+        return Path(f"/var/log/ceph/ceph-{entity}.log")
     told = b"".join(_lines("ceph-conf", f"--name={entity}", "--lookup", "log_file")).strip()
     return Path(os.fsdecode(told) or f"/var/log/ceph/ceph-{entity}.log")
 
@@ -51,7 +58,7 @@ def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
 
 
 def main(unit: str, entity: str, since: int, tail: int, follow: int) -> None:
-    start, file = int(time.time()) - since if since else 0, _file_of(entity)
+    start, file = int(time.time()) - since if since else 0, _file_of(unit, entity)
     journal = ("journalctl", "--quiet", "--no-hostname", "--output=short-iso-precise", "-u", unit)
     of_unit = _lines(*journal, f"--lines={tail}" if tail >= 0 else f"--since=@{max(start, 0)}")
     first = time.strftime("%Y-%m-%dT%H:%M:%S", time.localtime(start)).encode()

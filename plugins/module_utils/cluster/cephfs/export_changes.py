@@ -259,5 +259,4 @@ class Exports:
             made_objects.write_record(self._client, kind, name, text)
 
     def _with_objects(self, work: Callable[[rados_objects.Namespace], Any]) -> Any:  # noqa: ANN401 - what `work` returns
-        opened = partial(rados_objects.Namespace, cluster=self._cluster, check=self._check)
-        return self._client.call(lambda connection: work(opened(connection)))
+        return self._client.call(partial(rados_objects.do, work, self._cluster, check=self._check))

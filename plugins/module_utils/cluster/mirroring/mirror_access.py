@@ -12,7 +12,7 @@ import os
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from ...common import child, redact
+from ...common import bindings, child, redact
 from ...common.managed_file import HostError
 from .. import cluster
 from . import mirror_tokens
@@ -118,6 +118,6 @@ def peer_pool(connection: Any, name: str) -> Iterator[Any]:  # noqa: ANN401 - no
 def call(work: Callable[[], None], seconds: float = 60.0) -> None:
     """Do work with a peer in a child process."""
     try:
-        child.call(work, seconds)
+        bindings.call(work, seconds)
     except (TimeoutError, child.ChildGoneError):
         raise HostError(f"the peer, or this cluster, did not answer in {seconds:g} s") from None

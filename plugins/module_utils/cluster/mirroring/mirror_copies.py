@@ -13,7 +13,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ...common import child, redact
+from ...common import bindings, child, redact
 from . import mirror_access, mirror_source
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ def run_together(probes: Mapping[Any, Probe]) -> dict[Any, Entry]:
 
     A late probe is left to end by itself: a killed CephFS client blocks writers for a minute.
     """
-    children = {key: child.Child(partial(_answer, probe)) for key, probe in probes.items()}
+    children = {key: bindings.start(partial(_answer, probe)) for key, probe in probes.items()}
     until, answers = time.monotonic() + _SECONDS, {}
     for key, process in children.items():
         try:

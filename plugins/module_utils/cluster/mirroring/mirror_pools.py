@@ -298,7 +298,7 @@ def _import(argv: Sequence[str], wanted: Entry) -> None:
             capture_output=True,
             timeout=_SECONDS,
             check=False,
-            env=program.environment_with({}),
+            **program.start_options("rbd"),
         )
     except subprocess.TimeoutExpired:
         raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None

@@ -1,0 +1,89 @@
+"""Adds to the description of a running cluster what only cephadm knows, such as placements."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from pydantic import ValidationError
+
+from orchestrator.adoption.cephadm import specs
+from orchestrator.adoption.documents import Document, Fields, without_empty
+from orchestrator.model.daemons.containers import Cephadm
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.planning.adoption import from_cephadm
+
+_DAEMONS_OF = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
+_KEPT = ("custom_configs", "extra_container_args", "extra_entrypoint_args")
+_READ_FROM_DAEMONS = ("rgw_", "config")
+
+
+def hosts(facts: Facts, state: Cephadm) -> dict[str, Fields]:
+    """Return the inventory's variables for each of cephadm's hosts."""
+    found = {}
+    for name, host in state.hosts.items():
+        known = from_cephadm.host_called(name, facts)
+        spec = specs.Host(hostname=name, addr=host.address, labels=host.labels)
+        found[str(known.name) if known else name] = spec.variables()
+    return found
+
+
+def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
+    """Return the manifest with the placements of cephadm's specs."""
+    if document.kind == "CephCluster":
+        where = without_empty(**{kind: _placement({kind}, facts, state) for kind in ("mon", "mgr")})
+        return replace(document, spec={**document.spec, **without_empty(placement=where)})
+    if not (key := _DAEMONS_OF.get(document.kind)):
+        return document
+    every = (pair for host in facts.hosts.values() for pair in host.containers.services.items())
+    services = {service for name, service in every if name in document.daemons}
+    own = {**document.spec[key], **without_empty(placement=_placement(services, facts, state))}
+    return replace(document, spec={**document.spec, key: own})
+
+
+def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Fields:
+    """Allow the hosts that the specs allow, and those where the daemons are."""
+    known = [specs.Host(hostname=name, labels=one.labels) for name, one in state.hosts.items()]
+    try:
+        rules = [
+            specs.Placement.model_validate(state.services[name].placement) for name in services
+        ]
+    except (KeyError, ValidationError):
+        return {}
+    if not rules or not all(rule.selects for rule in rules):
+        return {}
+    chosen = (from_cephadm.host_called(name, facts) for rule in rules for name in rule.among(known))
+    allowed = {str(host.name) for host in chosen if host}
+    used = {
+        str(one.name)
+        for one in facts.hosts.values()
+        if {*services} & {*one.containers.services.values()}
+    }
+    label = rules[0].label
+    if used <= allowed == {one.name for one in facts.hosts.values() if label in one.labels}:
+        return specs.affinity({"key": label, "operator": "Exists"})
+    return specs.on_hosts(sorted(allowed | used))
+
+
+def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
+    for name, service in sorted(state.services.items()):
+        kind = name.partition(".")[0]
+        if kind == "osd":
+            yield f"{name}: no new disk becomes an OSD by itself; add it to `spec.storage`"
+        elif kind not in {"mon", "mgr", "mds", "rgw", "crash"}:
+            yield f"{name}: keeps running, and is neither moved, reconfigured nor upgraded"
+        plain = kind in {"mon", "mgr", "mds", "rgw", "crash"}
+        lost = (
+            one
+            for one in service.settings
+            if one in _KEPT or (plain and not one.startswith(_READ_FROM_DAEMONS))
+        )
+        if names := ", ".join(lost):
+            yield f"{name}: its daemons keep {names}, and new ones do not get that"
+    for name, host in state.hosts.items():
+        if names := ", ".join(specs.Host(hostname=name, labels=host.labels).untranslated()):
+            yield f"{name}: the inventory cannot have the label {names}"
+    if any(
+        (one.name, one.value) == ("osd_memory_target_autotune", "true") for one in cluster.config
+    ):
+        yield "`osd_memory_target` stays as cephadm has tuned it; see `spec.resources`"
+    yield "keyrings that cephadm has copied to hosts, and its tuned profiles, reach no new host"
+    yield "cephadm's SSH key stays authorized, for `orchestrator release`"

@@ -1,0 +1,68 @@
+"""What hosts report about Ceph's image and containers, and the mons about cephadm."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+
+class Runtime(StrEnum):
+    """The value of the inventory's variable `ceph_runtime`."""
+
+    UNSET = ""
+    PACKAGES = "packages"
+    PODMAN = "podman"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Image:
+    """An image on a host: the `name` that was asked for, and what that meant at the time."""
+
+    name: str
+    digest: str
+    version: str
+
+    def is_called(self, name: str) -> bool:
+        return name == self.name or (
+            "@" in name and name.partition("@")[2] == self.digest.partition("@")[2]
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Containers:
+    """The section `containers` of the module ceph_host_info, which documents the fields."""
+
+    in_use: bool = False
+    has_commands: bool = False
+    image: Image | None = None
+    pulled: Image | None = None
+    unused: tuple[str, ...] = ()
+    services: Mapping[str, str] = field(default_factory=dict)
+    made_here: tuple[str, ...] = ()
+    unmanaged: tuple[str, ...] = ()
+    own_confs: bool = False
+    obstacles: tuple[str, ...] = ()
+    scraped_mgrs: tuple[str, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CephadmHost:
+    address: str = ""
+    labels: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CephadmService:
+    """A spec of cephadm. Of its `settings` only the names are known."""
+
+    placement: Mapping[str, Any] = field(default_factory=dict)
+    settings: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cephadm:
+    """The state of cephadm while its module is on. `obstacles` prevent a take-over."""
+
+    hosts: Mapping[str, CephadmHost] = field(default_factory=dict)
+    services: Mapping[str, CephadmService] = field(default_factory=dict)
+    obstacles: tuple[str, ...] = ()

@@ -1,0 +1,235 @@
+"""Plans which image the hosts with podman pull, and when each begins to use it.
+
+All hosts pull and check an image before any of them uses it. A host then uses it when packages
+would be installed there: daemons that it starts or upgrades from then on get it.
+"""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.containers import Image, Runtime
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, Change, ImageStep, Plan, Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.packages import demands, needs
+from orchestrator.planning.upgrades import host_target, releases, upgrade_refusals
+
+_FULL_NAME = re.compile(r"(?:localhost|[\w-]{1,63}[.:][\w.:-]{1,200})/[a-z0-9][\w./:@-]{0,400}")
+_LONG_DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
+_EXAMPLE = "such as quay.io/ceph/ceph:v20.2.4"
+
+
+@dataclass(frozen=True, slots=True)
+class Order:
+    """A task for the role `image` on one host."""
+
+    host: Host
+    state: str
+    action: Action
+    name: str
+    reason: str
+    digest: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImagePlan:
+    """The orders of each step, and the hosts as they will be afterwards."""
+
+    steps: tuple[Sequence[Order], ...] = ()
+    afterwards: Mapping[HostName, Host] = field(default_factory=dict)
+    blocked: tuple[Reason, ...] = ()
+
+    def predict_facts(self, facts: Facts) -> Facts:
+        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
+
+    def prepend_to(self, rest: Plan) -> Plan:
+        admin_host = rest.first.admin_host if rest.first else rest.admin_host
+        steps = [_step(orders, rest, admin_host) for orders in self.steps if orders and admin_host]
+        return replace(rest, steps=(*steps, *rest.steps), blocked=(*self.blocked, *rest.blocked))
+
+
+def _step(orders: Sequence[Order], rest: Plan, admin_host: HostName) -> ImageStep:
+    return ImageStep(
+        changes=tuple(
+            Change(
+                action=one.action,
+                subject=Subject(Noun.IMAGE, _LONG_DIGEST.sub(r"\1", one.name)),
+                host=one.host.name,
+                reason=one.reason,
+            )
+            for one in orders
+        ),
+        roles={"image": {}},
+        hosts={
+            one.host.name: {
+                "image_name": one.name,
+                "image_digest": one.digest,
+                "image_state": one.state,
+            }
+            for one in orders
+        },
+        fsid=rest.fsid,
+        mons=rest.mons,
+        admin_host=admin_host,
+    )
+
+
+def podman_hosts(facts: Facts) -> list[Host]:
+    return [host for host in _usable(facts) if host.runtime is Runtime.PODMAN]
+
+
+def _usable(facts: Facts) -> list[Host]:
+    resting = demands.in_maintenance(facts)
+    return [host for host in facts.hosts.values() if host.reachable and host.name not in resting]
+
+
+def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    """Say what is wrong in the input. Nothing at all is done then."""
+    hosts, image = facts.hosts.values(), spec.ceph_version.image
+    if unsaid := [one.name for one in hosts if one.containers.in_use and not one.runtime]:
+        text = (
+            f"{join_limited(unsaid)}: Ceph runs in containers there, and the inventory has no "
+            "ceph_runtime; write podman, or packages to move the daemons out of their containers"
+        )
+        yield Reason(code="RuntimeUnset", message=text)
+    if podman_hosts(facts) and any(
+        one.name == "cephadm" and one.enabled for one in spec.mgr.modules
+    ):
+        text = "spec.mgr.modules enables cephadm; remove that, or use `orchestrator release`"
+        yield Reason(code="CephadmIsOn", message=text)
+    if podman_hosts(facts) and not _FULL_NAME.fullmatch(image):
+        text = f"is {image!r}, and ceph_runtime: podman needs an image with its registry"
+        yield Reason(code="ImageNeeded", message=f"spec.cephVersion.image {text}, {_EXAMPLE}")
+
+
+def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
+    """`held` says that an upgrade must not begin."""
+    if not any(
+        host.runtime is Runtime.PODMAN or host.containers.image for host in seen.hosts.values()
+    ):
+        return ImagePlan()
+    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
+    spec, needed = wanted.cluster.spec, needs.programs(wanted, facts)
+    if any(upgrade_refusals.blocking_reasons(spec, facts)):
+        return ImagePlan()
+    hosts = [host for host in podman_hosts(facts) if needed[host.name]]
+    name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
+    kept = list(_kept(hosts))
+    lacking = [host for host in hosts if not _is(host.containers.image, pinned)]
+    due = [host for host in lacking if not held and _may_use(host, pinned, facts)]
+    digest = pinned.digest if pinned else ""
+    # Where no daemon can be harmed, one step pulls and uses.
+    careful = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
+    pulls = [
+        Order(
+            host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest
+        )
+        for host in lacking
+        if careful and not _is(host.containers.pulled, pinned)
+    ]
+    how = (
+        (Action.ENABLE, name, "for daemons that start")
+        if careful
+        else (Action.INSTALL, name, "with podman")
+    )
+    uses = [Order(host, "used", *how, digest) for host in due]
+    leaving = [
+        host
+        for host in _usable(facts)
+        if host.runtime is Runtime.PACKAGES and host.containers.in_use
+    ]
+    stuck = [host for host in leaving if not _has_packages(host, needed[host.name], facts)]
+    back = [
+        Order(host, "packages", Action.DISABLE, _name(host), "ceph_runtime is packages")
+        for host in leaving
+        if host not in stuck
+    ]
+    version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
+    afterwards = (
+        *(
+            _using(needs.with_programs(one.host, needed[one.host.name], version), image=True)
+            for one in (*kept, *uses)
+        ),
+        *(_using(one.host, image=False) for one in back),
+        *(needs.with_programs(host, needed[host.name], "") for host in stuck),
+    )
+    work = (kept, pulls, uses, back)
+    return ImagePlan(
+        steps=work if any(work) or facts.upgrade else (list(_prunes(facts)),),
+        afterwards={
+            **without_packages(facts).afterwards,
+            **{host.name: host for host in afterwards},
+        },
+        blocked=tuple(map(_lacks_packages, stuck)),
+    )
+
+
+def without_packages(facts: Facts) -> ImagePlan:
+    """A host that waits for its image must get no first daemon from packages that it has."""
+    waiting = (one for one in podman_hosts(facts) if not (one.containers.in_use or one.daemons))
+    return ImagePlan(afterwards={one.name: supervisor.without_any_program(one) for one in waiting})
+
+
+def _is(image: Image | None, pinned: Image | None) -> bool:
+    return bool(image and pinned and image.is_called(pinned.digest))
+
+
+def _name(host: Host) -> str:
+    return host.containers.image.name if host.containers.image else ""
+
+
+def _using(host: Host, *, image: bool) -> Host:
+    return replace(host, containers=replace(host.containers, in_use=image))
+
+
+def _kept(hosts: Sequence[Host]) -> Iterator[Order]:
+    for host in hosts:
+        own = host.containers
+        if own.image and not (own.in_use and own.has_commands):
+            why = "the host has it already, and gets Ceph's commands from it"
+            yield Order(host, "used", Action.ENABLE, own.image.name, why, own.image.digest)
+
+
+def _may_use(host: Host, pinned: Image | None, facts: Facts) -> bool:
+    if facts.upgrade:
+        is_patch = {one.partition(".")[0] for one in facts.upgrade.sources} == {
+            facts.upgrade.target.partition(".")[0]
+        }
+        may_cure = is_patch and not all(one.running for one in host.daemons)
+        paused = not all(one.transient for one in facts.upgrade.obstacles)
+        return demands.has_turn(host, facts.upgrade) or (may_cure and not paused)
+    # Without a quorum, or before the daemons are ours, another version must wait.
+    running = host_target.versions(
+        daemon.version or one.ceph_version for one in facts.hosts.values() for daemon in one.daemons
+    )
+    return not (pinned and running) or releases.parse_version(pinned.version) in running
+
+
+def _has_packages(host: Host, programs: Sequence[str], facts: Facts) -> bool:
+    fitting = [facts.upgrade.target] if facts.upgrade else [one.version for one in host.daemons]
+    fitting += [host.containers.image.version] if host.containers.image else []
+    is_same = releases.parse_version(host.ceph_version) in host_target.versions(fitting)
+    return is_same and not needs.lacking(host, programs)
+
+
+def _lacks_packages(host: Host) -> Reason:
+    version = host.containers.image.version if host.containers.image else "the same version"
+    text = (
+        f"its daemons stay in containers until it has all their packages of Ceph {version} "
+        f"(it has {host.ceph_version or 'none'}); install them, or write ceph_runtime: podman"
+    )
+    return Reason(code="PackageUnavailable", host=host.name, message=text)
+
+
+def _prunes(facts: Facts) -> Iterator[Order]:
+    for host in _usable(facts):
+        if names := ", ".join(host.containers.unused):
+            yield Order(host, "pruned", Action.REMOVE, names, "no daemon uses it")

@@ -1,0 +1,178 @@
+"""Gives a cluster to cephadm. It stays paused until it sees each daemon and has its spec."""
+
+from __future__ import annotations
+
+import errno
+import json
+import time
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import config_keys
+from ..ceph.ceph_client import CephError
+from ..cluster import intents
+from ..common import host_image
+from . import state, take_over
+from .take_over import orch
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ..ceph.ceph_client import CephClient
+
+_IMAGE = "container_image"
+_REFRESH_SECONDS = 2.0
+
+
+def configure(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+    _store_options(client, given["settings"])
+    _set_image(client)
+    return ["ceph config set"]
+
+
+def enable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+    before = client.command("mgr dump")
+    if not state.is_on(before):
+        if state.INTENT not in intents.read_all(client):
+            intents.put(client, state.INTENT, {})
+        _forget_former_hosts(client, given["hosts"])
+        client.command("config-key set", key=f"{state.PREFIX}pause", val="true")
+        client.command("mgr module enable", module=state.MODULE)
+        take_over.wait_for_new_mgrs(given, before)
+
+    def choose(fresh: CephClient) -> str:
+        orch(fresh, "set backend", module_name=state.MODULE)
+        if not config_keys.exists(fresh, f"{state.PREFIX}ssh_identity_key"):
+            fresh.command("cephadm generate-key", target="mgr")
+        orch(fresh, "pause")
+        return ""
+
+    take_over.wait(given, choose)
+    return ["ceph mgr module enable cephadm", "ceph orch set backend cephadm"]
+
+
+def login(client: CephClient) -> dict[str, str]:
+    keys = state.stored(client)
+    return {"user": keys.get("ssh_user") or "root", "public_key": keys.get("ssh_identity_pub", "")}
+
+
+def _store_options(client: CephClient, options: Mapping[str, Mapping[str, str]]) -> None:
+    commands = [
+        ("config set", {"who": who, "name": name, "value": value})
+        for who, own in options.items()
+        for name, value in own.items()
+    ]
+    for answer in client.together(commands):
+        # The mons refuse an option that is obsolete, or that works only in a file.
+        if isinstance(answer, CephError) and answer.errno != errno.EINVAL:
+            raise answer
+
+
+def _set_image(client: CephClient) -> None:
+    stored = host_image.record()
+    same = (host_image.name(), *stored.get("aliases", ()))
+    present = {
+        one["section"]: one["value"]
+        for one in client.command("config dump")
+        if one["name"] == _IMAGE
+    }
+    for who, image in {"global": "", **present}.items():
+        if image not in same and (
+            who == "global" or who.startswith(("mon", "mgr", "osd", "mds", "client.rgw"))
+        ):
+            client.command("config set", who=who, name=_IMAGE, value=same[0])
+
+
+def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
+    """`orch host rm --offline` would purge the OSDs whose numbers such a host once had."""
+    keys = state.stored(client)
+    known = state.document(keys, "inventory")
+    names = _as_known(known, hosts).values()
+    if known.keys() - names:
+        config_keys.put(
+            client, f"{state.PREFIX}inventory", {n: known[n] for n in known if n in names}
+        )
+
+
+def _as_known(known: Mapping[str, Any], hosts: Mapping[str, Any]) -> dict[str, str]:
+    """Map the names of our hosts to those that cephadm has for them, with or without a domain."""
+    short = {name.partition(".")[0].lower(): name for name in known}
+    return {name: short.get(name.partition(".")[0].lower(), name) for name in hosts}
+
+
+def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+    keys = state.stored(client)
+    known = state.document(keys, "inventory")
+    names = _as_known(known, given["hosts"])
+    actions = [
+        action
+        for name, host in given["hosts"].items()
+        for action in _add_host(client, names[name], host, known)
+    ]
+    wanted = {(names[host], name) for host, own in given["daemons"].items() for name in own}
+    take_over.wait(given, lambda fresh: _difference(fresh, wanted))
+    found = intents.read_all(client).get(state.INTENT, {})
+    seen = [one for one in orch(client, "ps") if one["daemon_type"] != "agent"]
+    present = state.specs(keys)
+    for name, spec in _changed_specs(seen, present, given):
+        orch(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
+        actions.append(f"ceph orch apply: {name}")
+    for name in sorted(
+        {*given["changed_services"]} & present.keys() - {one["service_name"] for one in seen}
+    ):
+        orch(client, "rm", service_name=name)
+    if not found and not state.document(keys, "client_keyrings"):
+        orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
+    if not found.get("paused"):
+        orch(client, "resume")
+    return [*actions, *["ceph orch resume"] * (not found.get("paused"))]
+
+
+def _add_host(
+    client: CephClient, name: str, host: Mapping[str, Any], known: Mapping[str, Any]
+) -> list[str]:
+    try:
+        if name not in known:
+            orch(client, "host add", hostname=name, addr=host["address"], labels=host["labels"])
+            return [f"ceph orch host add {name} {host['address']}"]
+        client.command("cephadm check-host", target="mgr", host=name)
+    except CephError as error:
+        text = (
+            f"cephadm cannot use {name}, and stays paused. Mend that and release again, or take "
+            f"the cluster back with `orchestrator run`. {error.message}"
+        )
+        raise CephError(error.errno, text) from error
+    return []
+
+
+def _difference(client: CephClient, wanted: set[tuple[str, str]]) -> str:
+    seen = {(one["hostname"], one["daemon_name"]) for one in orch(client, "ps")}
+    if seen == wanted:
+        return ""
+    orch(client, "ps", refresh=True)
+    time.sleep(_REFRESH_SECONDS)
+    names = ", ".join(f"{name} on {host}" for host, name in sorted(seen ^ wanted)[:8])
+    return f"cephadm stays paused, because `ceph orch ps` is wrong about {names}"
+
+
+def _changed_specs(
+    seen: list[dict[str, Any]], present: Mapping[str, Any], given: Mapping[str, Any]
+) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Cephadm neither removes, adds nor reconfigures the daemons of an unmanaged spec.
+
+    That shields the OSDs: in some releases, reconfiguring restarts them all after a mon has moved.
+    """
+    hosts: dict[str, set[str]] = {name: set() for name in present if name.startswith("osd")}
+    for daemon in seen:
+        hosts.setdefault(daemon["service_name"], set()).add(daemon["hostname"])
+    for name, places in sorted(hosts.items()):
+        kind, __, service_id = name.partition(".")
+        placement = {"placement": {"hosts": sorted(places)}}
+        if name not in present:
+            named = {"service_type": kind, **({"service_id": service_id} if service_id else {})}
+            more = {"data_devices": {"model": "no new disks"}} if kind == "osd" else {}
+            more = given["changed_services"].get(name) or more
+            yield name, {**named, **placement, **more, "unmanaged": True}
+        elif kind == "osd":
+            yield name, {**present[name], "unmanaged": True}
+        elif name in given["changed_services"]:
+            yield name, {**present[name], **placement, "unmanaged": True}

@@ -1,0 +1,64 @@
+"""Makes a host ready for cephadm. No daemon stops."""
+
+from __future__ import annotations
+
+import json
+import os
+import pwd
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ..common import daemon_types, layout, managed_file
+from ..common.managed_file import HostError, ManagedFile
+from ..conf import conf_record
+from ..daemon import container_facts, container_unit
+from ..host import container_confs
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_members", "log_file")
+
+
+def file_options() -> dict[str, dict[str, str]]:
+    """Return the options that daemons would lose when cephadm writes their `config` anew."""
+    text, found = layout.text_of(layout.CONF), {}
+    for place in layout.with_folders():
+        entity = daemon_types.by_name(place.type).entity(place.id)
+        had = "" if container_unit.is_ours(place) else conf_record.revert_our_lines(text)
+        now, before = (container_confs.options_for(entity, one).items() for one in (text, had))
+        found[entity] = {name: value for name, value in now - before if name not in _ONLY_FOR_FILES}
+    return found
+
+
+def name_services(services: Mapping[str, str]) -> list[str]:
+    """Tell cephadm to which service each daemon belongs. It would remove one without a spec."""
+    actions = []
+    for place in layout.containers():
+        if (wanted := services.get(place.name)) and wanted != container_facts.service_of(place):
+            meta = json.loads(layout.text_of(place.folder / "unit.meta") or "{}")
+            file = container_unit.file(place, "meta", json.dumps({**meta, "service_name": wanted}))
+            managed_file.write(file)
+            actions.append(f"write {file.path}")
+    return actions
+
+
+def authorize(user: str, key: str) -> list[str]:
+    try:
+        account = pwd.getpwnam(user)
+    except KeyError:
+        raise HostError(f"cephadm logs in as {user}; create that user here, with sudo") from None
+    path = Path(account.pw_dir, ".ssh/authorized_keys")
+    text = layout.text_of(path)
+    if not key or key.split()[1] in text.split():
+        return []
+    if path.parent.is_symlink() or path.is_symlink():  # root must not follow a user's link
+        raise HostError(f"{path} is behind a link; add the key of `ceph cephadm get-pub-key` to it")
+    new = [one for one in (path.parent, path) if not one.exists()]
+    path.parent.mkdir(mode=0o700, exist_ok=True)
+    managed_file.write(
+        ManagedFile(str(path), f"{text.rstrip()}\n{key.strip()}\n".lstrip(), 0o600, keep=True)
+    )
+    for one in new:
+        os.chown(one, account.pw_uid, account.pw_gid, follow_symlinks=False)
+    return [f"add cephadm's key to {path}"]

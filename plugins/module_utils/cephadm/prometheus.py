@@ -1,0 +1,101 @@
+"""Keeps the targets of cephadm's Prometheus, which would lose them with cephadm's module.
+
+The module's answers are saved as files, and Prometheus reads those instead.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import TYPE_CHECKING, Any
+
+from ..common import layout, managed_file, program
+from ..common.managed_file import HostError, ManagedFile
+from ..systemd.supervisor import SUPERVISOR
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from pathlib import Path
+
+_ASKS_MODULE = re.compile(
+    r"http_sd_configs:(\s{1,80})- url: (http://\S{1,300}/sd/prometheus/sd-config\?service=([\w-]+))"
+    r"(?:\s{1,80}- url: \S{1,400})*"
+)
+_MGRS = "mgr-prometheus"
+_SECONDS = 30.0
+
+
+def _servers() -> list[layout.Place]:
+    return [one for one in layout.containers() if one.type == "prometheus" and _conf(one).exists()]
+
+
+def _conf(server: layout.Place) -> Path:
+    return server.folder / "etc/prometheus/prometheus.yml"
+
+
+def _targets(server: layout.Place, service: str) -> Path:
+    return _conf(server).with_name(f"targets-{service}.json")
+
+
+def facts() -> dict[str, Any]:
+    for server in _servers():
+        if text := layout.text_of(_targets(server, _MGRS)):
+            return {"scraped_mgrs": [one for group in json.loads(text) for one in group["targets"]]}
+    return {}
+
+
+def pin(mgrs: Sequence[str], active: str) -> list[str]:
+    """Save the targets. The module names only the active mgr, but any of `mgrs` may become that."""
+    actions = []
+    for server in _servers():
+        old = layout.text_of(_conf(server))
+        texts = {
+            _targets(server, one[3]): _ask(one[2], active) for one in _ASKS_MODULE.finditer(old)
+        }
+        if texts:
+            texts[_conf(server).with_suffix(".cephadm")] = old
+        texts[_targets(server, _MGRS)] = json.dumps([{"targets": list(mgrs)}])
+        texts[_conf(server)] = _ASKS_MODULE.sub(
+            r"file_sd_configs:\1- files: [targets-\3.json]", old
+        )
+        actions += _write(server, texts)
+    return actions
+
+
+def unpin() -> list[str]:
+    actions = []
+    for server in _servers():
+        copy = _conf(server).with_suffix(".cephadm")
+        if copy.exists():
+            actions += _write(server, {_conf(server): layout.text_of(copy)})
+        for path in (*copy.parent.glob("targets-*.json"), copy):
+            path.unlink(missing_ok=True)
+    return actions
+
+
+def _ask(url: str, active: str) -> str:
+    from urllib import parse, request  # noqa: PLC0415 - the facts do not need these slow imports
+
+    parts = parse.urlsplit(url)
+    host = f"[{active}]" if ":" in active else active  # the file may name a former mgr
+    url = parts._replace(netloc=f"{host}:{parts.port}").geturl() if active else url
+    try:
+        with request.build_opener(request.ProxyHandler({})).open(url, timeout=_SECONDS) as answer:
+            return json.dumps(json.load(answer))
+    except (OSError, ValueError) as error:
+        raise HostError(
+            f"Prometheus would lose its targets, because {url} does not answer ({error}); see that "
+            "the mgr module cephadm is on, and run again"
+        ) from None
+
+
+def _write(server: layout.Place, texts: dict[Path, str]) -> list[str]:
+    files = managed_file.outdated_files(
+        ManagedFile(str(path), text, 0o644 if path.suffix == ".json" else 0o600, keep=True)
+        for path, text in texts.items()
+    )
+    for file in files:
+        managed_file.write(file)
+    if files and SUPERVISOR.running(server.type, [server.id]):
+        program.run(["podman", "kill", "--signal=HUP", server.container], _SECONDS)
+    return [f"write {file.path}" for file in files]

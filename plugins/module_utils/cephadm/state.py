@@ -1,0 +1,89 @@
+"""Reads cephadm's state from the mons. Its keys stay there while its module is off."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from ..ceph.ceph_client import CephClient
+
+MODULE = "cephadm"
+PREFIX = "mgr/cephadm/"
+BACKEND = "mgr/orchestrator/orchestrator"
+INTENT = "adoption/cephadm"
+_NEED_THE_MODULE = {
+    "use_agent": "its agents",
+    "secure_monitoring_stack": "the passwords and certificates of its monitoring",
+}
+_PLAIN = ("service_type", "service_id", "service_name", "placement", "unmanaged", "spec")
+
+
+def is_on(mgr_dump: Mapping[str, Any] | None) -> bool:
+    return MODULE in (mgr_dump or {}).get("modules", ())
+
+
+def stored(client: CephClient) -> dict[str, str]:
+    """Return all its keys. Many hold secrets."""
+    dump = client.command("config-key dump", key=PREFIX)
+    return {key.removeprefix(PREFIX): text for key, text in dump.items()}
+
+
+def document(keys: Mapping[str, str], name: str) -> Any:  # noqa: ANN401 - JSON
+    return json.loads(keys.get(name) or "null") or {}
+
+
+def specs(keys: Mapping[str, str]) -> dict[str, dict[str, Any]]:
+    names = (key.removeprefix("spec.") for key in keys if key.startswith("spec."))
+    return {name: document(keys, f"spec.{name}")["spec"] for name in names}
+
+
+def describe(client: CephClient) -> dict[str, Any]:
+    """Return the hosts and services. Of their settings only the names, as values may be secret."""
+    keys = stored(client)
+    hosts = document(keys, "inventory")
+    return {
+        "hosts": {
+            name: {"address": host.get("addr", ""), "labels": host.get("labels", [])}
+            for name, host in hosts.items()
+        },
+        "services": {name: _service(spec) for name, spec in specs(keys).items()},
+        "obstacles": list(obstacles(keys, client.command("config dump"))),
+    }
+
+
+def _service(spec: Mapping[str, Any]) -> dict[str, Any]:
+    fields = {**spec, **spec.get("spec", {})}
+    return {
+        "placement": spec.get("placement", {}),
+        "settings": sorted(name for name in fields if fields[name] and name not in _PLAIN),
+    }
+
+
+def obstacles(keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    if document(keys, "upgrade_state"):
+        yield "an upgrade is under way; let it end, or run `ceph orch upgrade stop`"
+    for osd in document(keys, "osd_remove_queue"):
+        number = osd["osd_id"]
+        yield f"osd.{number} is being removed; wait, or run `ceph orch osd rm stop {number}`"
+    for name in specs(keys):
+        if document(keys, f"spec.{name}").get("deleted"):
+            yield f"the service {name} is being removed; wait until `ceph orch ls` lacks it"
+        if name == "mgmt-gateway":
+            yield "mgmt-gateway needs the module; run `ceph orch rm mgmt-gateway`"
+    for name, host in document(keys, "inventory").items():
+        if host.get("status") == "maintenance":
+            yield f"{name} is in maintenance; run `ceph orch host maintenance exit {name}`"
+        due = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
+        for daemon, action in due.items():
+            yield f"{daemon} waits for its {action}; wait, after `ceph orch resume` if it is paused"
+    yield from _needs_of_module(options)
+
+
+def _needs_of_module(options: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    for option in options:
+        what = _NEED_THE_MODULE.get(option["name"].removeprefix(PREFIX))
+        if what and option["value"].lower() in ("true", "1"):
+            yield f"{what} need the module; run `ceph config set mgr {option['name']} false`"

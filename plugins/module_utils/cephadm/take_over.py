@@ -1,0 +1,85 @@
+"""Takes a cluster from cephadm. A pause is not enough: the module would still write ceph.conf."""
+
+from __future__ import annotations
+
+import errno
+import json
+from typing import TYPE_CHECKING, Any
+
+from ..ceph.ceph_client import CephError
+from ..cluster import cluster, intents
+from ..common import managed_file, records
+from ..daemon import readiness
+from . import state
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from ..ceph.ceph_client import CephClient
+
+SAVED = records.FOLDER / "cephadm-state"
+
+
+def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+    if not state.is_on(client.command("mgr dump")):
+        return []
+    keys, options = state.stored(client), client.command("config dump")
+    for why in state.obstacles(keys, options):
+        raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {why}")
+    if state.INTENT not in intents.read_all(client):
+        text = json.dumps({"config-key": keys, "config": options}, indent=1)
+        managed_file.write(managed_file.ManagedFile(str(SAVED), text, 0o600))
+        found = {"paused": keys.get("pause") == "true", "daemons": without_osds(given["daemons"])}
+        intents.put(client, state.INTENT, found)
+    if any((one["name"], one["value"]) == (state.BACKEND, state.MODULE) for one in options):
+        wait(given, lambda fresh: orch(fresh, "pause") and "")
+    return [f"write {SAVED}", "ceph orch pause"]
+
+
+def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
+    return {
+        host: {name: service for name, service in own.items() if not name.startswith("osd.")}
+        for host, own in daemons.items()
+    }
+
+
+def disable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
+    before = client.command("mgr dump")
+    if not state.is_on(before):
+        return []
+    client.command("config rm", who="mgr", name=state.BACKEND)
+    client.command("mgr module disable", module=state.MODULE)
+    wait_for_new_mgrs(given, before)
+    return ["ceph mgr module disable cephadm"]
+
+
+def wait_for_new_mgrs(given: Mapping[str, Any], before: Mapping[str, Any]) -> None:
+    """After a change of modules, each mgr runs its program again in the same process."""
+
+    def obstacle(client: CephClient) -> str:
+        now = client.command("mgr dump")
+        is_back = now["available"] and now["active_gid"] != before["active_gid"]
+        return (
+            ""
+            if is_back and len(now["standbys"]) >= len(before["standbys"])
+            else "a mgr is not back"
+        )
+
+    wait(given, obstacle)
+
+
+def orch(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
+    return client.command(f"orch {words}", target="mgr", **arguments)
+
+
+def wait(given: Mapping[str, Any], obstacle: Callable[[CephClient], str]) -> None:
+    def look() -> readiness.Look:
+        try:
+            with cluster.connect(given) as client:
+                why = obstacle(client)
+        except CephError as error:
+            why = error.message
+        return readiness.Look([why] if why else [], {})
+
+    for why in readiness.wait_until_ready(look, given["wait"])[0].missing:
+        raise CephError(errno.ETIMEDOUT, f"after {given['wait']:g} s: {why}")

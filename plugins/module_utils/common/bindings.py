@@ -1,0 +1,71 @@
+"""Starts the child processes that use Ceph's Python bindings.
+
+With containers, only the image's Python has the bindings. The work is then pickled for it, so it
+must be a function of module_utils or a `partial` of one, and no lambda.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+import socket
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from . import child, host_image, image_view
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    Work = Callable[[child.Channel], None]
+
+_START = (
+    f"import sys; sys.path.append(sys.argv[1]); import {__name__} as b; b.resume(*sys.argv[2:])"
+)
+
+
+def start(work: Work) -> child.Child:
+    image = host_image.root()
+    if image is None:
+        return child.Child(work)
+    return child.Child(partial(_hand_over, image, pickle.dumps(work, child.PROTOCOL)))
+
+
+def call(function: Callable[[], Any], timeout: float) -> Any:  # noqa: ANN401 - what it gives
+    """Return the function's result, or raise its exception, or raise TimeoutError."""
+    process = start(partial(_answer, function))
+    try:
+        answer = process.channel.receive(timeout)
+    finally:
+        process.stop()
+    if isinstance(answer, Exception):
+        raise answer
+    return answer
+
+
+def _answer(function: Callable[[], Any], channel: child.Channel) -> None:
+    try:
+        answer = function()
+    except Exception as error:  # noqa: BLE001 - the parent raises it
+        answer = error
+    channel.send(answer)
+
+
+def _hand_over(image: Path, work: bytes, channel: child.Channel) -> None:
+    order = os.memfd_create("work", 0)  # it may hold keys
+    os.pwrite(order, work, 0)
+    channel.end.set_inheritable(True)
+    sources = Path(__file__).parents[__name__.count(".")]
+    image_view.enter(image)
+    words = ["python3", "-I", "-c", _START, *map(str, (sources, order, channel.end.fileno()))]
+    os.execvpe(words[0], words, {**os.environ, **image_view.ENVIRONMENT})  # noqa: S606
+
+
+def resume(order: str, end: str) -> None:
+    with os.fdopen(int(order), "rb") as stream:
+        work = pickle.load(stream)  # noqa: S301 - written by our parent
+    try:
+        work(child.Channel(socket.socket(fileno=int(end))))
+    finally:
+        os._exit(0)  # librados may hang while Python ends

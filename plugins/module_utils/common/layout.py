@@ -1,0 +1,172 @@
+"""Says where a daemon is on this host: its folder, its unit and its sockets.
+
+A daemon from packages is where Ceph's packages put it. A container is where cephadm would put it.
+A host can have both at once, and a daemon is a container if it has cephadm's folder.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from ..conf import ceph_conf
+from . import daemon_types, image_view, records
+
+DATA = Path("/var/lib/ceph")
+RUN = Path("/run/ceph")
+UNITS = Path("/etc/systemd/system")
+CONF = Path("/etc/ceph/ceph.conf")
+FSID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_CONTAINER_UNIT = re.compile(r"ceph-([0-9a-f-]{36})@(.+)\.service")
+_CEPHADM_TYPES = {"fs-mirror": "cephfs-mirror"}
+_SAME_AS_CEPHADM = ("mon", "mgr", "osd", "mds", "rgw")
+"""cephadm gives other types other users and files, so those are ours only if we have made them."""
+
+
+@dataclass
+class _Caller:
+    """What a module knows that the host's files do not say."""
+
+    fsid: str = ""
+    runtime: str = ""
+
+
+CALLER = _Caller()
+
+
+@dataclass(frozen=True)
+class Place:
+    """Where one daemon is. A container has its cluster's `fsid`; a packaged daemon has none."""
+
+    type: str
+    id: str
+    fsid: str = ""
+
+    @property
+    def name(self) -> str:
+        return f"{_CEPHADM_TYPES.get(self.type, self.type)}.{self.id}"
+
+    @property
+    def inside(self) -> Path:
+        """The daemon's folder as the daemon sees it."""
+        kind = daemon_types.by_name(self.type)
+        return DATA / kind.folder / kind.data(self.id)
+
+    @property
+    def folder(self) -> Path:
+        return DATA / self.fsid / self.name if self.fsid else self.inside
+
+    @property
+    def unit(self) -> str:
+        packaged = daemon_types.by_name(self.type).unit(self.id)
+        return f"ceph-{self.fsid}@{self.name}.service" if self.fsid else packaged
+
+    @property
+    def target(self) -> str:
+        return f"ceph-{self.fsid}.target" if self.fsid else daemon_types.by_name(self.type).target
+
+    @property
+    def sockets(self) -> Path:
+        return RUN / self.fsid
+
+    @property
+    def container(self) -> str:
+        return f"ceph-{self.fsid}-{self.name.replace('.', '-')}"
+
+    @property
+    def image(self) -> str:
+        """The image that a container gets at its next start."""
+        return text_of(self.folder / "unit.image").strip() if self.fsid else ""
+
+
+def text_of(path: Path) -> str:
+    with suppress(OSError):
+        return path.read_text("utf-8", "replace")
+    return ""
+
+
+def conf_fsid() -> str:
+    return ceph_conf.parse(text_of(CONF)).get("global", {}).get("fsid", "").lower()
+
+
+def fsid() -> str:
+    """Return the fsid of this host's cluster if it has cephadm's folder, and otherwise ""."""
+    present = [path.name for path in DATA.glob("*-*") if FSID.fullmatch(path.name)]
+    if not present:
+        return ""
+    if named := conf_fsid() or CALLER.fsid:
+        return named if named in present else ""
+    # cephadm writes ceph.conf only on the hosts for admins.
+    used = [name for name in present if any((DATA / name).glob("*.*/unit.run"))]
+    running = [name for name in used if (RUN / name).exists()] or used
+    return running[0] if len(running) == 1 and accepts_containers() else ""
+
+
+def accepts_containers() -> bool:
+    return CALLER.runtime == "podman" or image_view.RECORD.exists()
+
+
+def of(kind: str, daemon_id: str) -> Place:
+    container, packaged = Place(kind, daemon_id, fsid()), Place(kind, daemon_id)
+    if not container.fsid or container.folder.exists():
+        return container
+    has_lost_folder = (UNITS / f"{container.unit}.d").exists() and not packaged.folder.exists()
+    return container if has_lost_folder else packaged
+
+
+def containers() -> list[Place]:
+    """List all containers of the cluster, also those of services that we do not manage."""
+    cluster = fsid()
+    folders = sorted((DATA / cluster).glob("[a-z]*.*")) if cluster else ()
+    return [_named(folder.name, cluster) for folder in folders if folder.is_dir()]
+
+
+def _named(name: str, cluster: str) -> Place:
+    kind, __, daemon_id = name.partition(".")
+    ours = next((ours for ours, theirs in _CEPHADM_TYPES.items() if theirs == kind), kind)
+    return Place(ours, daemon_id, cluster)
+
+
+def is_managed(container: Place) -> bool:
+    return (
+        container.type in _SAME_AS_CEPHADM or records.path_of(container.type, container.id).exists()
+    )
+
+
+def with_folders(*kinds: str) -> list[Place]:
+    """List the daemons that have a folder: those of the given types, or all."""
+    packaged = (
+        Place(kind.name, daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
+        for kind in daemon_types.TYPES.values()
+        for folder in DATA.glob(kind.folders)
+    )
+    found = {one.name: one for one in (*packaged, *filter(is_managed, containers()))}
+    return [one for __, one in sorted(found.items()) if one.type in kinds or not kinds]
+
+
+def parse_unit_name(unit: str) -> tuple[str, str] | None:
+    """Return the type and id of the daemon that a unit runs, if it is one of ours."""
+    match = _CONTAINER_UNIT.fullmatch(unit)
+    if not match:
+        return daemon_types.parse_unit_name(unit)
+    place = _named(match[2], match[1])
+    return (place.type, place.id) if place.fsid == fsid() and is_managed(place) else None
+
+
+def on_host(path: str) -> str:
+    """Return where a file is that a daemon sees at `path` in its folder."""
+    for kind in daemon_types.TYPES.values():
+        if daemon_id := daemon_types.extract_id(str(Path(path).parent), f"{DATA}/{kind.folders}"):
+            return str(of(kind.name, daemon_id).folder / Path(path).name)
+    return path
+
+
+def is_of_container(path: str | Path) -> bool:
+    return any(FSID.fullmatch(part) for part in Path(path).parts)
+
+
+def removed_folder(cluster: str) -> Path:
+    """Return the folder that has, by type, the data of removed daemons."""
+    return DATA / cluster / "removed" if cluster else DATA

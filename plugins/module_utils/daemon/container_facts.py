@@ -1,0 +1,99 @@
+"""Reads what the facts say about a host's containers. It starts podman only after a boot."""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..common import daemon_types, host_image, image_view, layout
+from ..common.managed_file import HostError
+from ..host import container_confs
+from ..packages import images
+from ..systemd.supervisor import Programs
+from . import container_setup, container_unit
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from ..systemd.unit_states import Unit
+
+
+def collect() -> dict[str, Any]:
+    """Return the section `containers` of ceph_host_info, which documents the fields."""
+    stored, places = host_image.record(), layout.containers()
+    if not layout.accepts_containers():
+        return {}
+    image = _if_present(stored.get("image"))
+    if "image" not in stored and (root := host_image.root()):
+        image = images.describe(host_image.name(), host_image.name(), root)
+    return {
+        "in_use": container_setup.uses_containers(),
+        "has_commands": Path(image_view.PROGRAM).exists(),
+        "image": image,
+        "pulled": _if_present(stored.get("pulled")),
+        "unused": images.unused(),
+        "services": {place.name: service_of(place) for place in places},
+        "unmanaged": [
+            one.name for one in places if one.type != "crash" and not layout.is_managed(one)
+        ],
+        "made_here": [one.name for one in places if container_unit.is_ours(one)],
+        "own_confs": any(container_confs.is_copy(one.folder / "config") for one in places),
+        "obstacles": list(dict.fromkeys(_obstacles(places))),
+    }
+
+
+def _if_present(image: dict[str, Any] | None) -> dict[str, Any] | None:
+    with suppress(OSError):
+        return image if image and image_view.root_of(image["digest"]) else None
+    return None
+
+
+def service_of(place: layout.Place) -> str:
+    with suppress(ValueError, AttributeError):
+        return str(json.loads(layout.text_of(place.folder / "unit.meta")).get("service_name") or "")
+    return ""
+
+
+def _obstacles(places: list[layout.Place]) -> Iterator[str]:
+    if any("docker run " in container_unit.script_of(place) for place in places):
+        yield (
+            "Docker runs its daemons, and only podman is supported; install podman there, and "
+            "move each daemon to it with `ceph orch daemon redeploy NAME`"
+        )
+    elif "docker run " in "".join(map(host_image.ceph_ansible_unit, daemon_types.TYPES)):
+        yield "Docker runs its daemons; first run docker-to-podman.yml of ceph-ansible"
+    elif (root := host_image.root()) and not container_setup.uses_containers():
+        try:
+            images.check_python(host_image.name(), root)
+        except HostError as error:
+            yield str(error)
+    yield from container_confs.conflicts()
+
+
+def drift(place: layout.Place) -> list[str]:
+    lost = [] if (place.folder / "config").is_symlink() else [f"{place.folder}/config"]
+    try:
+        lost += (file.path for file in container_setup.lacking_files([place]))
+    except HostError as error:
+        return [str(error)]
+    return [f"{path}: {'changed' if Path(path).exists() else 'missing'}" for path in lost]
+
+
+def why_outdated(place: layout.Place, unit: Unit) -> str:
+    """Say why a container needs a new one, though its description is the same."""
+    if container_setup.has_old_image(place):
+        return "its image is not that of the manifest"
+    module = Path(container_unit.ORCH_MODULE, "module.py")
+    if place.fsid and place.type == "mgr" and unit.active == "active" and module.exists():
+        with suppress(OSError):
+            if not any(Path(f"/proc/{pid}/root{module}").exists() for pid in unit.processes()):
+                return "its container lacks the module for `ceph orch`"
+    return ""
+
+
+def programs() -> Programs:
+    """Return the programs that the host has for the runtime that the inventory asks for."""
+    packaged = layout.CALLER.runtime == "packages" or not layout.accepts_containers()
+    return Programs(None if packaged else host_image.root())

@@ -1,0 +1,73 @@
+"""Adapts the crash collector and the rotation of logs to a host with containers."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
+
+from ..common import host_image, layout
+from ..host import found_services
+from ..systemd import systemctl
+from . import container_facts, container_setup, removal
+
+if TYPE_CHECKING:
+    from .service_setup import Service
+
+
+def collector() -> layout.Place:
+    new = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
+    return next((one for one in layout.containers() if one.type == "crash"), new)
+
+
+def facts(errors: list[str]) -> list[dict[str, Any]]:
+    place = collector()
+    if not (layout.accepts_containers() and host_image.name()):
+        found, faults = found_services.collect(errors), ["it is a container"] * bool(place.image)
+    else:
+        found = found_services.collect(errors, place.unit)
+        faults = container_facts.drift(place) if place.image else []
+        faults += ["its image is not that of the manifest"] * container_setup.has_old_image(place)
+    for service in found:
+        if service["name"] == "crash" and service["record"]:
+            service["drifted"] += faults
+        elif service["name"] == "crash":
+            service["keyring"] |= (place.folder / "keyring").exists()
+    return found
+
+
+def adapted(service: Service) -> Service:
+    if not container_setup.uses_containers():
+        return service
+    if service.name == "crash":
+        return replace(service, unit=collector().unit, folders=(), as_found=False)
+    logs = f"/var/log/ceph/{layout.conf_fsid()}/"
+    files = (
+        replace(
+            file,
+            content=file.content.replace("/var/log/ceph/", logs).replace(
+                "su root ceph", "su root root"
+            ),
+        )
+        for file in service.files
+    )
+    return replace(service, files=tuple(files))
+
+
+def prepare_collector() -> None:
+    """Give the collector its container, in place of the package's unit."""
+    place = collector()
+    container_setup.ensure([place])
+    if container_setup.has_old_image(place):
+        systemctl.run("stop", [place.unit])
+        container_setup.renew_image(place)
+    former = layout.UNITS.glob("*.wants/ceph-crash*.service")
+    systemctl.run("disable", sorted({link.name for link in former}), "--now")
+
+
+def remove_collector() -> None:
+    place = collector()
+    if place.image:
+        systemctl.run("disable", [place.unit], "--now")
+        for folder in (layout.UNITS / f"{place.unit}.d", place.folder):
+            removal.delete_tree(folder)

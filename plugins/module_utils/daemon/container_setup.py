@@ -1,0 +1,144 @@
+"""Gives containers what a package gives its daemons: folders, units and a start script."""
+
+from __future__ import annotations
+
+import inspect
+import os
+import sys
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ..common import host_image, image_view, layout, managed_file, program, records
+from ..common.layout import Place
+from ..common.managed_file import HostError, ManagedFile
+from ..host import container_confs
+from ..systemd import systemctl
+from . import container_unit
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Sequence
+
+COMMANDS = ("ceph", "rados", "rbd", "radosgw-admin", "ceph-volume")
+_BIN = Path("/usr/local/bin")
+_ROOT_TARGET = "ceph.target"
+_SECONDS = 30.0
+
+
+def uses_containers() -> bool:
+    """Return whether new daemons become containers."""
+    stored = host_image.record()
+    return "image" in stored and not stored.get("packages")
+
+
+def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
+    """Return where a daemon is to be. One that exists stays where it is, unless it `moves`."""
+    now, wanted = layout.of(kind, daemon_id), Place(kind, daemon_id, fsid * uses_containers())
+    if now == wanted or moves or not (now.fsid or _is_set_up(now)):
+        return wanted
+    return now
+
+
+def _is_set_up(packaged: Place) -> bool:
+    unit = systemctl.show([packaged.unit])[packaged.unit]
+    return unit.enabled or unit.running or records.path_of(packaged.type, packaged.id).exists()
+
+
+def lacking_files(places: Sequence[Place]) -> list[ManagedFile]:
+    """Return the files to write. What cephadm or an admin has written stays."""
+    found = (file for place in places if place.fsid for file in _lacking_files(place))
+    return list(dict.fromkeys(found))
+
+
+def _lacking_files(place: Place) -> Iterator[ManagedFile]:
+    image = place.image or host_image.record().get("image", {}).get("digest") or host_image.name()
+    ids = managed_file.uid_and_gid("ceph", place.folder)
+    files = (
+        *container_unit.cluster_files(place.fsid),
+        *([container_unit.osd_sysctl(place.fsid)] if place.type == "osd" else []),
+        *container_unit.daemon_files(place, image, ids),
+    )
+    yield from (file for file in files if not layout.text_of(Path(file.path)))
+    if (script := container_unit.script_of(place)) and container_unit.HOOK not in script:
+        try:
+            yield container_unit.file(place, "run", container_unit.with_hook(script))
+        except HostError as error:
+            raise HostError(f"{place.folder}: {error}; delete that file to get a new one") from None
+
+
+def ensure(places: Sequence[Place]) -> None:
+    for place in places:
+        if place.fsid:
+            make_cluster_folders(place.fsid)
+            managed_file.make_folder(str(place.folder), "ceph", 0o700)
+            if not os.path.lexists(place.folder / "config"):
+                container_confs.link(place.folder / "config")
+    files = lacking_files(places)
+    has_units = any(file.path.startswith(str(layout.UNITS)) for file in files)
+    if has_units and not systemctl.show([_ROOT_TARGET])[_ROOT_TARGET].loaded:
+        files.insert(0, ManagedFile(f"{layout.UNITS}/{_ROOT_TARGET}", container_unit.ROOT_TARGET))
+    for file in files:
+        managed_file.write(file)
+        if file.path.startswith("/etc/sysctl.d/"):
+            with suppress(HostError):  # a host that is a container itself may not set them
+                program.run(["sysctl", f"--load={file.path}"], _SECONDS)
+    if has_units:
+        systemctl.run("daemon-reload")
+
+
+def make_cluster_folders(fsid: str) -> None:
+    for name in ("", "crash", "crash/posted", "selinux"):
+        managed_file.make_folder(str(layout.DATA / fsid / name), "ceph", 0o700)
+    managed_file.make_folder(f"/var/log/ceph/{fsid}", "ceph", 0o770)
+
+
+def has_old_image(place: Place) -> bool:
+    if not place.image or not uses_containers():
+        return False
+    stored = host_image.record()
+    return place.image not in (stored["image"]["digest"], *stored.get("aliases", ()))
+
+
+def renew_image(place: Place) -> None:
+    """Let a container take the host's image at its next start."""
+    old, new = place.image, host_image.name()
+    for name in ("run", "poststop", "image") if has_old_image(place) else ():
+        text = layout.text_of(place.folder / f"unit.{name}")
+        managed_file.write(container_unit.file(place, name, text.replace(old, new)))
+
+
+def install_commands() -> None:
+    """Give the host `in-image`, and Ceph's commands unless it has them from packages."""
+    text = f"#!{_lasting_python()} -IS\n{inspect.getsource(image_view)}"
+    for file in managed_file.outdated_files([ManagedFile(image_view.PROGRAM, text, 0o755)]):
+        managed_file.write(file)
+    for name in COMMANDS:
+        usual = () if host_image.has_program(Path("/"), name) else (_BIN / name,)
+        for link in (Path(image_view.PROGRAM).with_name(name), *usual):
+            with suppress(FileExistsError):
+                link.symlink_to(image_view.PROGRAM)
+
+
+def _lasting_python() -> str:
+    """Prefer a name without a version, which is still there after an upgrade of the system."""
+    usual = Path("/usr/bin/python3")
+    return str(usual) if usual.exists() and usual.samefile(sys.executable) else sys.executable
+
+
+def shortcuts() -> list[Path]:
+    folders = (_BIN, Path(image_view.PROGRAM).parent)
+    links = (folder / name for folder in folders for name in COMMANDS)
+    return [link for link in links if os.path.realpath(link) == image_view.PROGRAM]
+
+
+def unit_paths(fsid: str) -> list[Path]:
+    files = (*container_unit.cluster_files(fsid), container_unit.osd_sysctl(fsid))
+    links = layout.UNITS.glob(f"*.wants/ceph-{fsid}.target")
+    return [*links, *(Path(file.path) for file in files)]
+
+
+def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
+    """List what only containers need, if none is left besides those in the folders `without`."""
+    home = layout.DATA / fsid
+    left = (path for path in home.glob("[a-z]*.*") if path.is_dir() and str(path) not in without)
+    return [] if not home.is_dir() or any(left) else [*unit_paths(fsid), image_view.RECORD, home]

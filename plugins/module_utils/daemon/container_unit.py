@@ -1,0 +1,224 @@
+"""Renders the files that run a daemon in a container, under the names that cephadm expects.
+
+`unit.run` depends only on the daemon's name and image. It reads `unit.more`, which has what the
+daemon's description adds. A script of cephadm stays, with all that its spec has put there; it only
+learns to read `unit.more` too.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import shlex
+from typing import TYPE_CHECKING
+
+from ..common import daemon_types, image_view, layout
+from ..common.host_image import CRASH_KEYRING
+from ..common.managed_file import HostError, ManagedFile
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from ..common.layout import Place
+
+MARK = "# Written by ceph_orchestrator.ceph.\n"
+ORCH_MODULE = "/usr/share/ceph/mgr/ceph_orchestrator"
+HOOK = '[ ! -e "${0%/*}/unit.more" ] || . "${0%/*}/unit.more"\n'
+_OPTIONS = ' run "${options[@]}" '
+_STOP_SECONDS = 90
+_TEMPLATE = """\
+[Unit]
+Description=Ceph %i for {fsid}
+Wants=network-online.target local-fs.target time-sync.target
+After=network-online.target local-fs.target time-sync.target
+PartOf=ceph-{fsid}.target
+Before=ceph-{fsid}.target
+StartLimitIntervalSec=30min
+StartLimitBurst=5
+
+[Service]
+Type=forking
+PIDFile=%t/%n-pid
+Delegate=yes
+KillMode=none
+ExecStartPre=-/bin/rm -f %t/%n-pid %t/%n-cid
+ExecStart=/bin/bash {home}/%i/unit.run
+ExecStop=-/bin/bash {home}/%i/unit.stop
+ExecStopPost=-/bin/bash {home}/%i/unit.poststop
+ExecStopPost=-/bin/rm -f %t/%n-pid %t/%n-cid
+Restart=on-failure
+RestartSec=10
+TimeoutStartSec=200
+TimeoutStopSec=120
+LimitNOFILE=1048576
+LimitNPROC=1048576
+
+[Install]
+WantedBy=ceph-{fsid}.target
+"""
+_TARGET = """\
+[Unit]
+Description=Ceph cluster {fsid}
+PartOf=ceph.target
+Before=ceph.target
+
+[Install]
+WantedBy=multi-user.target ceph.target
+"""
+ROOT_TARGET = f"{MARK}[Unit]\nDescription=All of Ceph\n\n[Install]\nWantedBy=multi-user.target\n"
+_LOGROTATE = """\
+/var/log/ceph/{fsid}/*.log {{
+    daily
+    rotate 7
+    compress
+    missingok
+    notifempty
+    su root root
+    sharedscripts
+    postrotate
+        pkill -HUP -x 'ceph-(mon|mgr|mds|osd)|radosgw|(rbd|cephfs)-mirror' || true
+    endscript
+}}
+"""
+
+
+def cluster_files(fsid: str) -> list[ManagedFile]:
+    texts = {
+        f"{layout.UNITS}/ceph-{fsid}@.service": _TEMPLATE,
+        f"{layout.UNITS}/ceph-{fsid}.target": _TARGET,
+        f"/etc/logrotate.d/ceph-{fsid}": _LOGROTATE,
+    }
+    return [
+        ManagedFile(path, MARK + text.format(fsid=fsid, home=layout.DATA / fsid))
+        for path, text in texts.items()
+    ]
+
+
+def osd_sysctl(fsid: str) -> ManagedFile:
+    text = f"{MARK}fs.aio-max-nr = 2097152\nkernel.pid_max = 4194304\n"
+    return ManagedFile(f"/etc/sysctl.d/90-ceph-{fsid}-osd.conf", text)
+
+
+def script_of(place: Place) -> str:
+    return layout.text_of(place.folder / "unit.run") if place.fsid else ""
+
+
+def is_ours(place: Place) -> bool:
+    return script_of(place).startswith(MARK)
+
+
+def file(place: Place, name: str, text: str) -> ManagedFile:
+    return ManagedFile(f"{place.folder}/unit.{name}", text, 0o600, keep=True)
+
+
+def daemon_files(place: Place, image: str, ids: tuple[int, int]) -> list[ManagedFile]:
+    stop = f"{MARK}podman stop --ignore {shlex.quote(place.container)} > /dev/null\n"
+    texts = {
+        "image": f"{image}\n",
+        "meta": json.dumps({"service_name": _service(place), "ports": []}) + "\n",
+        **dict.fromkeys(("created", "configured"), "cephadm reads the time of this file.\n"),
+        **dict.fromkeys(("stop", "poststop"), stop),
+        "run": with_hook(_start_script(place, image, ids)),
+    }
+    return [file(place, name, text) for name, text in texts.items()]
+
+
+def _service(place: Place) -> str:
+    kind = place.name.partition(".")[0]
+    mark = {"mds": "-", "rgw": ".", "nfs": "."}.get(kind)
+    return f"{kind}.{place.id.rpartition(mark)[0] or place.id}" if mark else kind
+
+
+def _start_script(place: Place, image: str, ids: tuple[int, int]) -> str:
+    run = shlex.join(("podman", "run", *_options(place, image), image, *_arguments(place)))
+    return (
+        f"{MARK}set -e\n"
+        f"mkdir -p -m 0770 {place.sockets}\nchown {ids[0]}:{ids[1]} {place.sockets}\n"
+        f"podman rm --force --ignore {shlex.quote(place.container)} > /dev/null || true\n"
+        f'{run} "${{arguments[@]}}"\n'
+    )
+
+
+def _options(place: Place, image: str) -> Iterator[str]:
+    yield from ("--rm", "--detach", "--init", "--ipc=host", "--net=host", "--pids-limit=-1")
+    yield from ("--name", place.container, "--cgroups=split", "--log-driver=journald")
+    yield from (f"--conmon-pidfile=/run/{place.unit}-pid", f"--cidfile=/run/{place.unit}-cid")
+    yield from ("--stop-signal=SIGTERM", f"--stop-timeout={_STOP_SECONDS}")
+    yield f"--entrypoint=/usr/bin/{daemon_types.by_name(place.type).program}"
+    yield from (f"--env=CONTAINER_IMAGE={image}", f"--env=NODE_NAME={os.uname().nodename}")
+    yield "--env=TCMALLOC_MAX_TOTAL_THREAD_CACHE_BYTES=134217728"
+    if place.type in ("mon", "osd"):
+        yield from ("--privileged", "--group-add=disk")
+    yield from (f"--volume={volume}" for volume in _volumes(place))
+
+
+def _volumes(place: Place) -> Iterator[str]:
+    home = place.folder.parent
+    yield from (f"{place.sockets}:/var/run/ceph:z", f"/var/log/ceph/{place.fsid}:/var/log/ceph:z")
+    yield from (f"{home}/crash:/var/lib/ceph/crash:z", f"{place.folder}/config:{layout.CONF}:z")
+    yield "/etc/hosts:/etc/hosts:ro"
+    if place.type == "crash":
+        yield f"{CRASH_KEYRING}:{CRASH_KEYRING}:z"
+        return
+    yield from (f"{place.folder}:{place.inside}:z", "/run/systemd/journal:/run/systemd/journal")
+    if place.type in ("mon", "osd"):
+        yield from ("/dev:/dev", "/run/udev:/run/udev")
+    if place.type == "osd":
+        yield "/sys:/sys"
+        if os.path.ismount("/sys/fs/selinux"):
+            yield f"{home}/selinux:/sys/fs/selinux:ro"
+
+
+def _arguments(place: Place) -> Iterator[str]:
+    if place.type == "crash":
+        yield from ("-n", "client.crash")
+    elif place.type != "nfs":
+        yield from ("-n", daemon_types.by_name(place.type).entity(place.id), "-f")
+        yield from ("--setuser", "ceph", "--setgroup", "ceph")
+        for log in ("log", "mon-cluster-log") if place.type == "mon" else ("log",):
+            yield from (f"--default-{log}-to-file=false", f"--default-{log}-to-stderr=false")
+            yield f"--default-{log}-to-journald=true"
+
+
+def with_hook(script: str) -> str:
+    if HOOK in script:
+        return script
+    head, __, last = script.rstrip().rpartition("\n")
+    if "podman run " not in last:
+        raise HostError("the last line of unit.run does not start the daemon with `podman run`")
+    return f"{head}\n{HOOK}{last.replace(' run ', _OPTIONS, 1)}\n"
+
+
+def without_hook(script: str) -> str:
+    return script.replace(HOOK, "").replace(_OPTIONS, " run ")
+
+
+def in_image(place: Place, command: Sequence[str]) -> str:
+    """Return a line of shell that runs a command with the daemon's image and folder."""
+    is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
+    words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
+    image = shlex.quote(f"{place.folder}/unit.image")
+    rest = shlex.join((f"{place.folder}:{place.inside}", *words))
+    return f'{image_view.PROGRAM} "$(< {image})" {rest}'
+
+
+def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str]:
+    if is_ours(place) or not script_of(place):
+        yield from (in_image(place, command) for command in activation)
+    else:  # cephadm's script has activated it, with the key in its label
+        yield f"key={place.folder}/keyring; own=$key.$(< {place.folder}/fsid)"
+        yield '[ ! -e "$own" ] || cp -p "$own" "$key"'
+    grow = image_view.PROGRAM.replace("in-image", "ceph-osd-grow")
+    yield f"{in_image(place, (grow, place.id))} || true"
+
+
+def additions(
+    place: Place, options: Iterable[str], host_files: Iterable[str], lines: Iterable[str]
+) -> ManagedFile:
+    """Return `unit.more`. The container can read those of the `host_files` that exist."""
+    mounts = (
+        f"[ ! -e {shlex.quote(path)} ] || options+=({shlex.quote(f'--volume={path}:{path}:ro')})"
+        for path in host_files
+    )
+    every = (f"options=({shlex.join(options)})", *mounts, *lines)
+    return file(place, "more", MARK + "".join(f"{line}\n" for line in every))

@@ -1,0 +1,92 @@
+"""Moves a daemon from packages into a container, or back. The caller then sets it up and starts it.
+
+One rename of its folder decides where the daemon is. So after an interruption it is whole and
+stopped in one of the two places, and the next run starts it.
+"""
+
+from __future__ import annotations
+
+import os
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from ..common import daemon_types, host_image, layout, managed_file
+from ..common.managed_file import HostError
+from ..host import mounts
+from ..systemd import systemctl
+from . import container_setup, removal
+
+if TYPE_CHECKING:
+    from .daemon_description import Daemon
+
+_STOP_SECONDS = 300.0
+
+
+def check(daemon: Daemon) -> None:
+    """Raise HostError if the move would take the daemon's data off its disk."""
+    old, new = layout.of(daemon.type, daemon.id).folder, daemon.place.folder
+    above = next(path for path in new.parents if path.exists())
+    if (
+        old.exists()
+        and not mounts.is_tmpfs(str(old))
+        and (os.path.ismount(old) or old.lstat().st_dev != above.stat().st_dev)
+    ):
+        raise HostError(
+            f"{daemon.name} was left as it is: {old} is on another filesystem than {above}. Mount "
+            "that disk elsewhere, and make the daemon's folder a link to its data"
+        )
+    if old.exists() and new.exists() and any(new.iterdir()):
+        raise HostError(f"{daemon.name} was left as it is: {new} is not empty; move it away")
+
+
+def move(daemon: Daemon) -> None:
+    old, new = layout.of(daemon.type, daemon.id), daemon.place
+    former = [replace(daemon, fsid=old.fsid, data_dir=str(old.folder), settings=(), data="keep")]
+    changes = removal.difference(removal.observe(former), former)
+    removal.apply(replace(changes, records=[], unmount=[]), _STOP_SECONDS)
+    if changes.stop and not old.fsid:
+        with suppress(HostError):  # ceph-volume enables its OSDs until the next boot
+            systemctl.run("disable", changes.stop, "--runtime")
+    if changes.unmount:
+        _leave_tmpfs(old.folder)
+    if new.fsid:
+        container_setup.make_cluster_folders(new.fsid)
+    new.folder.parent.mkdir(parents=True, exist_ok=True)
+    if old.folder.exists():
+        old.folder.rename(new.folder)
+    for path in (*new.folder.glob("unit.*"), new.folder / "config"):
+        path.unlink(missing_ok=True)
+    _retire_ceph_ansible_unit(old)
+
+
+def _leave_tmpfs(folder: Path) -> None:
+    """Keep the rotated key. An OSD gets all its other files from its disk at each start."""
+    keys = {str(path): path.read_text() for path in folder.glob("keyring*")}
+    while mounts.is_tmpfs(str(folder)):
+        mounts.unmount(str(folder))
+    for path, text in keys.items():
+        managed_file.write(managed_file.ManagedFile(path, text, 0o600, "ceph"))
+
+
+def _retire_ceph_ansible_unit(old: layout.Place) -> None:
+    """Its unit would hide that of a package."""
+    template = layout.UNITS / daemon_types.by_name(old.type).template
+    enabled = layout.UNITS.glob(f"*.wants/{template.name.replace('@', '@*')}")
+    others = (one for one in layout.with_folders(old.type) if not one.fsid)
+    if host_image.is_of_ceph_ansible(old) and not any(enabled) and not any(others):
+        template.rename(f"{template}.ceph-ansible")
+
+
+def settle_owner(daemon: Daemon) -> None:
+    """The user ceph has one id in the image, and may have another in the packages."""
+    folder = Path(daemon.data_dir)
+    if (
+        not host_image.record()
+        or not folder.is_dir()
+        or host_image.is_of_ceph_ansible(daemon.place)
+    ):
+        return
+    if folder.stat().st_uid != managed_file.uid_and_gid(daemon.owner, folder)[0]:
+        managed_file.give_tree(folder, daemon.owner)

@@ -1,0 +1,102 @@
+"""Joins the files `config` of cephadm's containers with the host's ceph.conf, and parts them again.
+
+cephadm gives each daemon a copy that it keeps up to date. Here that file is a link to the host's
+ceph.conf, so a container reads what a daemon from packages would read.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ..common import daemon_types, layout, managed_file, redact
+from ..conf import ceph_conf
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+_SHARED = ("fsid", "mon_host")
+
+
+def paths() -> list[Path]:
+    of_shell = layout.DATA / layout.fsid() / "config/ceph.conf"
+    return [*(place.folder / "config" for place in layout.containers()), of_shell]
+
+
+def is_copy(path: Path) -> bool:
+    return path.is_file() and not path.is_symlink()
+
+
+def _copies() -> Iterator[tuple[Path, str]]:
+    """Yield each copy, with the section in ceph.conf that only its daemon reads."""
+    for place in layout.containers():
+        if is_copy(path := place.folder / "config"):
+            users = ceph_conf.parse(layout.text_of(place.folder / "keyring"))
+            usual = daemon_types.by_name(place.type).entity(place.id)
+            yield path, usual if layout.is_managed(place) else next(iter(users), usual)
+
+
+def options_for(entity: str, text: str) -> dict[str, str]:
+    """Return what a daemon reads in a ceph.conf, except for the cluster's name and address."""
+    sections = ceph_conf.parse(text)
+    return {
+        name: value
+        for section in ("global", entity.partition(".")[0], entity)
+        for name, value in sections.get(section, {}).items()
+        if name not in _SHARED
+    }
+
+
+def merged(text: str) -> str:
+    """Return the host's ceph.conf with all that the copies tell their daemons."""
+    for path, entity in _copies():
+        copy = layout.text_of(path)
+        theirs, ours = (ceph_conf.parse(one).get("global", {}) for one in (copy, text))
+        more = {
+            "global": {name: theirs[name] for name in _SHARED if name in theirs.keys() - ours},
+            entity: dict(
+                sorted(options_for(entity, copy).items() - options_for(entity, text).items())
+            ),
+        }
+        text = ceph_conf.edit(text, {section: more[section] for section in more if more[section]})
+    return text
+
+
+def conflicts() -> Iterator[str]:
+    """Say why one file for all would change an option of a daemon, or show a secret."""
+    shared = layout.text_of(layout.CONF)
+    for path, entity in _copies():
+        own = options_for(entity, layout.text_of(path))
+        if names := ", ".join(sorted(options_for(entity, shared).keys() - own)):
+            yield (
+                f"{entity} would get {names} from {layout.CONF}; move that to a section such "
+                f"as [client.admin], or add it to {path}"
+            )
+        if names := ", ".join(name for name in own if redact.is_secret(name)):
+            yield f"all users could read {names} of {path}; move that to `ceph config`"
+
+
+def join() -> list[str]:
+    """Replace the copies by links, and return what was done."""
+    copies = list(filter(is_copy, paths())) if layout.fsid() else []
+    if copies:
+        text = merged(managed_file.read(str(layout.CONF)))
+        managed_file.write(managed_file.ManagedFile(str(layout.CONF), text, keep=True))
+    for path in copies:
+        link(path)
+    return [f"link {path}" for path in copies]
+
+
+def link(path: Path) -> None:
+    new = path.with_name(f"{path.name}-link")
+    new.unlink(missing_ok=True)
+    new.symlink_to(layout.CONF)
+    new.replace(path)
+
+
+def part() -> list[str]:
+    """Replace the links by copies, because cephadm overwrites the host's file."""
+    links, text = [path for path in paths() if path.is_symlink()], layout.text_of(layout.CONF)
+    for path in links:
+        managed_file.write(managed_file.ManagedFile(str(path), text, 0o600, "ceph"))
+    return [f"write {path}" for path in links]

@@ -1,0 +1,166 @@
+"""Pulls Ceph's image, checks that it can be used, and removes images that nothing uses any more."""
+
+from __future__ import annotations
+
+import base64
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..common import host_image, image_view, layout, managed_file, program
+from ..common.managed_file import HostError
+from ..systemd.supervisor import Programs
+from . import installation
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+_SECONDS = 120.0
+_OF_CEPHADM = Path("/etc/ceph/podman-auth.json")
+_TAG = re.compile(r":v?(\d\d(?:\.\d+){0,2})(?:[-@]|$)")
+_PROCESSORS = {"x86_64": "amd64", "aarch64": "arm64"}
+_REMEDY = "name another image in spec.cephVersion.image"
+_USABLE_PYTHON = "import sys, rados; sys.exit(sys.version_info < (3, 9))"
+
+
+def lacking_packages() -> list[str]:
+    """ceph-volume uses the host's LVM. Debian's podman only recommends its init program."""
+    needed = {"podman": "podman", "lvm2": "lvcreate"}
+    if installation.manager_name() == "apt" and not shutil.which("podman"):
+        needed |= {"catatonit": "catatonit", "ca-certificates": "update-ca-certificates"}
+    return [package for package, name in needed.items() if not Programs().path_of(name)]
+
+
+def repository(name: str) -> str:
+    path, slash, last = name.partition("@")[0].rpartition("/")
+    return f"{path}{slash}{last.partition(':')[0]}"
+
+
+def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> dict[str, Any]:
+    """Pull and check the image `name`, or the one that it has meant when it had this `digest`."""
+    source = digest or (f"{repository(name)}@{name.partition('@')[2]}" if "@" in name else name)
+    before = _inspect(source)
+    if not before or not (digest or "@" in name):
+        _download(source, login, seconds)
+    found, stored = _inspect(source), host_image.record()
+    pinned = source if "@" in source else f"{repository(source)}@{found['Digest']}"
+    if found["Id"] != before.get("Id"):
+        store(known=sorted({*stored.get("known", ()), pinned}))
+    wanted = _PROCESSORS.get(machine := os.uname().machine, machine)
+    if found["Architecture"] != wanted:
+        text = f"is for {found['Architecture']} processors, and this host has {wanted}"
+        raise HostError(f"the image {name} {text}; {_REMEDY}")
+    root = image_view.root_of(pinned)
+    image = describe(name, pinned, root)
+    _check_version(name, image["version"], root)
+    check_python(name, root)
+    if layout.containers() and (uid := stored.get("image", image)["uid"]) != image["uid"]:
+        text = f"its user ceph has the id {image['uid']}, and the daemons' files belong to {uid}"
+        raise HostError(f"the image {name} cannot follow the present one: {text}; {_REMEDY}")
+    return image
+
+
+def _download(source: str, login: Mapping[str, str], seconds: float) -> None:
+    with tempfile.NamedTemporaryFile("w", dir="/run") as file:
+        options = [f"--authfile={_OF_CEPHADM}"] if _OF_CEPHADM.exists() else []
+        if login:
+            pair = base64.b64encode(f"{login['username']}:{login['password']}".encode()).decode()
+            json.dump({"auths": {source.partition("/")[0]: {"auth": pair}}}, file)
+            file.flush()
+            options = [f"--authfile={file.name}"]
+        try:
+            program.run(["podman", "pull", "--quiet", *options, "--", source], seconds)
+        except program.ProgramError as error:
+            said = program.last_output_lines(error.output).rpartition("\n")[2]
+            remedy = "check spec.cephVersion.image, and that this host reaches the registry"
+            if re.search("authentic|authoriz|denied", said):
+                remedy = "check the name, and username and password in ceph_secrets.registry"
+            raise HostError(f"the image {source} cannot be pulled; {remedy}. {said}") from None
+
+
+def _inspect(name: str) -> dict[str, Any]:
+    with suppress(program.ProgramError):
+        return dict(json.loads(program.run(["podman", "image", "inspect", name], _SECONDS))[0])
+    return {}
+
+
+def describe(name: str, digest: str, root: Path) -> dict[str, Any]:
+    version = Programs(root).version([])
+    uid, gid = host_image.ids_in(root) if version else (0, 0)
+    return {"name": name, "digest": digest, "version": version, "uid": uid, "gid": gid}
+
+
+def _check_version(name: str, version: str, root: Path) -> None:
+    if not version:
+        raise HostError(f"the image {name} has no Ceph; {_REMEDY}")
+    tag = _TAG.search(name.rpartition("/")[2].partition("@")[0])
+    if tag and not f"{version.partition('-')[0]}.".startswith(f"{tag[1]}."):
+        raise HostError(f"the image {name} has Ceph {version}, not {tag[1]}; {_REMEDY}")
+    if problem := _failure(root, "ceph-mon", "--version"):  # it may need a newer processor
+        raise HostError(f"the image {name} does not run on this host ({problem}); {_REMEDY}")
+
+
+def check_python(name: str, root: Path) -> None:
+    if _failure(root, "python3", "-Ic", _USABLE_PYTHON):
+        raise HostError(
+            f"the image {name} has no Python 3.9 or newer with rados; Ceph's own images have it "
+            "from 17.2.8 and 18.2.4 on"
+        )
+
+
+def _failure(root: Path, *command: str) -> str:
+    options = host_image.options_for(root, program.environment_with({}))
+    try:
+        done = subprocess.run(
+            command, capture_output=True, text=True, timeout=_SECONDS, check=False, **options
+        )
+    except (OSError, subprocess.TimeoutExpired) as error:
+        return str(error)
+    return str(done.stderr.strip() or f"exit code {done.returncode}") if done.returncode else ""
+
+
+def use(image: Mapping[str, Any]) -> None:
+    """Make it the host's image. Containers that have it under another name need no restart."""
+    stored, same = host_image.record(), _inspect(image["digest"])["Id"]
+    names = {place.image for place in layout.containers() if place.image}
+    is_take_over = "image" not in stored and image["name"] == host_image.name()
+    aliases = [name for name in names if is_take_over or _inspect(name).get("Id") == same]
+    former = {place.image for place in layout.with_folders() if place.image}
+    known = sorted({*stored.get("known", ()), *former, image["digest"]})
+    store(image=image, pulled=None, packages=None, aliases=sorted(aliases), known=known)
+
+
+def store(**fields: object) -> None:
+    whole = {name: value for name, value in {**host_image.record(), **fields}.items() if value}
+    text = json.dumps(whole, indent=1, sort_keys=True) + "\n"
+    managed_file.write(managed_file.ManagedFile(str(image_view.RECORD), text))
+
+
+def _used() -> set[str]:
+    stored, places = host_image.record(), layout.containers()
+    has_left = stored.get("packages") and not places
+    own = () if has_left else filter(None, map(stored.get, ("image", "pulled")))
+    return {*(image["digest"] for image in own), *(place.image for place in places)} - {""}
+
+
+def unused() -> list[str]:
+    """List the images of Ceph that this host once had for the cluster, and needs no longer."""
+    return sorted({*host_image.record().get("known", ())} - _used())
+
+
+def remove_unused() -> None:
+    needed, going = {_inspect(name).get("Id") for name in _used()}, unused()
+    for name in going:
+        found = _inspect(name)
+        if found and found["Id"] not in needed:
+            tags = (tag for tag in found["RepoTags"] or () if repository(tag) == repository(name))
+            for words in (("image", "unmount", "--force", name), ("rmi", *tags, found["Id"])):
+                with suppress(HostError):  # a container of somebody else keeps it
+                    program.run(["podman", *words], _SECONDS)
+    store(known=[name for name in host_image.record().get("known", ()) if name not in going])

@@ -1,0 +1,117 @@
+"""Turns cephadm's module off for a take-over, or gives it the cluster."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_cephadm
+short_description: Take a cluster from cephadm, or give it back
+version_added: 0.2.0
+description:
+  - These are the steps in the cluster. The role C(cephadm) takes turns with
+    M(ceph_orchestrator.ceph.ceph_cephadm_host). In check mode nothing is done.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing, ceph_orchestrator.ceph.cluster]
+options:
+  state:
+    description:
+      - V(paused) saves cephadm's state, and fails while it has unfinished work. V(disabled)
+        follows.
+      - V(configured) stores O(settings) and the image.
+      - V(enabled) leaves it paused. V(resumed) first gives it hosts and specs.
+    type: str
+    choices: [paused, disabled, configured, enabled, resumed]
+    required: true
+  hosts:
+    description: The C(address) and C(labels) of all hosts, by their names. cephadm forgets others.
+    type: dict
+    default: {}
+  daemons:
+    description: For each host, the service of each container.
+    type: dict
+    default: {}
+  changed_services:
+    description: The services whose specs do not fit any more, each with the settings for a new
+      spec.
+    type: dict
+    default: {}
+  settings:
+    description: Options for the mons to store, by daemon.
+    type: dict
+    default: {}
+  wait:
+    description: Seconds to wait for the mgrs, and until cephadm sees the daemons.
+    type: float
+    default: 600
+attributes:
+  diff_mode:
+    description: There is no diff.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Take a cluster from cephadm, or give it back
+  ceph_orchestrator.ceph.ceph_cephadm:
+    state: paused
+"""
+
+RETURN = r"""
+actions:
+  description: What was done.
+  returned: success
+  type: list
+  elements: str
+  sample: [ceph orch pause]
+user:
+  description: The user as whom cephadm logs in.
+  returned: success
+  type: str
+  sample: root
+public_key:
+  description: The key with which it logs in.
+  returned: success
+  type: str
+  sample: ssh-ed25519 AAAA ceph
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.cephadm import hand_back, take_over
+from ..module_utils.cluster import cluster
+
+_STEPS = {
+    "paused": take_over.pause,
+    "disabled": take_over.disable,
+    "configured": hand_back.configure,
+    "enabled": hand_back.enable,
+    "resumed": hand_back.resume,
+}
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    with cluster.connect(given) as client:
+        actions = [] if module.check_mode else _STEPS[given["state"]](client, given)
+        return {"changed": bool(actions), "actions": actions, **hand_back.login(client)}
+
+
+def main() -> None:
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "state": {"type": "str", "choices": list(_STEPS), "required": True},
+            "hosts": {"type": "dict", "default": {}},
+            "daemons": {"type": "dict", "default": {}},
+            "changed_services": {"type": "dict", "default": {}},
+            "settings": {"type": "dict", "default": {}},
+            "wait": {"type": "float", "default": 600.0},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,139 @@
+"""Changes a host's files for a take-over from cephadm, or for the way back."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_cephadm_host
+short_description: Take a host from cephadm, or give it back
+version_added: 0.2.0
+description:
+  - These are the steps on a host, between those of M(ceph_orchestrator.ceph.ceph_cephadm). No
+    daemon
+    stops. In check mode nothing is done.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  fsid:
+    description: The fsid of the cluster.
+    type: str
+    required: true
+  state:
+    description:
+      - V(pinned) saves the targets of Prometheus. With V(joined), containers read the host's
+        ceph.conf.
+      - V(parted) gives each its own file again, and its service. V(open) lets cephadm log in.
+    type: str
+    choices: [pinned, joined, parted, open]
+    required: true
+  mgrs:
+    description: Address and port of the metrics of each mgr.
+    type: list
+    elements: str
+    default: []
+  active_mgr:
+    description: The address of the active mgr.
+    type: str
+    default: ""
+  services:
+    description: The service of each container.
+    type: dict
+    default: {}
+  user:
+    description: The user as whom cephadm logs in.
+    type: str
+    default: root
+  public_key:
+    description: The key with which it logs in.
+    type: str
+    default: ""
+attributes:
+  diff_mode:
+    description: There is no diff.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Take a host from cephadm, or give it back
+  ceph_orchestrator.ceph.ceph_cephadm_host:
+    fsid: 0a1b2c3d-1111-4222-8333-444455556666
+    state: joined
+"""
+
+RETURN = r"""
+actions:
+  description: What was done.
+  returned: success
+  type: list
+  elements: str
+  sample: [write /etc/ceph/ceph.conf]
+settings:
+  description: With O(state=parted), the options that daemons have only from ceph.conf. They may be
+    secret.
+  returned: success
+  type: dict
+  sample: {client.rgw.store.a: {rgw_zone: store}}
+"""
+
+
+from typing import TYPE_CHECKING, Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.cephadm import hosts, prometheus
+from ..module_utils.common import layout, managed_file, records
+from ..module_utils.daemon import adoption
+from ..module_utils.host import container_confs
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+
+def _join() -> list[str]:
+    for why in container_confs.conflicts():
+        raise managed_file.HostError(why)
+    for file in () if records.recorded_daemons() else adoption.record_files():
+        managed_file.write(file)
+    return container_confs.join()
+
+
+def _carry_out(given: Mapping[str, Any]) -> list[str]:
+    if given["state"] == "pinned":
+        return prometheus.pin(given["mgrs"], given["active_mgr"])
+    if given["state"] == "joined":
+        return _join()
+    if given["state"] == "parted":
+        return [*container_confs.part(), *hosts.name_services(given["services"])]
+    return [*hosts.authorize(given["user"], given["public_key"]), *prometheus.unpin()]
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    layout.CALLER.fsid = given["fsid"]
+    if (found := layout.conf_fsid()) not in ("", given["fsid"]):
+        raise managed_file.HostError(
+            f"{layout.CONF} names the cluster {found}, not {given['fsid']}"
+        )
+    actions = [] if module.check_mode else _carry_out(given)
+    settings = hosts.file_options() if given["state"] == "parted" else {}
+    return {"changed": bool(actions), "actions": actions, "settings": settings}
+
+
+def main() -> None:
+    states = ["pinned", "joined", "parted", "open"]
+    module = AnsibleModule(
+        argument_spec={
+            "fsid": {"type": "str", "required": True},
+            "state": {"type": "str", "choices": states, "required": True},
+            "mgrs": {"type": "list", "elements": "str", "default": []},
+            "active_mgr": {"type": "str", "default": ""},
+            "services": {"type": "dict", "default": {}},
+            "user": {"type": "str", "default": "root"},
+            "public_key": {"type": "str", "default": "", "no_log": False},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,155 @@
+"""Gives a host Ceph's image, or lets it use packages again."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_image
+short_description: Take Ceph from an image
+version_added: 0.2.0
+description:
+  - Installs podman and LVM if they are missing, pulls the image, and checks its processor, release
+    and Python. No daemon restarts.
+  - The other modules follow C(/var/lib/ceph-orchestrator/containers.json). There C(image) is the
+    host's image, C(aliases) are its other names, C(pulled) is the next one, C(known) are those to
+    remove once nothing uses them, and C(packages) says that new daemons are no containers.
+extends_documentation_fragment: [ceph_orchestrator.ceph.changing]
+options:
+  name:
+    description: The image, with its registry.
+    type: str
+    default: ""
+  digest:
+    description: What the name means on other hosts, as C(REPOSITORY@sha256:DIGEST).
+    type: str
+    default: ""
+  state:
+    description:
+      - V(pulled) changes nothing else. With V(used), Ceph's programs and new daemons come from it.
+      - With V(packages), they come from the packages again. V(pruned) removes former images.
+    type: str
+    choices: [pulled, used, packages, pruned]
+    default: used
+  username:
+    description: The user for the image's registry.
+    type: str
+    default: ""
+  password:
+    description: That user's password. The host does not keep it.
+    type: str
+    default: ""
+  install:
+    description: Whether missing packages may be installed.
+    type: bool
+    default: true
+  timeout:
+    description: Seconds for the pull.
+    type: float
+    default: 3600
+attributes:
+  diff_mode:
+    description: There is no diff.
+    support: none
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Take Ceph from an image
+  ceph_orchestrator.ceph.ceph_image:
+    name: quay.io/ceph/ceph:v20.2.4
+"""
+
+RETURN = r"""
+actions:
+  description: What was done.
+  returned: success
+  type: list
+  elements: str
+  sample: [install podman]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.common import host_image, image_view, layout, managed_file
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.daemon import container_setup
+from ..module_utils.packages import images, installation
+
+
+def _install(module: AnsibleModule) -> list[str]:
+    names = images.lacking_packages()
+    if names and not (module.params["install"] and installation.manager_name()):
+        raise HostError(f"install {', '.join(names)} on this host, whose packages are not managed")
+    if names and not module.check_mode:
+        installation.add(names)
+    return [f"install {name}" for name in names]
+
+
+def _take(module: AnsibleModule) -> list[str]:
+    given, before = module.params, host_image.record()
+    name, uses = given["name"], given["state"] == "used"
+    if bool(given["username"]) != bool(given["password"]):
+        raise HostError("ceph_secrets.registry needs the keys username and password")
+    known = {one["name"]: one["digest"] for one in map(before.get, ("image", "pulled")) if one}
+    actions = _install(module)
+    if module.check_mode:
+        return actions if name in known else [*actions, f"pull {name}"]
+    digest = given["digest"] or known.get(name, "")
+    image = images.pull(name, digest, given if given["username"] else {}, given["timeout"])
+    if uses:
+        for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph/osd"):
+            managed_file.make_folder(folder, "root", 0o755)
+        container_setup.install_commands()
+        images.use(image)
+    elif image != before.get("image"):
+        images.store(pulled=image)
+    changed = host_image.record() != before
+    return [*actions, *[f"{'use' if uses else 'pull'} {image['digest']}"] * changed]
+
+
+def _leave(module: AnsibleModule) -> list[str]:
+    if not container_setup.uses_containers():
+        return []
+    if not module.check_mode:
+        for link in container_setup.shortcuts():
+            link.unlink()
+        images.store(packages=True)
+    return ["use the packages"]
+
+
+def _prune(module: AnsibleModule) -> list[str]:
+    actions = [f"remove {name}" for name in images.unused()]
+    if actions and not module.check_mode:
+        images.remove_unused()
+        if host_image.record().get("packages") and not layout.containers():
+            for path in (*container_setup.unit_paths(layout.conf_fsid()), image_view.RECORD):
+                path.unlink(missing_ok=True)
+    return actions
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    actions = {"packages": _leave, "pruned": _prune}.get(module.params["state"], _take)(module)
+    return {"changed": bool(actions), "actions": actions}
+
+
+def main() -> None:
+    states = ["pulled", "used", "packages", "pruned"]
+    module = AnsibleModule(
+        argument_spec={
+            "name": {"type": "str", "default": ""},
+            "digest": {"type": "str", "default": ""},
+            "state": {"type": "str", "choices": states, "default": "used"},
+            "username": {"type": "str", "default": ""},
+            "password": {"type": "str", "default": "", "no_log": True},
+            "install": {"type": "bool", "default": True},
+            "timeout": {"type": "float", "default": 3600.0},
+        },
+        supports_check_mode=True,
+    )
+    managed_file.run_and_exit(module, _reconcile)
+
+
+if __name__ == "__main__":
+    main()
