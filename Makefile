@@ -1,6 +1,9 @@
 # All commands for developers and for CI. Each target first installs what it needs, if it is missing.
 
 CEPH ?= 20
+# With podman, the daemons of the demo and of test-long run in containers.
+RUNTIME ?= packages
+PODMAN := $(if $(filter podman,$(RUNTIME)),true,false)
 # Debian's own Python is built with all optimisations. One from pyenv needs much more processor time.
 PYTHON ?= /usr/bin/python3
 # How many labs the tests use at the same time. A lab mostly waits, so it needs little processor time.
@@ -37,7 +40,7 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd manifests kubernetes
-IMAGES := image-20 image-16 image-node image-plain image-older image-guest
+IMAGES := image-20 image-16 image-cephadm image-node image-plain image-older image-guest
 # pytest needs time to read a folder, so each command leaves out the folders that have no tests for it.
 WITHOUT_HOSTS := pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto \
   --ignore tests/e2e --ignore tests/kubernetes
@@ -51,10 +54,11 @@ QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-demo: ## build a Ceph cluster with places for data, on three throw-away hosts (CEPH=20, 18 or 16)
+demo: ## build a Ceph cluster with places for data, on three throw-away hosts (CEPH=18 or 16; RUNTIME=podman)
+	@[[ "$(RUNTIME) $(CEPH)" =~ ^(packages|podman\ 20) ]] || { echo "RUNTIME is packages, or podman with CEPH=20"; exit 2; }
 	@$(TOGETHER) venv image-$(CEPH)
-	@grep -qs '"ceph": $(CEPH),' .lab/lab.json || $(MAKE) demo-down
-	python -m lab up --ceph $(CEPH)
+	@grep -qs '"ceph": $(CEPH),.*"podman": $(PODMAN)' .lab/lab.json || $(MAKE) demo-down
+	python -m lab up --ceph $(CEPH)$(if $(filter podman,$(RUNTIME)), --empty --podman)
 	orchestrator run $(CLUSTER)
 	python -m lab try
 	orchestrator status $(CLUSTER)
@@ -109,7 +113,7 @@ test-long: venv ## run all tests, also the slow ones; or one part of them with P
 	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(LONG_TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
 	@$(TOGETHER) $(IMAGES) kubernetes
 ifdef PART
-	python -m tests.parts $(PART) | xargs --delimiter '\n' pytest -m '' --numprocesses $(LABS) --dist loadgroup
+	python -m tests.parts $(PART) | LAB_PODMAN=$(PODMAN) xargs --delimiter '\n' pytest -m '' --numprocesses $(LABS) --dist loadgroup
 else
 	pytest -m '' --numprocesses $(LABS) --dist loadgroup
 	@$(MAKE) test-oldest

@@ -56,8 +56,15 @@ def cli(context: click.Context, folder: str) -> None:
 @click.option("--ipv6", is_flag=True, default=None, help="Add IPv6 addresses.")
 @click.option("--cluster-network", is_flag=True, default=None, help="Add a second network.")
 @click.option("--own-kernel", is_flag=True, default=None, help="Needed for LVM and encryption.")
+@click.option("--guest", metavar="HOST", help="Like --own-kernel, for only this host.")
 @click.option("--empty", is_flag=True, default=None, help="Debian without Ceph's packages.")
-@click.option("--podman", is_flag=True, default=None, help="A registry, and ceph_runtime: podman.")
+@click.option(
+    "--podman",
+    is_flag=True,
+    default=None,
+    envvar="LAB_PODMAN",
+    help="A registry, and ceph_runtime: podman.",
+)
 @click.option("--cephadm", is_flag=True, default=None, help="podman and cephadm, but no Ceph.")
 @click.option("--rebuild", is_flag=True, help="If the options have changed, rebuild the lab.")
 def up(lab: Lab, count: int | None, rebuild: bool, **asked: str | int | None) -> None:  # noqa: FBT001

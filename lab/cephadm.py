@@ -2,7 +2,7 @@
 
 import json
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import cached_property
@@ -73,8 +73,8 @@ class Cephadm:
     def pull(self) -> None:
         self.everywhere(f"podman pull --quiet {self.image}")
 
-    def build(self, disks: Sequence[Spec] = (), *, mons: int = 3) -> None:
-        """Make mons, mgrs, and on each host an OSD for each spec. The hosts must have the image."""
+    def build(self, *, mons: int = 3) -> None:
+        """Make mons, mgrs, and an OSD on each host. The hosts must have the image."""
         # A host forgets other keys than the lab's at each boot.
         key = keys.private_key(self.lab).read_text()
         self.ssh(FIRST, "umask 077; cat > key; ssh-keygen -yf key > key.pub", key)
@@ -86,8 +86,7 @@ class Cephadm:
             f"--orphan-initial-daemons {'--single-host-defaults' * (len(self.addresses) == 1)}",
             _CONF,
         )
-        disks = disks or (osds("a", method="raw"),)
-        mgrs, up = min(2, len(self.addresses)), len(disks) * len(self.addresses)
+        mgrs, up = min(2, len(self.addresses)), len(self.addresses)
         self.apply(
             *(
                 {"service_type": "host", "hostname": host, "addr": address}
@@ -95,9 +94,9 @@ class Cephadm:
                 if host != FIRST
             ),
             service("mon", {"hosts": self.lab.hosts()[:mons]}),
-            service("mgr", {"count": mgrs}),
+            service("mgr", {"hosts": sorted({FIRST, self.lab.hosts()[-1]})}),
             service("crash", {"host_pattern": "*"}),
-            *disks,
+            osds("a", method="raw"),
         )
         self.wait(
             lambda status: (
@@ -112,7 +111,7 @@ class Cephadm:
         hosts = self.lab.hosts()[-2:]
         for host in hosts:
             self.client(f"ceph orch host label add {host} s3")
-        self.client(f"ceph fs volume create files --placement={len(hosts)}")
+        self.client("ceph fs volume create files --placement=label:s3")
         self.apply(service("rgw.objects", {"label": "s3"}, rgw_frontend_port=8080))
         self.wait(lambda status: status["fsmap"].get("up") == 1)
         for host in hosts:

@@ -8,7 +8,7 @@ from functools import partial
 from ipaddress import IPv4Network
 from pathlib import Path
 
-from lab import cgroups, disks, guests, keys, machine, network, podman, settings
+from lab import cgroups, disks, guests, images, keys, machine, network, podman, settings
 from lab.proc import LabError
 from lab.settings import LABEL, Lab
 
@@ -46,12 +46,12 @@ def boot(lab: Lab, wanted: Iterable[str], image: str, net: IPv4Network) -> list[
 
 def _disks(lab: Lab, host: str) -> dict[str, str]:
     """Return the kernel's name of each of the host's disks, by letter."""
-    return guests.disk_names(lab, host) if _is_guest(lab) else disks.attach(lab, host)
+    return guests.disk_names(lab, host) if _is_guest(lab, host) else disks.attach(lab, host)
 
 
-def _is_guest(lab: Lab) -> bool:
+def _is_guest(lab: Lab, host: str) -> bool:
     options = lab.options()
-    return options is not None and options.own_kernel
+    return options is not None and options.is_guest(host)
 
 
 def _has_cluster_network(lab: Lab) -> bool:
@@ -108,7 +108,7 @@ def create_command(lab: Lab, host: str, image: str, address: str) -> list[str]:
         *("--mac-address", settings.mac_address(lab.id, host)),
         *("--no-hosts", "--volume", f"{lab.dir}/hosts.txt:/etc/hosts:ro"),
         *("--volume", f"{folder}:/lab:ro", "--volume", f"{FILES}:{INSIDE}:ro"),
-        *(guests.words(lab, host, image) if _is_guest(lab) else container),
+        *(guests.words(lab, host, image) if _is_guest(lab, host) else container),
     ]
 
 
@@ -121,7 +121,10 @@ def _address6(lab: Lab, host: str) -> tuple[str, ...]:
 def _boot(lab: Lab, host: str, image: str, net: IPv4Network, *, exists: bool) -> None:
     """Start the host's container. If that fails, create a new container with the same disks."""
     address, name = network.address(net, host), lab.container(host)
-    ask = partial(guests.ready, lab) if _is_guest(lab) else _ready
+    options = lab.options()
+    if options and host == options.guest:
+        image = guests.ensure(images.host_recipe(options))
+    ask = partial(guests.ready, lab) if _is_guest(lab, host) else _ready
     if exists and podman.attempt("start", name).returncode == 0:
         trouble = _trouble(name, address, ask)
         if not trouble or states(lab).get(host) == "running":

@@ -80,7 +80,7 @@ def add_disk(lab: Lab, host: str, size: str | None) -> str:
     """Add a disk to a host, and return its path there."""
     options = lab.options() or Options()
     known(lab, host)
-    if options.own_kernel:
+    if options.is_guest(host):
         raise LabError("hosts with --own-kernel can get no more disks")
     letter = disks.add(lab, host, size or options.disk_size)
     hosts.rescan_disks(lab, host)

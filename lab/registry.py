@@ -7,6 +7,9 @@ import hashlib
 import shutil
 import socket
 import time
+from contextlib import closing
+from http import HTTPStatus
+from http.client import HTTPConnection
 from ipaddress import IPv4Network
 from pathlib import Path
 
@@ -60,7 +63,22 @@ def offer(net: IPv4Network, major: int) -> str:
         if not note.exists():
             print(f"building the image of Ceph {major} (about a minute, once)", flush=True)
             note.write_text(_build_and_push(net, base))
+    tag(net, note.read_text(), f"v{major}")
     return note.read_text()
+
+
+def tag(net: IPv4Network, image: str, new: str) -> str:
+    """Give an image of the registry another tag, and return that name."""
+    repository, _, old = image.removeprefix("quay.io/").partition(":")
+    kind, path = "application/vnd.oci.image.manifest.v1+json", f"/v2/{repository}/manifests"
+    with closing(HTTPConnection(address(net), PORT, timeout=_START_SECONDS)) as connection:
+        connection.request("GET", f"{path}/{old}", headers={"Accept": kind})
+        connection.request(
+            "PUT", f"{path}/{new}", connection.getresponse().read(), {"Content-Type": kind}
+        )
+        if (answer := connection.getresponse()).status != HTTPStatus.CREATED:
+            raise LabError(f"the registry has not tagged {image}: {answer.read()!r}")
+    return f"quay.io/{repository}:{new}"
 
 
 def _build_and_push(net: IPv4Network, base: str) -> str:

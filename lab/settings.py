@@ -28,6 +28,10 @@ class Options:
     empty: bool = False
     podman: bool = False
     cephadm: bool = False
+    guest: str = ""
+
+    def is_guest(self, host: str) -> bool:
+        return self.own_kernel or host == self.guest
 
     @property
     def has_containers(self) -> bool:

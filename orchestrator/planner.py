@@ -62,7 +62,7 @@ class Memory:
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages and images first, then the cluster, then its resources."""
-    objects = addons.with_options(objects, facts)
+    objects = images.with_default_image(addons.with_options(objects, facts), facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
     if cluster.deleting and facts.identity is None:

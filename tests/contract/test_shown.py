@@ -37,6 +37,7 @@ def test_blocks_for_the_lab_are_on_the_page_that_the_lab_test_runs() -> None:
         "first-cluster.md",
         "first-object.md",
         "from-ceph-ansible.md",
+        "from-cephadm.md",
     }
     nodes = {block.page for block in BLOCKS if block.run == "nodes"}
     assert nodes == {"first-cluster-kubernetes.md", "from-rook.md", "kubernetes.md"}

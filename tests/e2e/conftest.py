@@ -5,9 +5,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.e2e import runtime
 from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
 
-RELEASES = ("20", "16")
+RELEASES = ("20",) if runtime.PODMAN else ("20", "16")
 LONG_ON_16 = (
     "test_pool_safety.py",
     "test_applications.py",

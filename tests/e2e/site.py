@@ -15,6 +15,7 @@ import yaml
 
 from lab.keys import known_hosts, ssh_command
 from lab.settings import Lab
+from tests.e2e import runtime
 from tests.waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -65,7 +66,12 @@ class Site:
         """Run a command on a host. This is like `python -m lab ssh`, but faster."""
         lab = Lab.at(self.folder)
         names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
-        return checked(call([*ssh_command(lab, dict(names)[host]), *words]))
+        login = ssh_command(lab, dict(names)[host])
+        if runtime.PODMAN:
+            return runtime.in_packages_terms(
+                lambda text: checked(call([*login, text])), " ".join(words)
+            )
+        return checked(call([*login, *words]))
 
     def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]
@@ -142,6 +148,11 @@ def thrown_away(name: str, *up: str, ceph: str = "20") -> Iterator[Site]:
     An old lab with the same name is removed first.
     """
     site = lab_of(name, ceph=ceph)
+    if os.environ.get("LAB_KEEP"):
+        if not site.inventory.exists():
+            site.lab("up", "--ceph", ceph, *up)
+        yield site
+        return
     remove(site)
     try:
         site.lab("up", "--ceph", ceph, *up)

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.containers import Image, Runtime
-from orchestrator.model.facts import Facts, Host
+from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
@@ -20,11 +20,11 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.packages import demands, needs
-from orchestrator.planning.upgrades import host_target, releases, upgrade_refusals
+from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
 
 _FULL_NAME = re.compile(r"(?:localhost|[\w-]{1,63}[.:][\w.:-]{1,200})/[a-z0-9][\w./:@-]{0,400}")
 _LONG_DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")
-_EXAMPLE = "such as quay.io/ceph/ceph:v20.2.4"
+_UPSTREAM = "quay.io/ceph/ceph"
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +91,22 @@ def _usable(facts: Facts) -> list[Host]:
     return [host for host in facts.hosts.values() if host.reachable and host.name not in resting]
 
 
+def with_default_image(wanted: Objects, facts: Facts) -> Objects:
+    """Without an image in the manifest, hosts keep theirs, or get Ceph's of the mons' version."""
+    spec, hosts = wanted.cluster.spec, podman_hosts(facts)
+    if spec.ceph_version.image or not hosts:
+        return wanted
+    mons = facts.daemons(DaemonType.MON)
+    running = host_target.versions(mon.version or host.ceph_version for host, mon in mons)
+    usual = (
+        f"{_UPSTREAM}:v{releases.format_version(min(running, default=(known_versions.NEWEST,)))}"
+    )
+    present = filter(None, map(_name, (*(host for host, _ in mons), *hosts)))
+    version = spec.ceph_version.model_copy(update={"image": next(present, usual)})
+    spec = spec.model_copy(update={"ceph_version": version})
+    return replace(wanted, cluster=replace(wanted.cluster, spec=spec))
+
+
 def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Say what is wrong in the input. Nothing at all is done then."""
     hosts, image = facts.hosts.values(), spec.ceph_version.image
@@ -107,7 +123,10 @@ def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         yield Reason(code="CephadmIsOn", message=text)
     if podman_hosts(facts) and not _FULL_NAME.fullmatch(image):
         text = f"is {image!r}, and ceph_runtime: podman needs an image with its registry"
-        yield Reason(code="ImageNeeded", message=f"spec.cephVersion.image {text}, {_EXAMPLE}")
+        yield Reason(
+            code="ImageNeeded",
+            message=f"spec.cephVersion.image {text}, such as {_UPSTREAM}:v20.2.4",
+        )
 
 
 def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:

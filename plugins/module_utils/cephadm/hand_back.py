@@ -5,12 +5,14 @@ from __future__ import annotations
 import errno
 import json
 import time
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
 from ..ceph.ceph_client import CephError
 from ..cluster import intents
 from ..common import host_image
+from ..daemon import readiness
 from . import state, take_over
 from .take_over import orch
 
@@ -122,9 +124,29 @@ def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
         orch(client, "rm", service_name=name)
     if not found and not state.document(keys, "client_keyrings"):
         orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
+    _clear_strays(client)
     if not found.get("paused"):
         orch(client, "resume")
     return [*actions, *["ceph orch resume"] * (not found.get("paused"))]
+
+
+def _clear_strays(client: CephClient) -> None:
+    """Cephadm has warned of the hosts that it lacked, and would look again only in half an hour."""
+
+    def look() -> readiness.Look:
+        codes = [
+            one for one in client.command("health")["checks"] if one.startswith("CEPHADM_STRAY")
+        ]
+        orch(client, "ps", refresh=bool(codes))
+        time.sleep(_REFRESH_SECONDS * bool(codes))
+        return readiness.Look(codes, {})
+
+    name = f"{state.PREFIX}stray_daemon_check_interval"
+    if look().missing and all(one["name"] != name for one in client.command("config dump")):
+        with suppress(CephError):  # older releases lack the option, and look at each turn
+            client.command("config set", who="mgr", name=name, value="1")
+            readiness.wait_until_ready(look, 60)
+        client.command("config rm", who="mgr", name=name)
 
 
 def _add_host(

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from ..cluster import cluster
 from ..common import as_found, daemon_types, layout, managed_file, records
+from ..common.host_image import CRASH_KEYRING
 from ..conf import ceph_conf, conf_record, conf_restore
 from ..host import file_paths
 from ..systemd import systemctl, unit_states
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
 
     Sections = Mapping[str, Mapping[str, str]]
 
-CRASH_KEYRING = "/etc/ceph/ceph.client.crash.keyring"
+_LASTING_FOLDERS = ("/etc/ceph", "/usr/local/bin")
 
 
 @dataclass(frozen=True)
@@ -86,7 +87,7 @@ def apply(found: Changes) -> None:
         managed_file.write(file)
     systemctl.run("disable", found.stop, "--now")
     for path in found.remove:
-        path.unlink() if path.is_relative_to("/usr/local/bin") else managed_file.remove(path)
+        path.unlink() if str(path.parent) in _LASTING_FOLDERS else managed_file.remove(path)
     if found.actions():
         systemctl.run("daemon-reload")
     for path in found.forget:

@@ -1,27 +1,26 @@
 """With LAB_KEEP=1, the lab stays for the next run."""
 
-import os
-from contextlib import nullcontext
-
 import pytest
 
 from tests import pem
+from tests.e2e import runtime
 from tests.e2e.production.admin import CORE, DEMO, EDGE, Admin
-from tests.e2e.site import checked, lab_of, thrown_away
+from tests.e2e.site import checked, thrown_away
 
 SHAPE = ("--hosts", "5", "--disks", "1")
 
 
 @pytest.fixture(scope="package")
 def admin():
-    kept = nullcontext(lab_of("production", ceph="20"))
-    with kept if os.environ.get("LAB_KEEP") else thrown_away("production", *SHAPE) as site:
+    with thrown_away("production", *SHAPE) as site:
         site.lab("up", *SHAPE)
         admin = Admin(site)
         if not admin.folder.exists():
             *hosts, last = map(admin.address, CORE)
             said = checked(admin.init(*hosts, f"{last}:22", f"--output={admin.folder}"))
             (admin.folder / "init.log").write_text(said)
+            if runtime.PODMAN:
+                admin.edit("inventory.yml", {"all": {"vars": {"ceph_runtime": "podman"}}})
             for_labs = DEMO["CephCluster"]["spec"]
             admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
             admin("run")

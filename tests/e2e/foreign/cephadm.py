@@ -1,0 +1,75 @@
+"""A cluster of the real cephadm, and the steps of docs/from-cephadm.md."""
+
+import shlex
+from contextlib import contextmanager
+
+import yaml
+
+from handbook.shown import blocks
+from lab.cephadm import FIRST, Cephadm
+from lab.settings import Lab
+from tests import shown
+from tests.e2e.site import ROOT
+from tests.waiting import eventually
+
+LOOK, TAKE_OVER, GO_BACK = blocks(ROOT / "docs" / "from-cephadm.md")
+
+
+class Cluster:
+    def __init__(self, site):
+        self.site, self.cephadm = site, Cephadm(Lab.at(site.folder))
+        self.manifest = site.folder / "adopted/cluster.yaml"
+        whole = yaml.safe_load(site.inventory.read_text())["all"]
+        one = {"vars": whole["vars"], "hosts": {FIRST: whole["hosts"][FIRST]}}
+        (site.folder / "hosts.yml").write_text(yaml.safe_dump({"all": one}))
+
+    def follow(self, block):
+        shown.run([block], self.site.folder, XDG_STATE_HOME=str(self.site.state))
+
+    def __call__(self, *words):
+        files = ("-f", str(self.manifest), "-i", str(self.manifest.with_name("inventory.yml")))
+        return self.site.cli(*words, *files)
+
+    def processes(self):
+        """Return the id of each daemon's container. Any restart changes it."""
+        said = self.cephadm.everywhere(
+            "podman ps --filter name=^ceph- --format '{{.Names}} {{.ID}}'"
+        )
+        return dict(line[42:].split() for line in "".join(said).splitlines())
+
+    @contextmanager
+    def client(self):
+        options = "--detach --replace --name client --net=host --volume /etc/ceph:/etc/ceph"
+        self.site.ssh(FIRST, f"podman run {options} {self.cephadm.image} sleep infinity")
+        yield lambda script: self.site.ssh(
+            FIRST, f"podman exec client bash -c {shlex.quote(script)}"
+        )
+        self.site.ssh(FIRST, "podman rm --force --time 0 client")
+
+    @contextmanager
+    def edited(self):
+        documents = list(yaml.safe_load_all(self.manifest.read_text()))
+        yield documents
+        self.manifest.write_text(yaml.safe_dump_all(documents))
+
+    def check_cephadm_has_it(self, before):
+        """After two more looks at the hosts, cephadm has had a whole turn to act."""
+        assert not self.cephadm.ask("orch status")["paused"]
+        for _ in range(2):
+            last = max(one["last_refresh"] for one in self.cephadm.ask("orch ps --refresh"))
+            eventually(
+                lambda last=last: (
+                    min(one["last_refresh"] for one in self.cephadm.ask("orch ps --refresh")) > last
+                ),
+                600,
+                pause=5,
+            )
+        known = {one["daemon_name"].replace(".", "-") for one in self.cephadm.ask("orch ps")}
+        assert known == before.keys()
+        # cephadm restarts its monitoring when a mgr has changed.
+        assert {
+            name
+            for name, _ in self.processes().items() ^ before.items()
+            if "prometheus" not in name
+        } == set()
+        assert not [code for code in self.cephadm.ask("health")["checks"] if "CEPHADM" in code]

@@ -1,0 +1,180 @@
+"""Clusters of the real cephadm are taken over, changed, and given back."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from lab import cephadm
+from tests.applications import witness
+from tests.e2e.foreign.cephadm import GO_BACK, LOOK, TAKE_OVER, Cluster
+from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.waiting import eventually
+
+GUEST = "ceph-2"
+FILES = (
+    "find /etc/systemd/system /etc/ceph /usr/local /var/lib/ceph-* /var/lib/ceph/*/*/unit.* "
+    "-type f "
+    "2>/dev/null | sort | xargs md5sum"
+)
+PROMETHEUS = """FROM {image}
+RUN apt-get update && SYSTEMD_OFFLINE=1 apt-get install --yes prometheus
+LABEL ceph=False
+ENTRYPOINT ["/usr/bin/prometheus"]
+"""
+
+
+def test_a_small_cluster_is_taken_over_gets_a_disk_and_goes_back():
+    with thrown_away("cephadm-small", "--cephadm", "--hosts", "1") as site:
+        cluster = Cluster(site)
+        cluster.cephadm.pull()
+        cluster.cephadm.build()
+        before = cluster.processes()
+        cluster.follow(LOOK)
+        with cluster.edited() as (main, *_):
+            main["spec"]["storage"]["nodes"][0]["devices"].append(
+                {"name": "/dev/disk/by-id/lab-disk-b"}
+            )
+        cluster.follow(TAKE_OVER)
+        assert site.ceph("osd", "stat")["num_up_osds"] == 2
+        assert before.items() < (ours := cluster.processes()).items()
+        cluster.follow(GO_BACK)
+        cluster.check_cephadm_has_it(ours)
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with thrown_away(
+        "cephadm", "--cephadm", "--hosts", "4", "--disks", "3", "--guest", GUEST
+    ) as site:
+        found = Cluster(replace(site, longest_command=1800))
+        if not site.ssh("ceph-1", "podman ps --quiet"):
+            build(found.cephadm)
+        yield found
+
+
+def build(builder):
+    builder.pull()
+    builder.build()
+    builder.apply(cephadm.osds("b", GUEST, encrypted=True))
+    limits = "--ulimit nofile=16384:16384 --ulimit nproc=16384:16384"
+    recipe = PROMETHEUS.format(image=builder.image)
+    builder.ssh(
+        "ceph-1", f"podman build --network host {limits} --tag localhost/prometheus -", recipe
+    )
+    builder.client(
+        "ceph config set mgr mgr/cephadm/container_image_prometheus localhost/prometheus"
+    )
+    builder.wait(lambda status: status["osdmap"]["num_up_osds"] == 5)
+    builder.add_applications()
+    builder.apply(cephadm.service("prometheus", {"hosts": ["ceph-1"]}))
+    eventually(lambda: scraped_osds(builder) == 5, 900, pause=5)
+
+
+def scraped_osds(builder):
+    query = "query=count(ceph_osd_up and time() - timestamp(ceph_osd_up) < 15)"
+    said = builder.ssh(
+        "ceph-1", f"curl -sf localhost:9095/api/v1/query --data-urlencode '{query}' || true"
+    )
+    return sum(int(one["value"][1]) for one in json.loads(said)["data"]["result"]) if said else 0
+
+
+def promises(cluster):
+    """Return what no take-over may change."""
+    ask = cluster.cephadm.ask
+    return {
+        "mons": ask("mon dump")["mons"],
+        "users": [one for one in ask("auth ls")["auth_dump"] if one["entity"] != "client.crash"],
+        "crush": ask("osd crush dump"),
+        "options": [one for one in ask("config dump") if one["value"] != "cephadm"],
+        "modules": set(ask("mgr module ls")["enabled_modules"]) - {"cephadm"},
+    }
+
+
+@pytest.mark.long
+def test_it_is_refused_while_cephadm_removes_an_osd(cluster):
+    cluster.cephadm.client("sh -c 'ceph orch pause; ceph orch osd rm 0'")
+    done = cluster.site.cli(
+        "adopt", "-i", str(cluster.site.inventory), "-o", str(cluster.manifest.parent)
+    )
+    cluster.cephadm.client("sh -c 'ceph orch osd rm stop 0; ceph orch resume'")
+    assert done.code == BLOCKED
+    assert "osd.0 is being removed" in done.err
+
+
+@pytest.mark.long
+def test_adopt_only_reads(cluster):
+    before = cluster.cephadm.everywhere(FILES)
+    cluster.follow(LOOK)
+    assert cluster.cephadm.everywhere(FILES) == before
+    assert "prometheus: keeps running" in cluster.manifest.with_name("NOTES.md").read_text()
+    for word in ("encryptedDevice", "CephFilesystem", "CephObjectStore", "key: s3"):
+        assert word in cluster.manifest.read_text()
+
+
+@pytest.mark.long
+def test_the_take_over_changes_nothing_that_runs(cluster):
+    with cluster.client() as shell:
+        witness.create_pool(shell)
+        with witness.writing(shell):
+            before = cluster.processes(), promises(cluster)
+            cluster.follow(TAKE_OVER)
+            assert (cluster.processes(), promises(cluster)) == before
+    assert "ServicesNotManaged: prometheus" in checked(cluster("plan"))
+
+
+@pytest.mark.long
+def test_it_gets_a_disk_a_moved_mon_and_a_pool(cluster):
+    with cluster.edited() as documents:
+        spec = documents[0]["spec"]
+        disk = {"name": "/dev/disk/by-id/lab-disk-c", "config": {"encryptedDevice": "true"}}
+        spec["storage"]["nodes"][1]["devices"][2:] = [disk]
+        spec["placement"]["mon"] = json.loads(
+            json.dumps(spec["placement"]["mon"]).replace(GUEST, "ceph-4")
+        )
+        name = {"name": "added", "namespace": "rook-ceph"}
+        pool = {
+            **documents[0],
+            "kind": "CephBlockPool",
+            "metadata": name,
+            "spec": {"replicated": {"size": 3}},
+        }
+        documents += [pool] * (pool not in documents)
+    with cluster.client() as shell, witness.writing(shell):
+        checked(cluster("run"))
+        shell("rbd create --size 4M added/image")
+    assert cluster.site.ceph("osd", "stat")["num_up_osds"] == 6
+    hosts = {mon["hostname"] for mon in cluster.site.ceph("mon", "metadata")}
+    assert hosts == {"ceph-1", "ceph-3", "ceph-4"}
+
+
+@pytest.mark.long
+def test_all_comes_back_after_a_power_cut(cluster):
+    before, names = promises(cluster), cluster.processes().keys()
+    epoch = cluster.site.ceph("osd", "stat")["epoch"]
+    for host in cluster.cephadm.addresses:
+        cluster.site.lab("kill", host)
+    cluster.site.lab("up")
+    eventually(
+        lambda: all(osd["up_from"] > epoch for osd in cluster.site.ceph("osd", "dump")["osds"]),
+        900,
+        pause=5,
+    )
+    cluster.cephadm.wait_for_gateway("ceph-4")
+    eventually(
+        lambda: cluster("plan"), 300, good=lambda done: done.code == 0, tell=lambda done: done.text
+    )
+    assert (promises(cluster), cluster.processes().keys()) == (before, names)
+    eventually(lambda: scraped_osds(cluster.cephadm) == 6, 180, pause=5)
+
+
+@pytest.mark.long
+def test_cephadm_gets_it_back(cluster):
+    before = cluster.processes()
+    with cluster.client() as shell, witness.writing(shell):
+        cluster.follow(GO_BACK)
+        cluster.check_cephadm_has_it(before)
+    shielded = {
+        one["service_name"] for one in cluster.cephadm.ask("orch ls") if one.get("unmanaged")
+    }
+    assert shielded == {"mon", "osd.a", "osd.b", "osd.orchestrator"}

@@ -1,0 +1,156 @@
+"""One cluster in containers is upgraded, moves to packages and back, and goes to cephadm."""
+
+import json
+import subprocess
+from dataclasses import replace
+from functools import partial
+
+import pytest
+import yaml
+
+from lab import labs, registry
+from lab.settings import Lab
+from tests.applications import witness
+from tests.e2e.foreign.cephadm import Cluster
+from tests.e2e.site import BIN, BLOCKED, ROOT, checked, thrown_away
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+OTHER_PROCESSOR = (
+    "tar -cf /tmp/empty.tar -T /dev/null; podman import --arch s390x /tmp/empty.tar other; "
+    "podman push --tls-verify=false other registry.lab:5000/other/ceph:v20; podman rmi other"
+)
+
+
+@pytest.fixture(scope="module")
+def site():
+    with thrown_away("runtimes", "--podman", "--disks", "1") as lab:
+        yield replace(lab, manifest=lab.folder / "cluster.yaml", longest_command=1800)
+
+
+def use(site, image):
+    main, *others = yaml.safe_load_all((ROOT / "examples/demo.yaml").read_text())
+    main["spec"]["cephVersion"] = {"image": image}
+    main["spec"]["cephConfig"]["global"]["osd_pool_default_pg_autoscale_mode"] = "off"
+    main["spec"]["cephConfig"]["global"]["osd_pool_default_pg_num"] = "4"
+    site.manifest.write_text(yaml.safe_dump_all([main, *others]))
+
+
+def say(site, **variables):
+    whole = yaml.safe_load(site.inventory.read_text())
+    given = {**whole["all"]["vars"], **variables}
+    whole["all"]["vars"] = {name: value for name, value in given.items() if value is not None}
+    site.inventory.write_text(yaml.safe_dump(whole))
+
+
+def image(site, major):
+    return site.lab("image", major).split()[-1]
+
+
+def private_image(site):
+    return image(site, "20").replace("quay.io", f"{registry.NAME}:{registry.PORT_WITH_PASSWORD}")
+
+
+def writing(site):
+    return witness.writing(partial(site.ssh, "ceph-1"))
+
+
+def on_all(site, script):
+    return {line for said in Cluster(site).cephadm.everywhere(script) for line in said.splitlines()}
+
+
+def test_the_image_decides_the_release(site):
+    use(site, image(site, "18"))
+    checked(site.orchestrator("run"))
+    assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["18"]
+    witness.create_pool(partial(site.ssh, "ceph-1"))
+    assert "ceph version 18" in checked(site.orchestrator("logs", "osd.0", "--tail=-1"))
+
+
+def test_a_bad_image_is_named_and_stops_nothing(site):
+    site.ssh("ceph-1", OTHER_PROCESSOR)
+    mislabelled = registry.tag(labs.subnet(Lab.at(site.folder)), image(site, "18"), "v20.2.3")
+    before = Cluster(site).processes()
+    for name, words in (
+        ("ceph/ceph:v20", "needs an image with its registry"),
+        ("quay.io/ceph/cehp:v20", "cannot be pulled"),
+        (mislabelled, "not 20.2.3"),
+        ("quay.io/other/ceph:v20", "is for s390x processors"),
+        (private_image(site), "ceph_secrets.registry"),
+    ):
+        use(site, name)
+        done = site.orchestrator("run")
+        assert done.code != 0
+        assert words in done.text
+    assert Cluster(site).processes() == before
+
+
+def test_an_upgrade_by_image_loses_no_write_and_leaves_one_image(site):
+    use(site, private_image(site))
+    say(site, ceph_secrets={"registry": {"username": registry.USER, "password": registry.PASSWORD}})
+    with writing(site):
+        said = checked(site.orchestrator("run"))
+    assert [version.split()[2][:2] for version in site.ceph("versions")["overall"]] == ["20"]
+    (used,) = on_all(site, "podman ps --format '{{.Image}}'")
+    assert "@sha256:" in used
+    assert len(on_all(site, "podman images --quiet")) == 1
+    kept = b"".join(path.read_bytes() for path in site.state.rglob("*") if path.is_file())
+    assert registry.PASSWORD not in said + str(kept) + site.ssh(
+        "ceph-1", "journalctl _COMM=python3"
+    )
+
+
+def test_a_forgotten_variable_moves_nothing(site):
+    say(site, ceph_runtime=None)
+    done = site.orchestrator("run")
+    assert done.code == BLOCKED
+    assert "RuntimeUnset" in done.text
+
+
+def test_daemons_move_to_packages(site):
+    say(site, ceph_runtime="packages")
+    assert "it restarts from the packages" in site.orchestrator("plan").out
+    with writing(site):
+        checked(site.orchestrator("run"))
+    assert not on_all(site, "podman ps --quiet; podman images --quiet")
+    assert (
+        len(on_all(site, "systemctl list-units --state=running --plain --no-legend 'ceph-*@*'"))
+        == 11
+    )
+
+
+def test_the_way_into_containers_stops_halfway_and_goes_on(site):
+    say(site, ceph_runtime="podman")
+    command = [BIN / "orchestrator", "run", "-f", site.manifest, "-i", site.inventory]
+    with writing(site):
+        with subprocess.Popen(command, env=site.environment()) as run:
+            eventually(
+                lambda: on_all(site, "ls -d /var/lib/ceph/*/osd.* || true") or run.poll(),
+                900,
+                pause=2,
+            )
+            run.kill()
+        assert len(Cluster(site).processes()) < 11
+        checked(site.orchestrator("run"))
+    assert len(Cluster(site).processes()) == 14
+    assert not on_all(
+        site, "systemctl list-units --state=running --no-legend 'ceph-???@*' 'ceph-crash*'"
+    )
+
+
+def test_cephadms_commands_know_the_daemons(site):
+    site.ssh("ceph-1", "apt-get update; apt-get install --yes cephadm")
+    listed = {one["name"]: one["state"] for one in json.loads(site.ssh("ceph-1", "cephadm ls"))}
+    assert set(listed.values()) == {"running"}
+    assert "mon.a" in listed
+    assert "HEALTH_" in site.ssh("ceph-1", "cephadm shell -- ceph health")
+    assert "ceph version" in site.ssh("ceph-1", "cephadm logs --name mon.a")
+
+
+def test_cephadm_gets_a_cluster_that_was_made_here(site):
+    cluster = Cluster(site)
+    vars(cluster.cephadm)["image"] = private_image(site)
+    before = cluster.processes()
+    checked(site.orchestrator("release"))
+    cluster.check_cephadm_has_it(before)
+    assert site.ceph("config", "get", "client.rgw.objects.a")["rgw_zone"]["value"] == "objects"
