@@ -24,8 +24,8 @@ printf '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n[Inst
   > /etc/systemd/system/ntpd.service
 ln -sf ../ntpd.service /etc/systemd/system/multi-user.target.wants/ntpd.service
 
-# The rest is for hosts that share the machine's kernel.
-[ -n "${LAB_CGROUP:-}" ] || exit 0
+# In a guest, systemd runs already. The rest is for hosts that share the machine's kernel.
+[ -n "${LAB_CGROUP:-}" ] || exec systemctl start --no-block ntpd.service
 cat > /usr/local/sbin/sysctl <<'SCRIPT'
 #!/bin/sh
 case $1 in

@@ -37,7 +37,8 @@ def test_a_small_cluster_is_taken_over_gets_a_disk_and_goes_back():
             )
         cluster.follow(TAKE_OVER)
         assert site.ceph("osd", "stat")["num_up_osds"] == 2
-        assert before.items() < (ours := cluster.processes()).items()
+        ours = cluster.processes()
+        assert before.items() < ours.items()
         cluster.follow(GO_BACK)
         cluster.check_cephadm_has_it(ours)
 
@@ -139,7 +140,7 @@ def test_it_gets_a_disk_a_moved_mon_and_a_pool(cluster):
             "metadata": name,
             "spec": {"replicated": {"size": 3}},
         }
-        documents += [pool] * (pool not in documents)
+        documents.extend([pool] * (pool not in documents))
     with cluster.client() as shell, witness.writing(shell):
         checked(cluster("run"))
         shell("rbd create --size 4M added/image")

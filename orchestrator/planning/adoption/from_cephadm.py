@@ -69,12 +69,12 @@ def refusals(facts: Facts) -> Iterator[Reason]:
 
 
 def _refusal(text: str, host: Host | None = None) -> Reason:
-    return Reason(code="AdoptionRefused", host=host and host.name, message=text)
+    return Reason(code="AdoptionRefused", host=host.name if host else None, message=text)
 
 
 def prepend_to(plan: Plan, facts: Facts) -> Plan:
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
-    if not hosts or facts.cluster is None or plan.admin_host is None:
+    if not hosts or facts.cluster is None:
         return plan
     mgrs = _mgr_targets(facts, facts.cluster)
     changes = [
@@ -82,7 +82,7 @@ def prepend_to(plan: Plan, facts: Facts) -> Plan:
         *(one for host in hosts for one in _changes(host, mgrs)),
     ]
     plan = replace(plan, notices=(*plan.notices, *_unmanaged(hosts)))
-    if not changes:
+    if not changes or plan.admin_host is None:
         return plan
     variables = {
         "cephadm_daemons": {host.hostname: dict(host.containers.services) for host in hosts},
