@@ -56,6 +56,7 @@ nav:
       - Files and folders: files.md
       - Connecting to hosts: connecting.md
       - Packages: packages.md
+      - Containers: containers.md
       - Disks: storage.md
       - Placement: placement.md
       - Networks: networks.md
