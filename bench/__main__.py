@@ -12,6 +12,7 @@ from pathlib import Path
 import click
 
 from bench import (
+    containers,
     discovery,
     fleet,
     floor,
@@ -67,6 +68,9 @@ class Bench:
         folder = f"{self.folder}-upgrade"
         yield pairs.medians([upgrades.measure(folder) for _ in range(self.rounds)])
 
+    def podman(self) -> Numbers:
+        yield pairs.medians([containers.measure(self.folder) for _ in range(self.rounds)])
+
     def operator(self) -> Numbers:
         yield operators.measure()
         with nodes.ready_cluster() as kubeconfig:
@@ -86,7 +90,17 @@ class Bench:
             yield objects.measure(hosts)
 
 
-PARTS = ("users", "failover", "recovery", "fleet", "upgrade", "operator", "planning", "cluster")
+PARTS = (
+    "users",
+    "failover",
+    "recovery",
+    "fleet",
+    "upgrade",
+    "podman",
+    "operator",
+    "planning",
+    "cluster",
+)
 
 
 # With plain commands, the mons need either one or three elections, by chance. The difference is ten

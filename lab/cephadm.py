@@ -14,16 +14,22 @@ from lab.settings import Lab, Options
 
 FIRST = "ceph-1"
 _SECONDS = 1800
-_CONF = """\
-[global]
-mon_data_avail_warn = 1
-osd_pool_default_pg_autoscale_mode = off
-osd_pool_default_pg_num = 4
-[osd]
-osd_memory_target = 939524096
-osd_memory_target_autotune = false
-osd_mclock_skip_benchmark = true
-"""
+OPTIONS = {
+    "global": {
+        "mon_data_avail_warn": "1",
+        "osd_pool_default_pg_autoscale_mode": "off",
+        "osd_pool_default_pg_num": "4",
+    },
+    "osd": {
+        "osd_memory_target": "939524096",
+        "osd_memory_target_autotune": "false",
+        "osd_mclock_skip_benchmark": "true",
+    },
+}
+_CONF = "".join(
+    f"[{section}]\n" + "".join(f"{name} = {value}\n" for name, value in own.items())
+    for section, own in OPTIONS.items()
+)
 Spec = Mapping[str, Any]
 
 
