@@ -99,7 +99,7 @@ def _take(module: AnsibleModule) -> list[str]:
     digest = given["digest"] or known.get(name, "")
     image = images.pull(name, digest, given if given["username"] else {}, given["timeout"])
     if uses:
-        for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph/osd"):
+        for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph"):
             managed_file.make_folder(folder, "root", 0o755)
         container_setup.install_commands()
         images.use(image)

@@ -26,7 +26,7 @@ MOUNTS = Path("/run/ceph-orchestrator-images")
 _OF_IMAGE = ("usr", "bin", "sbin", "lib", "lib64")
 _MOUNTED = ("dev", "proc", "sys", "run", "tmp", "var")
 _ETC_OF_HOST = ("ceph", "hosts", "hostname", "localtime", "machine-id", "resolv.conf")
-_OSDS = Path("/var/lib/ceph/osd")
+_DATA = Path("/var/lib/ceph")
 ENVIRONMENT = {
     "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin",
     "SYSTEMD_IGNORE_CHROOT": "1",
@@ -70,9 +70,21 @@ def enter(image: Path) -> None:
     _link_all(root, image)
     os.chroot(root)
     os.chdir(here if Path(here).is_dir() else "/")
-    if _OSDS.is_dir():  # cephadm would take the folders that ceph-volume leaves for daemons
-        _mount("tmpfs", _OSDS)
+    if _DATA.is_dir():
+        _cover_data()
     os.umask(mask)
+
+
+def _cover_data() -> None:
+    """With packages on the host, the image's user may not enter that folder.
+
+    The folders that ceph-volume makes for OSDs stay private, or cephadm would list them as daemons.
+    """
+    folders = [path for path in _DATA.iterdir() if path.is_dir() and path.name != "osd"]
+    _mount("tmpfs", _DATA)
+    (_DATA / "osd").mkdir()
+    for folder in folders:
+        _bind(f"/rootfs{folder}", folder)
 
 
 def _link_all(root: Path, image: Path) -> None:
@@ -118,7 +130,7 @@ def main(name: str, *words: str) -> None:
     enter(root_of(image))
     if folder:
         source, _colon, target = folder.partition(":")
-        if Path(target).is_relative_to(_OSDS.parent):  # so that no folder is made on the host
+        if Path(target).is_relative_to(_DATA):  # so that no folder is made on the host
             Path(target).parent.mkdir(exist_ok=True)
             _mount("tmpfs", Path(target).parent)
         _bind(source, Path(target))

@@ -89,6 +89,8 @@ def ensure(places: Sequence[Place]) -> None:
 def make_cluster_folders(fsid: str) -> None:
     for name in ("", "crash", "crash/posted", "selinux"):
         managed_file.make_folder(str(layout.DATA / fsid / name), "ceph", 0o700)
+    home = layout.DATA / fsid  # Debian's packages give it to their own user
+    os.chown(home, *managed_file.uid_and_gid("ceph", home))
     managed_file.make_folder(f"/var/log/ceph/{fsid}", "ceph", 0o770)
 
 

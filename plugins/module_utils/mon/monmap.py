@@ -156,6 +156,11 @@ def read_from_store(mon_id: str) -> MonView:
         user, group = host_image.ids(_USER, layout.of("mon", mon_id).folder)
     except KeyError as error:
         raise CephError(errno.ENOENT, f"no user {_USER} on this host") from error
+    place = layout.of("mon", mon_id)
+    if (stored := host_image.record()) and (
+        place.folder.stat().st_uid != user or (place.fsid and stored.get("packages"))
+    ):
+        return MonView()  # it is on its way into or out of a container, and its start mends that
     folder = Path(tempfile.mkdtemp(prefix="ceph-monmap-"))
     try:
         shutil.chown(folder, user, group)
