@@ -124,6 +124,8 @@ def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
     failed = any(kind is PackageStep for kind, _, _ in memory.given_up)
     if objects.cluster.deleting or memory.errand or facts.platform.has_one_image or failed:
         return PackagePlan()
+    if any(kind is ImageStep for kind, _, _ in memory.given_up):
+        return PackagePlan(stops_upgrade=True)
     return plan_packages(objects, facts)
 
 

@@ -24,8 +24,7 @@ printf '[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true\n[Inst
   > /etc/systemd/system/ntpd.service
 ln -sf ../ntpd.service /etc/systemd/system/multi-user.target.wants/ntpd.service
 
-# In a guest, systemd runs already. The rest is for hosts that share the machine's kernel.
-[ -n "${LAB_CGROUP:-}" ] || exec systemctl start --no-block ntpd.service
+# Nothing may change the machine's kernel. And cephadm gives up if it cannot read one variable.
 cat > /usr/local/sbin/sysctl <<'SCRIPT'
 #!/bin/sh
 case $1 in
@@ -34,6 +33,10 @@ case $1 in
   *) exec /usr/sbin/sysctl "$@" ;;
 esac
 SCRIPT
+chmod +x /usr/local/sbin/sysctl
+
+# In a guest, systemd runs already. The rest is for hosts that share the machine's kernel.
+[ -n "${LAB_CGROUP:-}" ] || exec systemctl start --no-block ntpd.service
 # Such a host has no cgroup controller, so crun would refuse any limit.
 cat > /usr/local/bin/lab-crun <<'SCRIPT'
 #!/bin/sh
@@ -44,5 +47,5 @@ for word; do
 done
 exec /usr/bin/crun "$@"
 SCRIPT
-chmod +x /usr/local/sbin/sysctl /usr/local/bin/lab-crun
+chmod +x /usr/local/bin/lab-crun
 printf '[engine.runtimes]\ncrun = ["/usr/local/bin/lab-crun"]\n' > /etc/containers/containers.conf.d/lab.conf
