@@ -16,7 +16,7 @@ FILES = {
     "adopted-disks": _files("e2e", "adopted_replacement adoption_volumes"),
     "applications": _files("e2e", "applications"),
     "cephadm": _files("e2e", "cephadm"),
-    "runtimes": _files("e2e", "runtimes"),
+    "runtimes": _files("e2e", "adopted_containers runtimes"),
     "cluster": _files("e2e", "cluster passwords pool_safety"),
     "settings": _files("e2e", "config osd_updates services spare_osds"),
     "collection": _files("e2e", "by_hand inventory_order molecule"),

@@ -17,10 +17,15 @@ def admin():
         admin = Admin(site)
         if not admin.folder.exists():
             *hosts, last = map(admin.address, CORE)
-            said = checked(admin.init(*hosts, f"{last}:22", f"--output={admin.folder}"))
+            said = checked(
+                admin.init(
+                    *hosts,
+                    f"{last}:22",
+                    f"--output={admin.folder}",
+                    *["--runtime=podman"] * runtime.PODMAN,
+                )
+            )
             (admin.folder / "init.log").write_text(said)
-            if runtime.PODMAN:
-                admin.edit("inventory.yml", {"all": {"vars": {"ceph_runtime": "podman"}}})
             for_labs = DEMO["CephCluster"]["spec"]
             admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
             admin("run")

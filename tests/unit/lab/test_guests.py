@@ -48,9 +48,11 @@ def test_a_new_disk_for_one_release_keeps_those_of_the_others(monkeypatch):
     monkeypatch.setattr(guests.images, "ensure", lambda suite: suite)
     monkeypatch.setattr(guests.podman, "run", lambda *_words, **_options: "")
     for suite in ("trixie", "bookworm"):
-        guests.ensure(suite)
+        guests.ensure(guests.images.recipe(suite))
 
-    assert [guests.folder(one).exists() for one in ("forky", "trixie", "bookworm")] == [True] * 3
+    assert [
+        guests.folder(guests.images.recipe(one)).exists() for one in ("forky", "trixie", "bookworm")
+    ] == [True] * 3
 
 
 def test_guests_keep_their_disks(lab, monkeypatch):

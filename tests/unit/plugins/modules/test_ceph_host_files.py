@@ -5,8 +5,10 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import cluster
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+    managed_file,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import (
     client_keyrings,
     file_paths,
@@ -49,7 +51,7 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(file_paths, "CRASHES", tmp_path / "crash")
     monkeypatch.setattr(file_paths, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "records" / "prepare")
-    monkeypatch.setattr(found_daemons, "DATA", tmp_path / "data")
+    monkeypatch.setattr(layout, "DATA", tmp_path / "data")
     monkeypatch.setattr(ceph_host_files, "_SYSTEMD", tmp_path / "systemd")
     store = mon_store.MonStore("a", "", fsid=FSID)
     monkeypatch.setattr(mon_store, "observe", lambda: [store])

@@ -5,7 +5,10 @@ from typing import Any, Self
 import pytest
 import yaml
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import ceph_client
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    child,
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import devices
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import ceph_install
@@ -49,7 +52,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, monmap
     admin.write_text(f"[client.admin]\nkey = {KEY}\n")
     monkeypatch.setattr(ceph_install, "CONF", conf)
     monkeypatch.setattr(ceph_install, "ADMIN_KEYRING", admin)
-    monkeypatch.setattr(found_daemons, "DATA", tmp_path)
+    monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(found_daemons, "collect", lambda _errors: ([MON], views))
     monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [DISK])
     return views

@@ -8,7 +8,10 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import records
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+    records,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import found_daemons
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
@@ -60,7 +63,7 @@ class Host:
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     made = Host(tmp_path)
-    monkeypatch.setattr(found_daemons, "DATA", made.data)
+    monkeypatch.setattr(layout, "DATA", made.data)
     monkeypatch.setattr(records, "FOLDER", made.records)
     monkeypatch.setattr(unit_states, "ETC", made.etc)
     monkeypatch.setattr(unit_states, "show", made.show)

@@ -1,5 +1,8 @@
 """The facts list a daemon's options that override the mons' values, but no secrets."""
 
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import running_options
 
 
@@ -17,6 +20,6 @@ def test_a_secret_is_a_digest():
 
 
 def test_a_daemon_that_does_not_answer_is_unknown(monkeypatch, tmp_path):
-    monkeypatch.setattr(running_options, "SOCKETS", tmp_path)
+    monkeypatch.setattr(layout, "RUN", tmp_path)
     (tmp_path / "ceph-osd.0.asok").touch()
     assert running_options.collect(["osd.0", "osd.1"]) == {}

@@ -6,6 +6,9 @@ from contextlib import contextmanager
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     endpoints,
     serving,
@@ -85,7 +88,7 @@ def test_host_and_planner_read_the_same_ports(text, expected):
 @pytest.fixture
 def conf(monkeypatch, tmp_path):
     """The ceph.conf of a host on which no admin socket is in the usual folder."""
-    monkeypatch.setattr(serving.running_options, "SOCKETS", tmp_path)
+    monkeypatch.setattr(layout, "RUN", tmp_path)
     monkeypatch.setattr(endpoints.cluster, "CONF", str(tmp_path / "ceph.conf"))
     return tmp_path / "ceph.conf"
 

@@ -25,7 +25,7 @@ def test_the_ceph_script_has_the_release(programs: Path) -> None:
         '#!/usr/bin/python3\nCEPH_GIT_VER = "7f79"\nCEPH_GIT_NICE_VER = "20.2.4"\n',
     )
     assert supervisor.SUPERVISOR.version([]) == "20.2.4"
-    assert ceph_install.programs() == ["ceph"]
+    assert ceph_install.programs(supervisor.Programs()) == ["ceph"]
 
 
 def test_without_it_a_daemons_program_gives_the_release(
@@ -39,7 +39,10 @@ def test_without_it_a_daemons_program_gives_the_release(
 
 
 def test_nothing_installed(programs: Path) -> None:
-    assert (supervisor.SUPERVISOR.version([]), ceph_install.programs()) == ("", [])
+    assert (supervisor.SUPERVISOR.version([]), ceph_install.programs(supervisor.Programs())) == (
+        "",
+        [],
+    )
 
 
 def test_the_conf_names_the_cluster(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

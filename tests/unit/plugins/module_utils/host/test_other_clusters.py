@@ -2,6 +2,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import other_clusters
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 
@@ -45,6 +48,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(other_clusters, "DATA", tmp_path / "ceph")
     monkeypatch.setattr(other_clusters, "ROOK", tmp_path / "rook")
     monkeypatch.setattr(other_clusters, "CONF", tmp_path / "etc/ceph.conf")
+    monkeypatch.setattr(layout, "UNITS", tmp_path / "units")
     monkeypatch.setattr(unit_states, "ETC", tmp_path / "units")
     monkeypatch.setattr(unit_states, "active_names", made.running)
     return made

@@ -4,6 +4,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import mon_store, monmap
 
 VIEW = monmap.MonView(fsid="f", epoch=3, members=(monmap.Member("a", 0, ()),))
@@ -15,7 +18,8 @@ def refuse(_mon_id: str) -> monmap.MonView:
 
 @pytest.fixture(autouse=True)
 def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.setattr(mon_store, "DATA", tmp_path)
+    (tmp_path / "mon").symlink_to(tmp_path)
+    monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(monmap, "read_from_socket", refuse)
     monkeypatch.setattr(monmap, "read_from_store", refuse)
     return tmp_path

@@ -6,7 +6,10 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    child,
+    host_image,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import monmap
 
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
@@ -162,8 +165,8 @@ def test_a_hanging_tool_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_the_store_is_opened_as_cephs_own_user(monkeypatch: pytest.MonkeyPatch) -> None:
     ran: list[list[str]] = []
     monkeypatch.setattr(monmap, "_run_tool", lambda command: ran.append(command) or (0, "", ""))
-    monkeypatch.setattr(monmap.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
-    monkeypatch.setattr(monmap.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
+    monkeypatch.setattr(host_image.pwd, "getpwnam", lambda _name: type("P", (), {"pw_uid": 0}))
+    monkeypatch.setattr(host_image.grp, "getgrnam", lambda _name: type("G", (), {"gr_gid": 0}))
     monkeypatch.setattr(monmap.shutil, "chown", lambda *_args: None)
     assert monmap.read_from_store("a") == monmap.MonView()
     extract, show = ran

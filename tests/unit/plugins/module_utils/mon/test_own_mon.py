@@ -4,8 +4,10 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import (
-    mon_store,
     monmap,
     own_mon,
 )
@@ -28,7 +30,8 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.delenv("CEPH_CONF", raising=False)
     monkeypatch.setattr(own_mon, "CONF", str(tmp_path / "ceph.conf"))
     monkeypatch.setattr(own_mon, "ADMIN_KEYRING", str(tmp_path / "admin.keyring"))
-    monkeypatch.setattr(mon_store, "DATA", tmp_path)
+    (tmp_path / "mon").symlink_to(tmp_path)
+    monkeypatch.setattr(layout, "DATA", tmp_path)
     monkeypatch.setattr(monmap, "read_from_socket", lambda _mon_id: VIEW)
     (tmp_path / "ceph.conf").write_text(WHOLE)
     (tmp_path / "admin.keyring").touch()

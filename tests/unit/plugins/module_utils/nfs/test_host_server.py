@@ -1,6 +1,9 @@
 """Test when an NFS server may start on a host that has the packaged NFS server."""
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
+    layout,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
@@ -31,7 +34,7 @@ def test_a_packaged_server_that_starts_at_boot_is_noticed(monkeypatch, tmp_path)
 
 def test_a_running_server_keeps_its_port_but_does_not_move_to_a_used_one(monkeypatch, tmp_path):
     host(monkeypatch, used=[2049, 2050])
-    conf, _unit = host_server.files("shares.a", str(tmp_path), {"port": 2049})
+    conf, _unit = host_server.files(layout.Place("nfs", "shares.a"), str(tmp_path), {"port": 2049})
     (tmp_path / "ganesha.conf").write_text(conf.content)
 
     host_server.check_port("shares.a", str(tmp_path), 2049, running=True)
@@ -40,9 +43,9 @@ def test_a_running_server_keeps_its_port_but_does_not_move_to_a_used_one(monkeyp
 
 
 def test_ganesha_counts_only_with_its_plugin_for_ceph(monkeypatch, tmp_path):
-    monkeypatch.setattr(host_server, "LIBRARIES", tmp_path)
-    assert not host_server.can_serve_ceph()
+    (tmp_path / "usr").symlink_to(tmp_path)
+    assert not host_server.can_serve_ceph(tmp_path)
 
     (tmp_path / "lib64/ganesha").mkdir(parents=True)
     (tmp_path / "lib64/ganesha/libfsalceph.so").touch()
-    assert host_server.can_serve_ceph()
+    assert host_server.can_serve_ceph(tmp_path)

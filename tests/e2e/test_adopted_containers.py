@@ -1,0 +1,39 @@
+"""Containers like those of ceph-ansible are adopted, and restart in cephadm's layout."""
+
+import shlex
+from pathlib import Path
+
+import pytest
+
+from tests.e2e.site import checked, thrown_away
+from tests.e2e.test_runtimes import image, say
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+SCRIPT = Path(__file__).parent / "foreign/containerize.sh"
+POOL = "ceph osd pool create one 1; ceph osd pool set one size 1 --yes-i-really-mean-it"
+
+
+def test_they_keep_their_data():
+    with thrown_away("contained", "--podman", "--hosts", "1", "--disks", "1") as site:
+        say(site, ceph_runtime=None)
+        if not site.ssh("ceph-1", "command -v podman || true"):
+            small = site.changed_manifest("small", mon={"count": 1}, mgr={"count": 1})
+            checked(site.orchestrator("run", manifest=small))
+            site.ssh("ceph-1", f"{POOL}; echo kept | rados --pool one put note -")
+            site.ssh(
+                "ceph-1", shlex.join(("bash", "-c", SCRIPT.read_text(), "-", image(site, "20")))
+            )
+        assert site.ssh("ceph-1", "rados --pool one get note -") == "kept\n"
+        eventually(lambda: site.ceph("mgr", "stat")["available"], 120)
+
+        folder = site.folder / "adopted"
+        said = checked(site.cli("adopt", "-i", str(site.inventory), "-o", str(folder)))
+        files = shlex.split(said.rpartition("orchestrator plan")[2])
+        assert "it restarts as a container" in site.cli("plan", *files).out
+        checked(site.cli("run", *files))
+
+        names = site.ssh("ceph-1", "podman ps --format {{.Names}}").split()
+        fsid = site.ceph("fsid")["fsid"]
+        assert sorted(names) == [f"ceph-{fsid}-{one}" for one in ("mgr-a", "mon-a", "osd-0")]
+        assert site.ssh("ceph-1", "rados --pool one get note -") == "kept\n"

@@ -1,0 +1,127 @@
+"""Test when hosts pull and use an image, and how daemons follow."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planner
+from orchestrator.model.daemons.containers import Cephadm, CephadmHost, Containers, Image, Runtime
+from orchestrator.model.daemons.packages import Packages
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import CephadmStep, ImageStep
+from orchestrator.planning import skipped_steps
+from tests.fakes import facts as fake
+from tests.fakes.clusters import cluster
+from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altered, empty, running
+
+
+def image(version, digest="1"):
+    return Image(
+        name=f"quay.io/ceph/ceph:v{version}",
+        digest=f"quay.io/ceph/ceph@sha256:{version}{digest}",
+        version=version,
+    )
+
+
+USED = Containers(in_use=True, has_commands=True, image=image(OLD))
+
+
+def packaged(containers=USED):
+    return running(Packages(), runtime=Runtime.PODMAN, containers=containers)
+
+
+def contained(containers=USED):
+    facts = packaged(containers)
+    for host in facts.hosts.values():
+        daemons = tuple(
+            replace(one, unit=f"ceph-f@{one.name}.service", image="old") for one in host.daemons
+        )
+        own = replace(containers, services={one.name: str(one.type) for one in daemons})
+        facts = altered(facts, host.name, daemons=daemons, containers=own)
+    return facts
+
+
+def of_cephadm(*obstacles, hosts=ALL):
+    facts = contained(Containers(image=image(OLD), own_confs=True))
+    modules = replace(
+        facts.cluster.mgr_modules, enabled=(*facts.cluster.mgr_modules.enabled, "cephadm")
+    )
+    state = Cephadm(hosts=dict.fromkeys(hosts, CephadmHost()), obstacles=obstacles)
+    return replace(facts, cluster=replace(facts.cluster, mgr_modules=modules, cephadm=state))
+
+
+def plan(facts, version=OLD, *, deleting=False, **memory):
+    wanted = cluster(cephVersion={"image": version and image(version).name})
+    return planner.plan(
+        Objects(cluster=replace(wanted, deleting=deleting)), facts, planner.Memory(**memory)
+    )
+
+
+def orders(step):
+    assert isinstance(step, ImageStep)
+    return {host: (one["image_state"], one["image_digest"]) for host, one in step.hosts.items()}
+
+
+def test_a_new_host_gets_the_digest_that_the_others_have():
+    facts = fake.changed(contained(), empty("store-d", runtime=Runtime.PODMAN))
+    assert orders(plan(facts).first) == {"store-d": ("used", image(OLD).digest)}
+
+
+def test_no_host_uses_an_image_until_all_have_the_same():
+    assert orders(plan(contained(), NEW).first) == dict.fromkeys(ALL, ("pulled", ""))
+    facts = contained(replace(USED, pulled=image(NEW)))
+    assert orders(plan(facts, NEW).first) == dict.fromkeys(ALL, ("used", image(NEW).digest))
+    moved = altered(facts, "store-c", containers=replace(USED, pulled=image(NEW, "2")))
+    assert orders(plan(moved, NEW).first) == {"store-c": ("pulled", image(NEW).digest)}
+
+
+def test_an_older_release_is_not_even_pulled():
+    found = plan(contained(), "16.2.15")
+    assert found.blocked
+    assert not found.steps
+
+
+def test_after_a_failed_pull_nothing_is_awaited():
+    failed = dict.fromkeys(skipped_steps.change_keys(plan(contained(), NEW).first), "no such image")
+    found = plan(contained(), NEW, given_up=failed)
+    assert [(one.message, one.transient) for one in found.blocked] == [("no such image", False)]
+
+
+def test_without_an_image_the_version_stays():
+    assert plan(packaged(Containers()), "").first.hosts["store-a"]["image_name"] == image(OLD).name
+
+
+def test_one_mon_moves_at_a_time_and_no_osd_without_consent():
+    found = plan(packaged())
+    assert len(found.first.renewed) == 1
+    assert found.first.changes[0].reason == "it restarts as a container"
+    assert not [name for step in found.steps for name in step.renewed if name.startswith("osd")]
+
+
+def test_no_daemon_leaves_for_packages_of_another_version():
+    found = plan(altered(contained(), "store-a", runtime=Runtime.PACKAGES, ceph_version="16.2.15"))
+    assert "PackageUnavailable" in [one.code for one in found.blocked]
+    assert not [step for step in found.steps if step.renewed or isinstance(step, ImageStep)]
+
+
+def test_nothing_comes_before_or_without_the_take_over():
+    first = plan(of_cephadm()).first
+    assert isinstance(first, CephadmStep)
+    assert not plan(
+        of_cephadm(), given_up=dict.fromkeys(skipped_steps.change_keys(first), "no")
+    ).steps
+
+
+@pytest.mark.parametrize(
+    ("facts", "more", "words"),
+    [
+        (of_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
+        (of_cephadm(hosts=(*ALL, "store-d")), {}, "lacks store-d"),
+        (of_cephadm(), {"deleting": True}, "cephadm manages"),
+        (of_cephadm(), {"errand": planner.Restarts()}, "cephadm manages"),
+    ],
+)
+def test_cephadm_keeps_its_cluster(facts, more, words):
+    found = plan(facts, **more)
+    assert not found.steps
+    assert words in found.blocked[0].message

@@ -1,0 +1,99 @@
+"""Test the files of containers, on a folder that stands for a host of cephadm."""
+
+import json
+import subprocess
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cephadm import state
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import layout
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
+    container_facts,
+    container_unit,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import container_confs
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import images
+
+FSID = "0a1b2c3d-1111-4222-8333-444455556666"
+CONF = f"[global]\nfsid = {FSID}\nmon_host = 10.0.0.1\n"
+SCRIPT = "set -e\npodman run --name activate image\npodman run --cpus=2 image -n osd.1\n"
+
+
+@pytest.fixture
+def osd(tmp_path, monkeypatch):
+    for name in ("DATA", "RUN", "UNITS", "CONF"):
+        monkeypatch.setattr(layout, name, tmp_path / name)
+    monkeypatch.setattr(layout.CALLER, "runtime", "podman")
+    monkeypatch.setattr(layout.CALLER, "fsid", "")
+    for name in ("osd.1", "osd.2", "nfs.shares.0.0.host.abcdef"):
+        (folder := layout.DATA / FSID / name).mkdir(parents=True)
+        (folder / "unit.run").write_text(SCRIPT)
+        (folder / "config").write_text(CONF)
+    return layout.Place("osd", "1", FSID)
+
+
+def test_a_host_has_daemons_of_both_runtimes(osd):
+    (layout.DATA / "osd/ceph-3").mkdir(parents=True)
+    units = [osd.unit, f"ceph-{FSID}@osd.2.service", "ceph-osd@3.service"]
+    assert [one.unit for one in layout.with_folders()] == units
+    assert layout.on_host(f"{osd.inside}/keyring") == f"{osd.folder}/keyring"
+
+
+def test_containers_of_another_cluster_are_not_ours(osd):
+    layout.CONF.write_text(CONF.replace("0a1b", "ffff"))
+    assert (layout.with_folders(), layout.parse_unit_name(osd.unit)) == ([], None)
+
+
+def test_an_option_of_one_container_stays_its_own(osd):
+    (osd.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
+    container_confs.join()
+    text = (osd.folder / "config").read_text()
+    assert text == layout.CONF.read_text()
+    assert container_confs.options_for("osd.1", text) == {"crush_location": "host=fast"}
+    assert container_confs.options_for("osd.2", text) == {}
+
+
+@pytest.mark.usefixtures("osd")
+def test_an_option_that_only_the_host_has_is_refused():
+    layout.CONF.write_text(f"{CONF}[osd.2]\ncrush location = root=other\n")
+    assert [why[:31] for why in container_confs.conflicts()] == ["osd.2 would get crush_location "]
+
+
+def test_docker_is_refused_in_words(osd):
+    (osd.folder / "unit.run").write_text(SCRIPT.replace("podman", "/usr/bin/docker"))
+    assert "install podman" in container_facts.collect()["obstacles"][0]
+
+
+def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd):
+    hooked = container_unit.with_hook(SCRIPT)
+    assert container_unit.without_hook(hooked) == SCRIPT
+    (osd.folder / "unit.run").write_text('podman() { printf "%s|" "$@"; echo; }\n' + hooked)
+    more = container_unit.additions(osd, ["--env=A=$(b) 'c"], ["/usr", "/no/such file"], ())
+    (osd.folder / "unit.more").write_text(more.content)
+    assert subprocess.check_output(["bash", osd.folder / "unit.run"], text=True).splitlines() == [
+        "run|--name|activate|image|",
+        "run|--env=A=$(b) 'c|--volume=/usr:/usr:ro|--cpus=2|image|-n|osd.1|",
+    ]
+
+
+def test_what_a_container_writes_is_labelled_for_selinux(osd):
+    script = container_unit.daemon_files(osd, "image", (167, 167))[-1].content
+    volumes = [word for word in script.split() if word.startswith("--volume") and FSID in word]
+    assert [one[-2:] for one in volumes] == [":z"] * 5
+
+
+@pytest.mark.parametrize("tail", ["", ":v20", "@sha256:1", ":v20@sha256:1"])
+def test_a_port_is_no_tag(tail):
+    assert images.repository(f"host:5000/ceph{tail}") == "host:5000/ceph"
+
+
+@pytest.mark.parametrize(
+    ("keys", "words"),
+    [
+        ({"upgrade_state": {"target_name": "image"}}, "upgrade is under way"),
+        ({"spec.mds.a": {"spec": {}, "deleted": "now"}}, "mds.a is being removed"),
+        ({"inventory": {"a": {"status": "maintenance"}}}, "a is in maintenance"),
+    ],
+)
+def test_unfinished_work_of_cephadm_is_named(keys, words):
+    (why,) = state.obstacles({name: json.dumps(keys[name]) for name in keys}, [])
+    assert words in why
