@@ -159,7 +159,7 @@ def _keyrings() -> list[str]:
     - the two files in which we saved the host's state before we adopted the host
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
-    own = map(str, (*records, file_paths.RECOVERY, *bucket_files.paths()))
+    own = map(str, (*records, file_paths.RECOVERY, file_paths.CEPHADM_STATE, *bucket_files.paths()))
     return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *own]
 
 

@@ -209,7 +209,10 @@ def _placed(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
     fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
     layout.CALLER.fsid = fsid
     if entry["state"] == "absent":
-        return daemon_description.placed(entry, layout.of(kind, name))
+        place = layout.of(kind, name)
+        # cephadm would list the folder, and the next OSD with this id would get its script.
+        goes = place.fsid and kind == "osd" and entry["data"] == removal.KEEP
+        return daemon_description.placed({**entry, "data": removal.ASIDE} if goes else entry, place)
     moves = f"{kind}.{name}" in given["renewed"]
     return daemon_description.placed(
         entry, container_setup.place_for(kind, name, fsid, moves=moves)

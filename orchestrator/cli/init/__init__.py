@@ -31,6 +31,7 @@ _HOST = re.compile(
 @click.option("-u", "--user", help="The user for SSH: root, or one who may use sudo.")
 @click.option("--private-key", type=options.FILE, help="The key for SSH, unless ssh finds it.")
 @click.option("--ssh-common-args", help="More arguments for ssh, such as '-J bastion'.")
+@click.option("--runtime", type=click.Choice(["packages", "podman"]), help="Where Ceph comes from.")
 @click.option("--allow-loop-devices", is_flag=True, help="Take loop devices too, for a trial.")
 @passwords.password_options
 @ending.report_user_errors
@@ -43,6 +44,7 @@ def init(  # noqa: PLR0913 - one for each option
     private_key: Path | None,
     ssh_common_args: str | None,
     allow_loop_devices: bool,
+    runtime: str | None,
     asked: passwords.Asked,
 ) -> NoReturn:
     """Check hosts for a new cluster, and write its inventory and manifests.
@@ -59,6 +61,7 @@ def init(  # noqa: PLR0913 - one for each option
         "ansible_user": user,
         "ansible_ssh_private_key_file": private_key and str(private_key.resolve()),
         "ansible_ssh_common_args": ssh_common_args,
+        "ceph_runtime": runtime,
         "ceph_allow_loop_devices": allow_loop_devices,
     }
     logins = [_login(word) for word in dict.fromkeys(hosts)]

@@ -15,7 +15,7 @@ from orchestrator.model.disks.decisions import State
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import PackageStep, Plan
+from orchestrator.model.plan import ImageStep, PackageStep, Plan
 
 COPIES = 3
 _QUESTIONS = 4
@@ -80,7 +80,12 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
         *(one.version for one in orders),
         *(one.ceph_version for one in facts.hosts.values()),
     }
-    yield Check("ok", "packages", f"Ceph {', '.join(sorted(versions - {''}))}")
+    if pulls := [step for step in plan.steps if isinstance(step, ImageStep)]:
+        yield Check(
+            "ok", "image", f"the first run pulls and checks the {pulls[0].changes[0].subject}"
+        )
+    else:
+        yield Check("ok", "packages", f"Ceph {', '.join(sorted(versions - {''}))}")
     text = f"{pluralize(osds.total(), 'empty disk')} on {pluralize(len(osds), 'host')}"
     few = [f"{text}; safe pools need {COPIES} hosts. `orchestrator devices` shows all disks"]
     yield from _warnings("disks", few if len(osds) < COPIES else (), text)

@@ -8,16 +8,15 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..cluster import cluster, intents
-from ..common import managed_file, records
+from ..common import managed_file
 from ..daemon import readiness
+from ..host.file_paths import CEPHADM_STATE
 from . import state
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from ..ceph.ceph_client import CephClient
-
-SAVED = records.FOLDER / "cephadm-state"
 
 
 def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
@@ -28,12 +27,12 @@ def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {why}")
     if state.INTENT not in intents.read_all(client):
         text = json.dumps({"config-key": keys, "config": options}, indent=1)
-        managed_file.write(managed_file.ManagedFile(str(SAVED), text, 0o600))
+        managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         found = {"paused": keys.get("pause") == "true", "daemons": without_osds(given["daemons"])}
         intents.put(client, state.INTENT, found)
     if any((one["name"], one["value"]) == (state.BACKEND, state.MODULE) for one in options):
         wait(given, lambda fresh: orch(fresh, "pause") and "")
-    return [f"write {SAVED}", "ceph orch pause"]
+    return [f"write {CEPHADM_STATE}", "ceph orch pause"]
 
 
 def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:

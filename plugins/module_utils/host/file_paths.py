@@ -14,6 +14,7 @@ TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 
 RECORDS = "/var/lib/ceph-orchestrator"
 RECOVERY = Path(RECORDS, "recovery")
+CEPHADM_STATE = Path(RECORDS, "cephadm-state")
 CRASHES = Path("/var/lib/ceph/crash")
 POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
