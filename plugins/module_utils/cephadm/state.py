@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
+
+from ..ceph.ceph_client import CephError
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -31,6 +34,16 @@ def stored(client: CephClient) -> dict[str, str]:
     return {key.removeprefix(PREFIX): text for key, text in dump.items()}
 
 
+def current(client: CephClient) -> dict[str, str]:
+    """Like `stored`. The module stores a removal of OSDs only at its next turn, so it is asked."""
+    keys = stored(client)
+    with suppress(CephError):
+        if client.command("mgr stat")["available"]:
+            queue = client.command("orch osd rm status", target="mgr")
+            keys["osd_remove_queue"] = json.dumps(queue if isinstance(queue, list) else [])
+    return keys
+
+
 def document(keys: Mapping[str, str], name: str) -> Any:  # noqa: ANN401 - JSON
     return json.loads(keys.get(name) or "null") or {}
 
@@ -42,7 +55,7 @@ def specs(keys: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 
 def describe(client: CephClient) -> dict[str, Any]:
     """Return the hosts and services. Of their settings only the names, as values may be secret."""
-    keys = stored(client)
+    keys = current(client)
     hosts = document(keys, "inventory")
     return {
         "hosts": {

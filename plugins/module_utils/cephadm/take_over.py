@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     if not state.is_on(client.command("mgr dump")):
         return []
-    keys, options = state.stored(client), client.command("config dump")
+    keys, options = state.current(client), client.command("config dump")
     for why in state.obstacles(keys, options):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {why}")
     if state.INTENT not in intents.read_all(client):

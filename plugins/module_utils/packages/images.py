@@ -6,7 +6,6 @@ import base64
 import json
 import os
 import re
-import shutil
 import subprocess
 import tempfile
 from contextlib import suppress
@@ -23,6 +22,7 @@ if TYPE_CHECKING:
 
 _SECONDS = 120.0
 _OF_CEPHADM = Path("/etc/ceph/podman-auth.json")
+_INIT = Path("/usr/libexec/podman/catatonit")
 _TAG = re.compile(r":v?(\d\d(?:\.\d+){0,2})(?:[-@]|$)")
 _PROCESSORS = {"x86_64": "amd64", "aarch64": "arm64"}
 _REMEDY = "name another image in spec.cephVersion.image"
@@ -30,11 +30,15 @@ _USABLE_PYTHON = "import sys, rados; sys.exit(sys.version_info < (3, 9))"
 
 
 def lacking_packages() -> list[str]:
-    """ceph-volume uses the host's LVM. Debian's podman only recommends its init program."""
-    needed = {"podman": "podman", "lvm2": "lvcreate"}
-    if installation.manager_name() == "apt" and not shutil.which("podman"):
-        needed |= {"catatonit": "catatonit", "ca-certificates": "update-ca-certificates"}
-    return [package for package, name in needed.items() if not Programs().path_of(name)]
+    """ceph-volume uses the host's LVM. Debian's podman only recommends the last two."""
+    has, is_debian = Programs().path_of, installation.manager_name() == "apt"
+    present = {
+        "podman": has("podman"),
+        "lvm2": has("lvcreate"),
+        "catatonit": not is_debian or has("catatonit") or _INIT.exists(),
+        "ca-certificates": not is_debian or has("podman") or has("update-ca-certificates"),
+    }
+    return [package for package in present if not present[package]]
 
 
 def repository(name: str) -> str:
