@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.adoption import storage
 from orchestrator.adoption.documents import Document, Fields, parse, without_empty
+from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.mons import endpoints
@@ -145,7 +146,7 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
     services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
     on = any(one.name == "crash" and (one.enabled or one.running) for one in services)
-    on |= any("ceph-crash@" in "".join(one.adoption.other_units) for one in facts.hosts.values())
+    on |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
 

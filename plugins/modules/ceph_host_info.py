@@ -305,6 +305,9 @@ host:
           running_seconds: 86400.5
           uptime: 86400.5
           memory_bytes: 412090368
+          unit: ""
+          image: ""
+          outdated: ""
           monmap_age: 86412.8
           unreached: []
           problem: ""

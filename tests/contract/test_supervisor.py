@@ -32,7 +32,7 @@ def test_only_the_role_daemon_knows_units_and_pods(knowledge, roles):
     [
         (r'\brun\(\s*"[a-z-]*restart"', {"systemctl"}),
         (r'\["(systemctl|journalctl)"', {"systemctl", "unit_states"}),
-        (r'(?<!drifted: \[)"/etc/systemd', {"systemctl"}),
+        (r'(?<!drifted: \[)"/etc/systemd', {"layout"}),
         (r'/usr/share/ceph/mgr|CEPH_GIT_NICE_VER|which\("ceph|journalctl -u', {"supervisor"}),
     ],
 )

@@ -64,7 +64,7 @@ def scrubs(hosts: Site) -> str:
     return str(json.loads(answer)["osd_max_scrubs"])
 
 
-def test_a_cluster_of_cephadm_is_refused(hosts: Site) -> None:
+def test_a_mon_that_only_looks_like_cephadms_is_refused(hosts: Site) -> None:
     fsid = str(uuid.uuid4())
     clusters.build(hosts, "ceph-2", "cephadm_mon", fsid, clusters.addresses(hosts)["ceph-2"])
     try:
@@ -75,9 +75,7 @@ def test_a_cluster_of_cephadm_is_refused(hosts: Site) -> None:
     finally:
         clusters.build(hosts, "ceph-2", "remove_cephadm_mon", fsid)
     assert done.code == 3, done.text
-    assert (
-        f"ceph-2: cephadm manages the cluster {fsid} (/var/lib/ceph/{fsid}: mon.ceph-2)" in done.err
-    )
+    assert f"ceph-2: cephadm has the cluster {fsid} (/var/lib/ceph/{fsid}: mon.ceph-2)" in done.err
     assert not hosts.manifest.parent.exists()
 
 

@@ -51,6 +51,11 @@ def folder(daemon: "Daemon") -> str:
     return f"/var/lib/ceph/{unit_name(daemon).removeprefix('ceph-').replace('@', '/')}"
 
 
+def has_foreign_collector(host: "Host") -> bool:
+    """Whether ceph-ansible's container collects the crash reports."""
+    return any(unit.startswith("ceph-crash@") for unit in host.adoption.other_units)
+
+
 def addon_unit(name: str) -> str:
     return f"ceph-orchestrator-{name}.service"
 

@@ -163,7 +163,7 @@ def _remedy(fsid: Fsid, tool: str, *, running: bool) -> str:
         else "if it is still needed, add the hosts of its mons to the inventory"
     )
     if tool in {"cephadm", CONTAINERS}:
-        first = "take it over with `orchestrator adopt`, or leave its hosts out of the inventory"
+        first += ", or take it over with `orchestrator adopt`"
     if not fsid:
         return f"{first}, or remove its remains if nobody needs them"
     new = "a new cluster is meant beside it" if lives else "it is gone and a new cluster is meant"

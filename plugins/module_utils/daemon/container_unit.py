@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from ..common import daemon_types, image_view, layout
 from ..common.host_image import CRASH_KEYRING
 from ..common.managed_file import HostError, ManagedFile
+from ..systemd.supervisor import MGR_MODULES
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
@@ -22,7 +23,7 @@ if TYPE_CHECKING:
     from ..common.layout import Place
 
 MARK = "# Written by ceph_orchestrator.ceph.\n"
-ORCH_MODULE = "/usr/share/ceph/mgr/ceph_orchestrator"
+ORCH_MODULE = f"/{MGR_MODULES}/ceph_orchestrator"
 HOOK = '[ ! -e "${0%/*}/unit.more" ] || . "${0%/*}/unit.more"\n'
 _OPTIONS = ' run "${options[@]}" '
 _STOP_SECONDS = 90

@@ -174,7 +174,8 @@ def read_from_store(mon_id: str) -> MonView:
 
 def _extract(mon_id: str, target: Path) -> None:
     place = layout.of("mon", mon_id)
-    user, group = map(str, host_image.ids(_USER, place.folder))
+    ids = map(str, host_image.ids(_USER, place.folder))  # the image may mean another user
+    user, group = ids if host_image.name() else (_USER, _USER)
     who = ["--id", mon_id, "--setuser", user, "--setgroup", group]
     who += [f"--mon-data={place.folder}"] if place.fsid else []
     quiet = ["--log-to-file=false", "--log-to-stderr=false", "--mon-cluster-log-to-file=false"]

@@ -9,13 +9,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import program, redact
+from ..common import layout, program, redact
 from ..common.managed_file import HostError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-FOLDER = "/etc/systemd/system"
+FOLDER = str(layout.UNITS)
 _SECONDS = 60.0
 _BOOTED = Path("/run/systemd/system")
 _JOURNAL_LINES = 8

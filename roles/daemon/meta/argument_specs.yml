@@ -8,6 +8,10 @@ argument_specs:
       ceph_descriptions:
         description: The settings behind each C(record). They are stored with it, for later plans.
         type: dict
+      ceph_renewed:
+        description: Daemons that restart now with the host's runtime and image, such as C(osd.3).
+        type: list
+        elements: str
       daemon_supervisor: &daemon_supervisor
         description: The supervisor that runs the daemons.
         type: str

@@ -2,9 +2,11 @@
 # Only now: if the creation fails, its mons must not start again after a reboot.
 - name: Enable the mons of a new cluster
   ansible.builtin.systemd_service:
-    name: "{{ item.unit }}"
+    name: >-
+      {{ (daemon_kept.daemons | default([]) | items2dict('name', 'unit'))['mon.' ~ item.name]
+         | default('mon' | ceph_orchestrator.ceph.unit(item.name)) }}
     enabled: true
-  loop: "{{ daemon_kept.daemons | default([]) }}"
+  loop: "{{ daemon_mons | selectattr('host', 'eq', inventory_hostname) }}"
   loop_control:
-    label: "{{ item.name }}"
+    label: "mon.{{ item.name }}"
   when: not daemon_enabled

@@ -5,6 +5,9 @@ argument_specs:
     description:
       - Pulls Ceph's image with podman. The other roles then make new daemons as containers.
     options:
+      ceph_secrets:
+        description: Its entry C(registry) has the C(username) and C(password) for the pull.
+        type: dict
       ceph_packages:
         description: With V(unmanaged), podman is not installed.
         type: str

@@ -225,8 +225,8 @@ PORT = model.Listener(address="192.0.2.1", port=3300, program="ceph-mon")
 V1 = tuple(replace(mon, addrs=mon.addrs[1:]) for mon in facts.view().mons)
 TWO = {"overall": {"ceph version 18.2.7 (a)": 1, "ceph version 20.2.4 (b)": 1}}
 REFUSED = {
-    "cephadm manages": kept_by("cephadm"),
-    "into containers": kept_by("ceph-ansible"),
+    "stopped or not the only one": kept_by("cephadm"),
+    "are stopped": kept_by("ceph-ansible"),
     "is not called ceph": kept_by("another name"),
     "Rook has made": kept_by("Rook"),
     "listens on port 3300": on_hosts(facts.empty("store-a"), "a", mon_ports=(PORT,)),

@@ -4,6 +4,7 @@ from bench import report
 from bench.report import Round
 
 OTHERS = {
+    **{f"podman_{name}_ratio": 0.4 for name in ("create", "gateway", "osd", "noop")},
     "disk_replacement_seconds": 30.0,
     "plan_1000_hosts_seconds": 0.51234,
     "host_cpu_seconds": 0.05,

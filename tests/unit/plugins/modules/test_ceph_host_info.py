@@ -144,6 +144,7 @@ def test_options_and_their_documentation_agree() -> None:
     options = yaml.safe_load(ceph_host_info.DOCUMENTATION)["options"]
     assert {name: option.get("default") for name, option in options.items()} == {
         "timeout": 120,
+        "runtime": None,
         "device_timeout": 5.0,
         "cluster_timeout": 10.0,
         "digests": {},
@@ -171,7 +172,7 @@ def test_volumes_that_ceph_volume_could_not_list_are_unknown(
     sleeping = devices.Device("sdb", "/dev/sdb", "disk", 1, filesystem="LVM2_member")
     monkeypatch.setattr(devices, "collect", lambda _seconds, _errors: [sleeping])
     monkeypatch.setattr(child, "run_with_timeout", lambda _command, _seconds: (0, "", ""))
-    monkeypatch.setattr(ceph_install, "programs", lambda: programs)
+    monkeypatch.setattr(ceph_install, "programs", lambda _source: programs)
     host = ceph_host_info.observe(1.0, 1.0)["host"]
     assert (host["osds_lvm"], host["volumes_error"]) == ([], error)
     assert "ceph-volume lvm list: it gave no answer" in host["errors"]

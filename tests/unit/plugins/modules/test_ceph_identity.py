@@ -18,7 +18,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(cluster, "ADMIN_KEYRING", str(tmp_path / "admin"))
     monkeypatch.setattr(cluster, "MON_KEYRING", str(tmp_path / "mon"))
     status = tmp_path.stat()
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (status.st_uid, status.st_gid))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
     return tmp_path
 
 

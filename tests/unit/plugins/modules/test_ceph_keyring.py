@@ -16,7 +16,7 @@ KEY = "AQAASYNTHETICMARKERAAAAAAAAAAAAAAAAAAAA=="
 @pytest.fixture(autouse=True)
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (status.st_uid, status.st_gid))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
 
 def entry(folder: Path, **more: str) -> dict[str, str]:

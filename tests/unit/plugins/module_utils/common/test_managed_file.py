@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.mana
 @pytest.fixture(autouse=True)
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (status.st_uid, status.st_gid))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (status.st_uid, status.st_gid))
 
 
 def test_a_file_differs_if_it_is_missing_or_has_another_text_or_mode(tmp_path: Path) -> None:

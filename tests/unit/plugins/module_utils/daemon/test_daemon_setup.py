@@ -166,7 +166,7 @@ def with_init(folder: Path, script: str) -> daemon_description.Daemon:
 def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     status = tmp_path.stat()
     ids = (status.st_uid, status.st_gid)
-    monkeypatch.setattr(daemon_setup.managed_file, "uid_and_gid", lambda _owner: ids)
+    monkeypatch.setattr(daemon_setup.managed_file, "uid_and_gid", lambda *_: ids)
     monkeypatch.setattr(daemon_setup, "_apply_unit_changes", lambda _changes: None)
 
 

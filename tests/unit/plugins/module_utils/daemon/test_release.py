@@ -65,10 +65,10 @@ def told(tmp_path, monkeypatch):
         (records, "FOLDER", Path("records")),
         (as_found, "FOLDER", Path("records/as-found")),
         (conf_record, "PATH", "records/ceph.conf.json"),
-        (found_daemons, "DATA", Path("data")),
+        (found_daemons.layout, "DATA", Path("data")),
         (unit_states, "ETC", Path("units")),
         (file_paths, "TOOLS", ("tools",)),
-        (managed_file, "uid_and_gid", lambda _name: (owner.st_uid, owner.st_gid)),
+        (managed_file, "uid_and_gid", lambda *_: (owner.st_uid, owner.st_gid)),
         (systemctl, "run", lambda *words: calls.append(words)),
     ):
         monkeypatch.setattr(*place)

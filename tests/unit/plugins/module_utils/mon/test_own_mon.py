@@ -58,7 +58,7 @@ def test_the_mons_own_key_replaces_a_lost_one(host: Path) -> None:
     (host / "admin.keyring").unlink()
     assert own_mon.fallback_client_arguments() == {
         "name": "mon.",
-        "keyring": str(host / "ceph-a" / "keyring"),
+        "keyring": str(host / "mon" / "ceph-a" / "keyring"),
     }
 
 

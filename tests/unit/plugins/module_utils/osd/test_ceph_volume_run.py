@@ -50,7 +50,7 @@ def volume(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Program:
     monkeypatch.setenv("PATH", f"{made.bin}:/usr/bin:/bin")
     monkeypatch.setattr(ceph_volume_run, "_LOG", made.log / "ceph-volume.log")
     monkeypatch.setattr(ceph_volume_run, "_PRIVATE", made.private)
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(ceph_volume_run, "count_tmpfs_mounts", Counter)
     return made
 

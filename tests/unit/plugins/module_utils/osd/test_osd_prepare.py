@@ -101,7 +101,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     host = Host(tmp_path)
     monkeypatch.setattr(osd_prepare, "_KEYRING", str(host.keyring))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(blank, "inspect_device", lambda _path: host.look)
     monkeypatch.setattr(bluestore_label, "read", host.read)
     monkeypatch.setattr(device_hold, "verify_and_keep_open", host.unchanged)
@@ -271,7 +271,7 @@ class Client:
 def client(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> type[Client]:
     monkeypatch.setattr(osd_prepare, "CephClient", Client)
     monkeypatch.setattr(osd_prepare.cluster, "CONF", str(tmp_path / "ceph.conf"))
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(Client, "broken", False)
     return Client
 

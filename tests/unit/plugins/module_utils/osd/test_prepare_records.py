@@ -29,7 +29,7 @@ Running command: lvcreate --yes -l 100 -n osd-db-77777777-0000-4000-8000-0000000
 @pytest.fixture(autouse=True)
 def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     return tmp_path / "prepare"
 
 

@@ -85,7 +85,7 @@ class Host:
 @pytest.fixture
 def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "prepare")
-    monkeypatch.setattr(managed_file, "uid_and_gid", lambda _owner: (-1, -1))
+    monkeypatch.setattr(managed_file, "uid_and_gid", lambda *_: (-1, -1))
     monkeypatch.setattr(prepare_recovery, "OSDS", tmp_path / "osd")
     monkeypatch.setattr(prepare_recovery, "_SETTLE_SECONDS", 0.0)
     monkeypatch.setattr(prepare_recovery.stat, "S_ISBLK", lambda _mode: True)

@@ -136,6 +136,7 @@ ANSWERS: dict[str, Any] = {
     cluster_view.USAGE: None,
     cluster_view.MIRRORING: {},
     cluster_view.FILES: {},
+    cluster_view.CEPHADM: None,
     cluster_view.REQUESTS: {},
     cluster_view.MADE: {"ceph-orchestrator/made/CephObjectStoreUser/objects/alice": '"5e"'},
     cluster_view.SPARE: [1],
@@ -410,7 +411,7 @@ def test_a_timeout_ends_the_questions() -> None:
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 20
+    assert len(errors) == 21
 
 
 def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:
