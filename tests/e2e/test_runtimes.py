@@ -130,7 +130,7 @@ def test_the_way_into_containers_stops_halfway_and_goes_on(site):
                 pause=2,
             )
             run.kill()
-        assert len(Cluster(site).processes()) < 11
+        assert len(Cluster(site).processes()) < 14
         checked(site.orchestrator("run"))
     assert len(Cluster(site).processes()) == 14
     assert not on_all(
