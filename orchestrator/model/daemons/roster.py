@@ -109,7 +109,7 @@ def _row(host: Host, daemon: Daemon, roll: overview.Roll | None, facts: Facts) -
         serves=runs and (None if roll is None else roll.get(daemon.id, False)),
         detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
         version=daemon.version,
-        unit=supervisor.unit_name(daemon),
+        unit="" if supervisor.runs_image(host) else supervisor.unit_name(daemon),
         ports=tuple(sorted(ports)),
         memory_bytes=daemon.memory_bytes or None,
         age_seconds=int(age) if age >= 0 else None,
