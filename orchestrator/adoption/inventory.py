@@ -41,7 +41,7 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
     if not (facts.cluster and facts.cluster.cephadm and is_whole(facts)):
         return yaml.safe_dump({"all": {"vars": {"ceph_runtime": "podman"}}})
     hosts = running.hosts(facts, facts.cluster.cephadm)
-    first = next((given[name] for name in hosts if name in given), {})
+    first = next((given[name] for name in (*hosts, *given) if name in given), {})
     shared = _picked(first, _LOGIN, folder)
     for name, own in hosts.items():
         known = _picked(given.get(name, {}), (*_LOGIN, *_OF_ONE_HOST), folder)

@@ -153,7 +153,7 @@ host:
         - C(image) is the host's image, C(in_use) says whether new daemons get it, C(pulled) is the
           next one, and C(unused) are former ones. C(has_commands) is about Ceph's commands.
         - C(services) has cephadm's service of each container. C(made_here) are those with our
-          script, and C(unmanaged) those that are left alone.
+          script, and C(others) has the units and states of those that are left alone.
         - For a take-over, C(own_confs) says whether containers have their own ceph.conf,
           C(obstacles) what prevents it, and C(scraped_mgrs) which mgrs cephadm's Prometheus asks.
       type: dict

@@ -122,6 +122,7 @@ def test_the_take_over_changes_nothing_that_runs(cluster):
             cluster.follow(TAKE_OVER)
             assert (cluster.processes(), promises(cluster)) == before
     assert "ServicesNotManaged: prometheus" in checked(cluster("plan"))
+    assert "not managed" in checked(cluster("daemons"))
 
 
 @pytest.mark.long

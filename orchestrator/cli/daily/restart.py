@@ -104,7 +104,7 @@ def _choose(
     from orchestrator.planning import requested_restarts
 
     for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
-        command = supervisor.addon_restart_command(addon.service)
+        command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
     rows = roster.rows(facts)
     chosen = [row for row in rows if row.type in types]

@@ -14,12 +14,15 @@ from orchestrator.ansible import private
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.cli import mon_errands
 from orchestrator.cli.daily import shells
-from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
 
 _PLAYBOOK = "connect.yml"
-_OF_IMAGE = ("sh", "-c", 'PATH=/usr/local/libexec/ceph-orchestrator:$PATH; exec "$@"', "sh")
+_FIND = (
+    'PATH=/usr/local/libexec/ceph-orchestrator:$PATH; command -v "$1" > /dev/null && exec "$@"; '
+    'echo "The host has no $1. Until the first run, use cephadm shell." >&2; exit 127'
+)
+_OF_IMAGE = ("sh", "-c", _FIND, "sh")
 _AS_ROOT = ("sh", "-c", '[ "$(id -u)" = 0 ] || exec sudo -- "$@"; exec "$@"', "sh")
 
 
@@ -68,12 +71,7 @@ class SshShell:
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:
         if daemon.host is None:
             raise shells.NoWayError(f"{daemon.name} is {daemon.detail}")
-        names = supervisor.addon_unit(daemon.service), ""
-        if isinstance(daemon, Row):
-            names = (
-                daemon.unit,
-                daemon.type.about.entity(daemon.id),
-            )
+        names = daemon.unit, daemon.type.about.entity(daemon.id) if isinstance(daemon, Row) else ""
         return self.on_host(daemon.host, shells.program("log", *names, since, tail, int(follow)))
 
     def completed(self, rows: Sequence[Row]) -> list[Row]:

@@ -87,7 +87,10 @@ class AdoptedGateways(Gateways):
     def _obstacles(self) -> Iterator[str]:
         """Yield the reasons why no gateway may be added to the adopted store."""
         if missing := sorted({*self.ids} - {one.id for _, one in self.present}):
-            yield f"no host that answers has {', '.join(missing)}; check {adoption.DAEMONS}"
+            yield (
+                f"no host that answers has {', '.join(missing)}; check {adoption.DAEMONS} "
+                "against `orchestrator daemons`"
+            )
         for one in self._adopted:
             if one.zone != self.store:
                 yield f"no gateway is added, because {one.daemon.name} has no rgw_zone {self.store}"

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+from orchestrator.model.daemons.supervisor import Supervised
+
 
 class Runtime(StrEnum):
     """The value of the inventory's variable `ceph_runtime`."""
@@ -29,6 +31,16 @@ class Image:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class OtherContainer(Supervised):
+    """A container of a service that cephadm has left."""
+
+    name: str
+    unit: str
+    active: str
+    uptime: float = field(default=-1.0, compare=False)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Containers:
     """The section `containers` of the module ceph_host_info, which documents the fields."""
 
@@ -39,10 +51,14 @@ class Containers:
     unused: tuple[str, ...] = ()
     services: Mapping[str, str] = field(default_factory=dict)
     made_here: tuple[str, ...] = ()
-    unmanaged: tuple[str, ...] = ()
+    others: tuple[OtherContainer, ...] = ()
     own_confs: bool = False
     obstacles: tuple[str, ...] = ()
     scraped_mgrs: tuple[str, ...] | None = None
+
+    @property
+    def unmanaged(self) -> list[str]:
+        return [one.name for one in self.others]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

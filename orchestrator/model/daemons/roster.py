@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
+from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
@@ -24,6 +25,7 @@ class Process:
     ports: tuple[int, ...] = ()
     memory_bytes: int | None = None
     age_seconds: int | None = None
+    unit: str = ""
 
     @property
     def name(self) -> str:
@@ -39,13 +41,15 @@ class Row(Process):
     """A daemon of Ceph. One without a `host` is known only from Ceph."""
 
     type: DaemonType
-    unit: str = ""
+    cephadm_service: str = ""
 
     @property
     def service(self) -> str:
         """The name of the daemons that can stand in for each other, such as `rgw.objects`."""
         mark = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}.get(self.type)
         owner = self.id.rpartition(mark)[0] if mark else ""
+        if mark and self.cephadm_service:
+            return self.cephadm_service
         return f"{self.type}.{owner}" if owner else str(self.type)
 
 
@@ -73,7 +77,23 @@ def addons(facts: Facts) -> list[Process]:
         for addon in host.addons
         if addon.ports or addon.name.startswith("keepalived.")
     )
-    return sorted(found, key=lambda one: one.name)
+    hosts = facts.hosts.values()
+    others = (_container(host, one) for host in hosts for one in host.containers.others)
+    return sorted((*found, *others), key=lambda one: one.name)
+
+
+def _container(host: Host, other: OtherContainer) -> Process:
+    kind, _, rest = other.name.partition(".")
+    return Process(
+        type=kind,
+        id=rest,
+        host=host.name,
+        state="running" if other.running else "stopped" if other.stopped else other.active,
+        serves=None if other.running else False,
+        detail="not managed",
+        age_seconds=int(other.uptime) if other.uptime >= 0 else None,
+        unit=other.unit,
+    )
 
 
 def _addon(host: Host, addon: FoundAddon) -> Process:
@@ -88,6 +108,7 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
         serves=addon.running and not addon.not_serving,
         detail=addon.not_serving or (f"has {address}" if holds else ""),
         ports=addon.ports,
+        unit=supervisor.addon_unit(addon.name),
         memory_bytes=addon.memory_bytes or None,
         age_seconds=int(addon.uptime) if addon.uptime >= 0 else None,
     )
@@ -109,6 +130,7 @@ def _row(host: Host, daemon: Daemon, roll: overview.Roll | None, facts: Facts) -
         serves=runs and (None if roll is None else roll.get(daemon.id, False)),
         detail=daemon.not_serving or daemon.problem or (_role(daemon, facts) if runs else ""),
         version=daemon.version,
+        cephadm_service=host.containers.services.get(daemon.name, ""),
         unit="" if supervisor.runs_image(host) else supervisor.unit_name(daemon),
         ports=tuple(sorted(ports)),
         memory_bytes=daemon.memory_bytes or None,

@@ -60,8 +60,8 @@ def addon_unit(name: str) -> str:
     return f"ceph-orchestrator-{name}.service"
 
 
-def addon_restart_command(name: str) -> str:
-    return f"systemctl restart {addon_unit(name)}"
+def restart_command(unit: str) -> str:
+    return f"systemctl restart {unit}"
 
 
 def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:

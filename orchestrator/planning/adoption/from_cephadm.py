@@ -125,5 +125,8 @@ def _unmanaged(hosts: Collection[Host]) -> Iterator[Reason]:
         host.containers.services[one] or one for host in hosts for one in host.containers.unmanaged
     }
     if names:
-        text = "cephadm has made these; they keep running, and are neither moved nor upgraded"
+        text = "cephadm has made these; they are neither stopped, moved nor upgraded"
+        others = (one for host in hosts for one in host.containers.others)
+        if down := [one.name for one in others if not one.running]:
+            text += f". Not running: {join_limited(down)}"
         yield Reason(code="ServicesNotManaged", message=f"{', '.join(sorted(names))}: {text}")

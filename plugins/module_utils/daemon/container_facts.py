@@ -11,6 +11,7 @@ from ..common import daemon_types, host_image, image_view, layout
 from ..common.managed_file import HostError
 from ..host import container_confs
 from ..packages import images
+from ..systemd import unit_states
 from ..systemd.supervisor import Programs
 from . import container_setup, container_unit
 
@@ -35,13 +36,30 @@ def collect() -> dict[str, Any]:
         "pulled": _if_present(stored.get("pulled")),
         "unused": images.unused(),
         "services": {place.name: service_of(place) for place in places},
-        "unmanaged": [
-            one.name for one in places if one.type != "crash" and not layout.is_managed(one)
-        ],
+        "others": _states(
+            [one for one in places if one.type != "crash" and not layout.is_managed(one)]
+        ),
         "made_here": [one.name for one in places if container_unit.is_ours(one)],
         "own_confs": any(container_confs.is_copy(one.folder / "config") for one in places),
         "obstacles": list(dict.fromkeys(_obstacles(places))),
     }
+
+
+def _states(places: list[layout.Place]) -> list[dict[str, Any]]:
+    units = {}
+    with suppress(unit_states.UnitsError):
+        listed = unit_states.properties(one.unit for one in places) if places else ()
+        units = {one.get("Id"): unit_states.as_unit(one) for one in listed}
+    return [
+        {
+            "name": one.name,
+            "unit": one.unit,
+            "active": unit.active,
+            "uptime": unit.running_seconds(),
+        }
+        for one in places
+        for unit in [units.get(one.unit, unit_states.Unit("unknown", enabled=False))]
+    ]
 
 
 def _if_present(image: dict[str, Any] | None) -> dict[str, Any] | None:

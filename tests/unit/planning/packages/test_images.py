@@ -5,8 +5,17 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planner
-from orchestrator.model.daemons.containers import Cephadm, CephadmHost, Containers, Image, Runtime
+from orchestrator.model.daemons import roster
+from orchestrator.model.daemons.containers import (
+    Cephadm,
+    CephadmHost,
+    Containers,
+    Image,
+    OtherContainer,
+    Runtime,
+)
 from orchestrator.model.daemons.packages import Packages
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import CephadmStep, ImageStep
 from orchestrator.planning import skipped_steps
@@ -125,3 +134,15 @@ def test_cephadm_keeps_its_cluster(facts, more, words):
     found = plan(facts, **more)
     assert not found.steps
     assert words in found.blocked[0].message
+
+
+def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
+    facts = contained()
+    for host in ALL:
+        gateway = replace(facts.hosts[host].daemons[0], type=DaemonType.RGW, id=f"s3.{host}.abcdef")
+        nfs = OtherContainer(name=f"nfs.{host}", unit="unit", active="failed")
+        own = replace(USED, services={gateway.name: "rgw.s3", nfs.name: "nfs"}, others=(nfs,))
+        facts = altered(facts, host, daemons=(*facts.hosts[host].daemons, gateway), containers=own)
+    assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
+    assert [one.serves for one in roster.addons(facts)] == [False] * 3
+    assert any("Not running: nfs.store-a" in one.message for one in plan(facts).notices)
