@@ -36,7 +36,7 @@ def name_services(services: Mapping[str, str]) -> list[str]:
     actions = []
     for place in layout.containers():
         if (wanted := services.get(place.name)) and wanted != container_facts.service_of(place):
-            meta = json.loads(layout.text_of(place.folder / "unit.meta") or "{}")
+            meta = container_unit.meta_of(place)
             file = container_unit.file(place, "meta", json.dumps({**meta, "service_name": wanted}))
             managed_file.write(file)
             actions.append(f"write {file.path}")

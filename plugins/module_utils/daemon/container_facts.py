@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -69,9 +68,7 @@ def _if_present(image: dict[str, Any] | None) -> dict[str, Any] | None:
 
 
 def service_of(place: layout.Place) -> str:
-    with suppress(ValueError, AttributeError):
-        return str(json.loads(layout.text_of(place.folder / "unit.meta")).get("service_name") or "")
-    return ""
+    return str(container_unit.meta_of(place).get("service_name") or "")
 
 
 def _obstacles(places: list[layout.Place]) -> Iterator[str]:

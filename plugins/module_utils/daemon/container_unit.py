@@ -10,7 +10,8 @@ from __future__ import annotations
 import json
 import os
 import shlex
-from typing import TYPE_CHECKING
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
 
 from ..common import daemon_types, image_view, layout
 from ..common.host_image import CRASH_KEYRING
@@ -104,6 +105,12 @@ def script_of(place: Place) -> str:
     return layout.text_of(place.folder / "unit.run") if place.fsid else ""
 
 
+def meta_of(place: Place) -> dict[str, Any]:
+    with suppress(ValueError, TypeError):
+        return dict(json.loads(layout.text_of(place.folder / "unit.meta")))
+    return {}
+
+
 def is_ours(place: Place) -> bool:
     return script_of(place).startswith(MARK)
 
@@ -131,13 +138,22 @@ def _service(place: Place) -> str:
 
 
 def _start_script(place: Place, image: str, ids: tuple[int, int]) -> str:
-    run = shlex.join(("podman", "run", *_options(place, image), image, *_arguments(place)))
+    options = (*_options(place, image), *_extra(place, "extra_container_args"))
+    arguments = (*_arguments(place), *_extra(place, "extra_entrypoint_args"))
+    run = shlex.join(("podman", "run", *options, image, *arguments))
     return (
         f"{MARK}set -e\n"
         f"mkdir -p -m 0770 {place.sockets}\nchown {ids[0]}:{ids[1]} {place.sockets}\n"
         f"podman rm --force --ignore {shlex.quote(place.container)} > /dev/null || true\n"
         f'{run} "${{arguments[@]}}"\n'
     )
+
+
+def _extra(place: Place, field: str) -> Iterator[str]:
+    """Yield the arguments that a spec of cephadm has given the daemon."""
+    for entry in meta_of(place).get(field) or ():
+        one = entry if isinstance(entry, dict) else {"argument": entry, "split": True}
+        yield from one["argument"].split() if one.get("split") else [one["argument"]]
 
 
 def _options(place: Place, image: str) -> Iterator[str]:

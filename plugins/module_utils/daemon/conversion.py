@@ -56,7 +56,8 @@ def move(daemon: Daemon) -> None:
     new.folder.parent.mkdir(parents=True, exist_ok=True)
     if old.folder.exists():
         old.folder.rename(new.folder)
-    for path in (*new.folder.glob("unit.*"), new.folder / "config"):
+    # unit.meta stays for the way back. It has cephadm's service and extra arguments.
+    for path in {*new.folder.glob("unit.*"), new.folder / "config"} - {new.folder / "unit.meta"}:
         path.unlink(missing_ok=True)
     _retire_ceph_ansible_unit(old)
 

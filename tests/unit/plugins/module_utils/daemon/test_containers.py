@@ -9,6 +9,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon import (
     container_facts,
     container_unit,
+    conversion,
+    daemon_description,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import container_confs
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import images
@@ -97,3 +99,23 @@ def test_a_port_is_no_tag(tail):
 def test_unfinished_work_of_cephadm_is_named(keys, words):
     (why,) = state.obstacles({name: json.dumps(keys[name]) for name in keys}, [])
     assert words in why
+
+
+def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, monkeypatch):
+    extra = ["-e TZ=UTC", {"argument": "--label=a b"}]
+    meta = {"service_name": "osd.fast", "extra_container_args": extra}
+    (osd.folder / "unit.meta").write_text(json.dumps(meta))
+    monkeypatch.setattr(
+        conversion.systemctl,
+        "show",
+        lambda units: {one: conversion.systemctl.Unit(one) for one in units},
+    )
+    monkeypatch.setattr(conversion.container_setup, "make_cluster_folders", lambda _fsid: None)
+    for fsid in ("", FSID):
+        conversion.move(daemon_description.Daemon("osd", "1", "", "", "", fsid=fsid))
+        assert layout.of("osd", "1").fsid == fsid
+    assert container_facts.service_of(osd) == "osd.fast"
+    assert (
+        " -e TZ=UTC '--label=a b' image "
+        in container_unit.daemon_files(osd, "image", (1, 1))[-1].content
+    )
