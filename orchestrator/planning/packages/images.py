@@ -121,6 +121,12 @@ def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     ):
         text = "spec.mgr.modules enables cephadm; remove that, or use `orchestrator release`"
         yield Reason(code="CephadmIsOn", message=text)
+    pinned = host_target.pinned_image(spec, facts)
+    if pinned and not host_target.matching(
+        host_target.image_tag(spec), host_target.versions([pinned.version])
+    ):
+        text = f"its digest is that of Ceph {pinned.version}; remove `@sha256:…` to follow the tag"
+        yield Reason(code="ImageNeeded", message=f"spec.cephVersion.image is {image}, but {text}")
     if podman_hosts(facts) and not _FULL_NAME.fullmatch(image):
         text = f"is {image!r}, and ceph_runtime: podman needs an image with its registry"
         yield Reason(

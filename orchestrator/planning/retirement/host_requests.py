@@ -60,6 +60,12 @@ def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator
     elif others:
         yield f"  move {', '.join(others)} to other hosts"
     yield "  take it out of the CRUSH map when it is empty"
+    yield from _unmanaged_lines(host)
+
+
+def _unmanaged_lines(host: Host) -> Iterator[str]:
+    if names := ", ".join(host.containers.unmanaged):
+        yield f"  WARNING: nobody moves {names} of cephadm, which will stop with the host"
 
 
 def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
@@ -92,6 +98,7 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
         "  do not ask Ceph (--force)" if force else "  ask Ceph whether its daemons may stop",
         *([f"  set noout on the CRUSH bucket {bucket} alone"] if bucket else []),
         "  leave its daemons alone until the host is back",
+        *_unmanaged_lines(host),
     )
     return Proposal(lines=lines, stored=(request,))
 

@@ -19,6 +19,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import CephadmStep, ImageStep
 from orchestrator.planning import skipped_steps
+from orchestrator.planning.retirement import host_requests
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
 from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altered, empty, running
@@ -146,3 +147,9 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
     assert [one.serves for one in roster.addons(facts)] == [False] * 3
     assert any("Not running: nfs.store-a" in one.message for one in plan(facts).notices)
+    assert "nobody moves nfs.store-a" in host_requests.maintenance(facts, "store-a").lines[-1]
+
+
+def test_a_new_tag_before_the_old_digest_is_refused():
+    (reason,) = plan(contained(), f"{NEW}@{image(OLD).digest.partition('@')[2]}").blocked
+    assert f"its digest is that of Ceph {OLD}" in reason.message
