@@ -34,7 +34,7 @@ def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
 
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:
     first = (site.folder / "first-runs").read_text().split()
-    made = [re.sub(r"^[^-]*-", "", name) for name in first[:2]]
+    made = [re.sub(r"^[^-]*-", "", name) for name in first if not name.endswith("image")][:2]
     assert made == ["facts", "site"]
 
 

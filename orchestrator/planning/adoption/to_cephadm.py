@@ -39,7 +39,7 @@ def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> P
         "cephadm_task": "hand_back",
         "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
         "cephadm_daemons": daemons,
-        "cephadm_changed_services": {name: _settings(name, hosts) for name in changed},
+        "cephadm_changed_services": {name: _settings(name, hosts, cluster) for name in changed},
         "adoption_state": "released",
         "adoption_mons_changed": found.get("mons") != as_found.build_record(cluster)["mons"],
         "adoption_removed_users": []
@@ -63,9 +63,8 @@ def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[str]:
         one.name for host in hosts for one in host.daemons if one.running and not one.unit
     ]:
         yield (
-            f"cephadm knows only containers, and not {join_limited(names)}; give all hosts the "
-            f"same "
-            "ceph_runtime, and let `orchestrator run` finish"
+            f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
+            "ceph_runtime: podman, and let `orchestrator run` finish"
         )
     if from_cephadm.MODULE.name not in cluster.mgr_modules.available:
         yield "the mgrs cannot load the module cephadm; name an image that has it"
@@ -114,11 +113,14 @@ def _changed_services(before: Daemons, now: Daemons) -> list[str]:
     return sorted(name for name in changed if name and not name.startswith("osd"))
 
 
-def _settings(service: str, hosts: list[Host]) -> dict[str, Any]:
+def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
     for host in hosts:
         for name in (name for name, one in host.containers.services.items() if one == service):
-            options = host.conf.sections.get(f"client.{name}", {})
-            port = re.search(r"(?<!_)port=(\d{1,5})", options.get("rgw_frontends", ""))
+            options = {one.name: one.value for one in cluster.config if one.who == f"client.{name}"}
+            options |= host.conf.sections.get(f"client.{name}", {})
+            port = re.search(
+                r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})", options.get("rgw_frontends", "")
+            )
             zone = {key: options[key] for key in _ZONE} if options.keys() >= {*_ZONE} else {}
             if port:
                 return {**zone, "rgw_frontend_port": int(port[1])}
