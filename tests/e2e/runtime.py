@@ -9,6 +9,10 @@ import re
 
 PODMAN = os.environ.get("LAB_PODMAN") == "true"
 _NAMES = (
+    (
+        r"ls /var/lib/ceph/(mon|mgr|osd)(?![\w/])",
+        r"ls /var/lib/ceph/{fsid} | sed -n s/^\1[.]/ceph-/p",
+    ),
     (r"ceph-(mon|mgr|osd|mds|nfs)@", r"ceph-{fsid}@\1."),
     (r"ceph-(?:radosgw|rbd-mirror|\*)@", "ceph-{fsid}@"),
     (r"cephfs-mirror@", "ceph-{fsid}@cephfs-mirror."),
