@@ -25,6 +25,7 @@ _CAPS = {
     "mds.*": {"mds": "allow", "mon": "allow profile mds", "osd": "allow *"},
     "client.rgw.*": {"mon": "allow rw", "osd": "allow rwx"},
     "client.crash": {"mgr": "allow rw", "mon": "allow profile crash"},
+    "client.crash.*": {"mgr": "profile crash", "mon": "profile crash"},
     "client.csi-rbd-node*": {"mgr": "allow rw", "mon": "profile rbd", "osd": "profile rbd"},
     "client.csi-rbd-provisioner*": {
         "mgr": "allow rw",
