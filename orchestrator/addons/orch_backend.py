@@ -116,6 +116,7 @@ def snapshot(
                     "service": re.sub("^(haproxy|keepalived)", "ingress", row.service),
                 }
                 for row in rows.get(host.name, ())
+                if row.name not in host.containers.unmanaged  # Ceph would want their whole specs
             ],
             "devices": [_device(host, one, facts) for one in disks.get(host.name, ())],
         }

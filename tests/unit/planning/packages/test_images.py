@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planner
+from orchestrator.addons import orch_backend
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.containers import (
     Cephadm,
@@ -147,6 +148,9 @@ def test_cephadms_gateways_are_peers_and_its_other_services_are_listed():
     assert {row.service for row in roster.rows(facts) if row.type == "rgw"} == {"rgw.s3"}
     assert [one.serves for one in roster.addons(facts)] == [False] * 3
     assert any("Not running: nfs.store-a" in one.message for one in plan(facts).notices)
+    assert "nfs.store-a" not in str(
+        orch_backend.snapshot(Objects(cluster=cluster()), facts, (), "")
+    )
     assert "nobody moves nfs.store-a" in host_requests.maintenance(facts, "store-a").lines[-1]
 
 
