@@ -117,4 +117,5 @@ def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
 def _is_read_in_container(path: str | Path) -> bool:
     if path == CRASH_KEYRING:
         return bool(name())
-    return layout.is_of_container(path) or bool(ceph_ansible_unit("mon"))
+    kinds = (one.name for one in daemon_types.TYPES.values() if one.folder in Path(path).parts)
+    return layout.is_of_container(path) or any(map(ceph_ansible_unit, kinds))

@@ -9,6 +9,7 @@ podman pull --quiet "$image"
 units=$(systemctl list-units --plain --no-legend --state=running 'ceph-*@*' | cut -d' ' -f1)
 systemctl disable --now $units ceph-crash
 rm -rf /etc/systemd/system/ceph-*.service.d /var/lib/ceph-orchestrator /usr/local/libexec/* /var/lib/ceph/osd/*/*
+sed -i -e '/^#/d' -e 's/^mon_host/mon host/' /etc/ceph/ceph.conf
 chown -R 167:167 /var/lib/ceph /var/log/ceph /run/ceph
 for type in mon mgr osd; do
   first=true

@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cephadm import state
@@ -119,3 +120,14 @@ def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, m
         " -e TZ=UTC '--label=a b' image "
         in container_unit.daemon_files(osd, "image", (1, 1))[-1].content
     )
+
+
+@pytest.mark.usefixtures("osd")
+def test_a_container_of_ceph_ansible_keeps_its_user_after_the_mon_has_moved(monkeypatch):
+    layout.UNITS.mkdir()
+    (layout.UNITS / "ceph-mgr@.service").write_text("ExecStart=/usr/bin/podman run image")
+    monkeypatch.setattr(images.host_image, "record", lambda: {"image": {"uid": 167, "gid": 167}})
+    monkeypatch.setattr("pwd.getpwnam", lambda _name: SimpleNamespace(pw_uid=64045))
+    monkeypatch.setattr("grp.getgrnam", lambda _name: SimpleNamespace(gr_gid=64045))
+    folders = (layout.Place(kind, "a").folder for kind in ("mgr", "mds"))
+    assert [images.host_image.ids("ceph", one / "keyring")[0] for one in folders] == [167, 64045]
