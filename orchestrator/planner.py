@@ -17,7 +17,7 @@ from orchestrator.model.facts import Facts, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason
+from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
 from orchestrator.planning import requested_restarts, skipped_steps
 from orchestrator.planning.adoption import from_cephadm, release
 from orchestrator.planning.packages import conversions, demands, images
@@ -95,12 +95,16 @@ def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts
     return replace(facts, hosts=MappingProxyType(hosts)) if failed else facts
 
 
+def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
+    texts = dict.fromkeys(why for (kind, _, _), why in memory.given_up.items() if kind in kinds)
+    return tuple(Reason(code="StepFailed", message=text) for text in texts)
+
+
 def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
     cluster = objects.cluster
     # Without these steps, the rest would fight with cephadm or lack its programs.
     needed = (CephadmStep, ImageStep) if demands.is_new(facts) else (CephadmStep,)
-    for why in {why: None for key, why in memory.given_up.items() if key[0] in needed}:
-        yield Reason(code="StepFailed", message=why)
+    yield from _failures(memory, *needed)
     if isinstance(memory.errand, Release):
         return
     avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
@@ -114,17 +118,16 @@ def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason
 def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
     if objects.cluster.deleting or memory.errand:
         return images.ImagePlan()
-    if failed := {why: None for key, why in memory.given_up.items() if key[0] is ImageStep}:
-        reasons = tuple(Reason(code="StepFailed", message=why) for why in failed)
-        return replace(images.without_packages(facts), blocked=reasons)
+    if failed := _failures(memory, ImageStep):
+        return replace(images.without_packages(facts), blocked=failed)
     return images.plan_images(objects, facts, held=held)
 
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
-    failed = any(kind is PackageStep for kind, _, _ in memory.given_up)
+    failed = _failures(memory, PackageStep)
     if objects.cluster.deleting or memory.errand or facts.platform.has_one_image or failed:
         return PackagePlan()
-    if any(kind is ImageStep for kind, _, _ in memory.given_up):
+    if _failures(memory, ImageStep):
         return PackagePlan(stops_upgrade=True)
     return plan_packages(objects, facts)
 
