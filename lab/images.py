@@ -146,9 +146,9 @@ def cache_dir() -> Path:
     return cache.folder("images")
 
 
-def ensure(suite: str, *, empty: bool = False) -> str:
+def ensure(suite: str) -> str:
     """Return the name of the podman image for a suite of Debian. Make it if it is missing."""
-    return ensure_recipe(empty_recipe(suite) if empty else recipe(suite))
+    return ensure_recipe(recipe(suite))
 
 
 def ensure_recipe(wanted: Recipe) -> str:
