@@ -100,7 +100,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
 def _keeps_value(
     daemon: Daemon, own: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
 ) -> bool:
-    before, after = value_for(daemon, own, stored), value_for(daemon, {**stored, **moving})
+    before, after = value_for(daemon, own, stored), value_for(daemon, {}, {**stored, **moving})
     return (
         before == after
         if before is None or after is None
@@ -108,11 +108,12 @@ def _keeps_value(
     )
 
 
-def value_for(daemon: Daemon, *sources: Mapping[str, str]) -> str | None:
+def value_for(daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str]) -> str | None:
     """Return the value that `daemon` gets for one option, or None if it gets no value.
 
-    Each of the `sources` holds the option's values by section, such as
-    `{"global": "1", "osd": "2"}`. The first source with a value for the daemon wins.
+    ceph.conf and the mons each hold the option's values by section, such as
+    `{"global": "1", "osd": "2"}`. The file wins.
     """
-    found = (one[name] for one in sources for name in stored_sections_of(daemon) if name in one)
+    sources = ((in_file, sections_of(daemon)), (stored, stored_sections_of(daemon)))
+    found = (one[name] for one, sections in sources for name in sections if name in one)
     return next(found, None)

@@ -148,7 +148,7 @@ def _stale(context: Context, host: Host) -> Iterator[Stale]:
         running = host.running_options.get(daemon.name, {})
         for name in sorted(running.keys() & wanted.keys()):
             value = _expected(context, daemon, name, wanted[name])
-            line = file_options.value_for(daemon, file_options.values_by_section(host, name))
+            line = file_options.value_for(daemon, file_options.values_by_section(host, name), {})
             if value is None or option_values.are_equivalent(running[name].value, value):
                 continue
             if line is None or option_values.are_equivalent(line, value):
@@ -172,9 +172,9 @@ def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, s
     """
     config = context.facts.cluster.config if context.facts.cluster else ()
     values = {**{one.who: one.value for one in config if one.name == name}, **given}
-    value = file_options.value_for(daemon, given)
+    value = file_options.value_for(daemon, {}, given)
     plain = "$" not in (value or "") and not any("/" in who for who in values)
-    return value if plain and value == file_options.value_for(daemon, values) else None
+    return value if plain and value == file_options.value_for(daemon, {}, values) else None
 
 
 def _changes(work: AdoptedHost) -> Iterator[Change]:

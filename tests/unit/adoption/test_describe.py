@@ -10,10 +10,13 @@ from orchestrator.kinds import planning as kinds
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.adoption import HostAdoption
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.manifest import SpecError, parse_manifest
 from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
+from orchestrator.planning.adoption import file_options
 from tests.fakes import facts
+from tests.fakes import facts as fake
 from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
 
 RULES = (
@@ -252,3 +255,10 @@ def test_what_is_not_understood_is_refused_with_the_reason(words):
     found = adoption.describe(REFUSED[words], name="ceph")
     assert words in found.refused[0].message
     assert not found.manifests
+
+
+def test_only_the_mons_apply_the_section_of_a_service():
+    _, mgr = fake.healthy().daemons(DaemonType.MGR)[0]
+    mds, values = replace(mgr, type=DaemonType.MDS, id="files.a"), {"mds.files": "1", "mds": "2"}
+    assert file_options.value_for(mds, values, {}) == "2"
+    assert file_options.value_for(mds, {}, values) == "1"
