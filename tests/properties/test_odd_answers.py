@@ -60,6 +60,8 @@ PLACES = [(command, path) for command in ANSWERS for path in places(ANSWERS[comm
 
 @settings(max_examples=250)
 @example(where=("osd tree", ("nodes", 0, "id")), odd=0)  # the root becomes a child of its host
+@example(where=("osd dump", ("pools", 1, "pg_num_target")), odd=float("inf"))
+@example(where=("osd dump", ("pools", 1, "quota_max_bytes")), odd=float("inf"))
 @given(where=st.sampled_from(PLACES), odd=JSON)
 def test_one_odd_value_only_costs_its_own_section(where: Any, odd: Any) -> None:
     command, path = where

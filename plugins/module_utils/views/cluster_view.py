@@ -240,7 +240,7 @@ def build_sections(
         if all(command in answers for command in commands):
             try:
                 sections[section] = make(*(answers[command] for command in commands))
-            except (KeyError, TypeError, ValueError, AttributeError) as error:
+            except (ArithmeticError, LookupError, TypeError, ValueError, AttributeError) as error:
                 errors.append(f"{section}: odd answer ({type(error).__name__}: {error})")
     return sections
 
@@ -273,7 +273,7 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
         counts = {str(pool["name"]): pool["stats"] for pool in pools}
         theirs = {name: stats for name, stats in counts.items() if not name.startswith(".")}
         objects = {name: int(stats["objects"]) for name, stats in theirs.items()}
-    except (KeyError, TypeError, ValueError):
+    except (ArithmeticError, LookupError, TypeError, ValueError):
         return None
     return {name: count for name, count in objects.items() if count}
 

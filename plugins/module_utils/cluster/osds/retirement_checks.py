@@ -188,7 +188,7 @@ def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dic
     try:
         checks = Checks(client, intents.parse(stored), dump)
         return dict(_states(checks, has_mgr=bool(mgrs and mgrs.get("available"))))
-    except (AttributeError, KeyError, TypeError, ValueError):
+    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
         return {}  # a request without a state waits
 
 

@@ -84,7 +84,7 @@ def _stored_bytes(df: Mapping[str, Any]) -> dict[int, int]:
     """
     try:
         return {int(pool["id"]): int(pool["stats"]["stored"]) for pool in df["pools"]}
-    except (KeyError, TypeError, ValueError):
+    except (ArithmeticError, LookupError, TypeError, ValueError):
         return {}
 
 
