@@ -119,6 +119,7 @@ class Apt:
         self._install(wanted, "--download-only")
 
     def install(self, wanted: Mapping[str, str]) -> None:
+        records.FOLDER.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=records.FOLDER) as folder:
             self._install(wanted, f"--option=DPkg::Path={_path_without_restarts(folder)}")
 

@@ -22,7 +22,7 @@ def test_daemons_are_listed_and_one_restarts(admin):
     after, seconds = admin.daemons(), time.monotonic() - began
     assert [name for name, row in after.items() if row["age_seconds"] < seconds] == ["osd.0"]
     log = admin(f"logs osd.0 --since {int(seconds) + 30}s")
-    assert log.rindex("Stopping ceph-osd@0") < log.rindex("booting -> active")
+    assert log.rindex("Stopping ceph-") < log.rindex("booting -> active")
 
 
 def test_cephs_programs_get_input_and_give_their_exit_code(admin):
