@@ -102,6 +102,7 @@ def _take(module: AnsibleModule) -> list[str]:
         for folder in ("/etc/ceph", "/var/log/ceph", "/var/lib/ceph"):
             managed_file.make_folder(folder, "root", 0o755)
         container_setup.install_commands()
+        container_setup.mask_packaged_rule()
         images.use(image)
     elif image != before.get("image"):
         images.store(pulled=image)
@@ -113,7 +114,7 @@ def _leave(module: AnsibleModule) -> list[str]:
     if not container_setup.uses_containers():
         return []
     if not module.check_mode:
-        for link in container_setup.shortcuts():
+        for link in (*container_setup.shortcuts(), *container_setup.rule_masks()):
             link.unlink()
         images.store(packages=True)
     return ["use the packages"]

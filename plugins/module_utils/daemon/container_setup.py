@@ -23,6 +23,8 @@ COMMANDS = ("ceph", "rados", "rbd", "radosgw-admin", "ceph-volume")
 _BIN = Path("/usr/local/bin")
 _ROOT_TARGET = "ceph.target"
 _SECONDS = 30.0
+_PACKAGED_RULE = Path("/usr/lib/udev/rules.d/95-ceph-osd-lvm.rules")
+_RULE_MASK = Path("/etc/udev/rules.d", _PACKAGED_RULE.name)
 
 
 def uses_containers() -> bool:
@@ -121,6 +123,16 @@ def install_commands() -> None:
                 link.symlink_to(image_view.PROGRAM)
 
 
+def mask_packaged_rule() -> None:
+    """After each write, it gives an OSD's volume to the host's user ceph, not to the image's."""
+    if _PACKAGED_RULE.exists() and not _RULE_MASK.exists():
+        managed_file.write(ManagedFile(str(_RULE_MASK), container_unit.MARK))
+
+
+def rule_masks() -> list[Path]:
+    return [_RULE_MASK] if layout.text_of(_RULE_MASK).strip() == container_unit.MARK.strip() else []
+
+
 def _lasting_python() -> str:
     """Prefer a name without a version, which is still there after an upgrade of the system."""
     usual = Path("/usr/bin/python3")
@@ -136,7 +148,7 @@ def shortcuts() -> list[Path]:
 def unit_paths(fsid: str) -> list[Path]:
     files = (*container_unit.cluster_files(fsid), container_unit.osd_sysctl(fsid))
     links = layout.UNITS.glob(f"*.wants/ceph-{fsid}.target")
-    return [*links, *(Path(file.path) for file in files)]
+    return [*links, *rule_masks(), *(Path(file.path) for file in files)]
 
 
 def shared_paths(fsid: str, without: Collection[str]) -> list[Path]:
