@@ -14,6 +14,7 @@ import pytest
 import yaml
 
 from orchestrator.model.consent import DESPITE
+from tests.e2e import runtime
 from tests.e2e.contents import HELD, OTHER_FSID, same
 from tests.e2e.site import Site, checked, thrown_away
 
@@ -197,7 +198,9 @@ def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
     enabled = "systemctl list-unit-files 'ceph-*@*' --state=enabled --quiet || true"
     assert store.ssh("ceph-1", enabled) == ""
     gone = "/etc/ceph/ceph.conf /var/lib/ceph-orchestrator /etc/systemd/system/ceph-*@*.service.d"
-    assert store.ssh("ceph-1", f"ls -d {gone} 2>/dev/null || true") == ""
+    left = store.ssh("ceph-1", f"ls -A {gone} 2>/dev/null || true")
+    # Kept data can be read only with its image.
+    assert left == "/var/lib/ceph-orchestrator:\ncontainers.json\n" * runtime.PODMAN
     assert not (store.home / "identity.json").exists()
     assert not (store.home / "status.json").exists()
     # The package had enabled the crash collector, so it keeps running. The orchestrator had written

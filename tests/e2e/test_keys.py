@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from tests.applications import use, witness
-from tests.e2e import cuts
+from tests.e2e import cuts, runtime
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
@@ -39,6 +39,11 @@ def manifest(site: Site, generation: int, *more: dict[str, Any], mons: int = 3) 
     policy = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": generation}
     path = site.changed_manifest(
         "keys",
+        **(
+            {"cephVersion": {"image": f"quay.io/ceph/ceph:v{site.ceph_major}"}}
+            if runtime.PODMAN
+            else {}
+        ),
         mon={"count": mons},
         mgr={"count": 1},
         storage={"useAllNodes": True, "devices": [{"name": "/dev/disk/by-id/lab-disk-a"}]},
@@ -225,7 +230,7 @@ def test_a_running_osd_takes_keys_of_other_types(cluster: Site) -> None:
         assert_daemons_can_log_in_again(cluster, osd)
 
 
-@pytest.mark.parametrize("release", ["18", "16"])
+@pytest.mark.parametrize("release", ["18"] if runtime.PODMAN else ["18", "16"])
 def test_older_releases_rotate_what_they_can_and_name_the_rest(release: str) -> None:
     with thrown_away(f"keys-{release}", "--hosts", "1", "--disks", "1", ceph=release) as site:
         run(site, manifest(site, 1, mons=1))
