@@ -8,9 +8,9 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Write them into the mons' store, for one day
+    - name: Write them into the mons' store, for a limited time
       ceph_orchestrator.ceph.ceph_intent:
         fsid: "{{ ceph_fsid | default('') }}"
         intents: "{{ requests_stored | default({}) }}"
         removed: "{{ requests_removed | default([]) }}"
-        days: 1
+        days: "{{ requests_days | default(1) }}"

@@ -65,6 +65,18 @@ options:
     description: Whether to read all that is otherwise read in turns.
     type: bool
     default: false
+  question:
+    description:
+      - A question about the places of data, with one of three keys.
+      - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names types, such as
+        C(host), of which any one fails.
+      - C(edits) lists changes of the maps. Those with the same C(key) are judged together. If they
+        are C(forced), the figures include them even if they do harm.
+      - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
+        has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
+        a C(pool) has C(copies) or C(rule), and C(steps) if the rule is new.
+    type: dict
+    default: {}
   runtime:
     description:
       - Whose programs and version are reported, those of the packages or of the image. By default
@@ -138,6 +150,14 @@ host:
           the default route. It is empty if neither is known.
       type: str
       sample: 10.1.2.3
+    boot_ticks:
+      description: When the first process started, in clock ticks after the kernel.
+      type: str
+      sample: "12"
+    wants_reboot:
+      description: Whether C(/run/reboot-required) exists, or a kernel came after the boot.
+      type: bool
+      sample: false
     boot_id:
       description: The kernel's id of this boot. It changes with every reboot.
       type: str
@@ -572,6 +592,8 @@ cluster:
     realms: {}
     request_states: {host/store-a: {objection: "", lacks_noout: false, restarted: false}}
     osd_usage: {"0": {size: 960193626112, used: 412316860416}}
+    forecast: {pools: [{name: images, pgs: 32, moved_pgs: 9, moved_bytes: 4096}], harms: {}}
+    move: {osds: [3], waiting_pgs: 7, moving_pgs: 2, bytes_left: 4096, due: false}
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}
     required_osd_release: tentacle
@@ -615,6 +637,7 @@ from ..module_utils.daemon import (
 from ..module_utils.disk import devices, lvm_list
 from ..module_utils.host import (
     addresses,
+    boots,
     bucket_files,
     ceph_install,
     client_keyrings,
@@ -738,6 +761,8 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
         "interfaces": addresses.interface_names(known),
         "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),
+        "boot_ticks": boots.ticks(),
+        "wants_reboot": boots.wants_reboot(),
         "ceph_version": "" if packages["unfinished"] else programs.version(errors),
         "packages": packages,
         "containers": {**container_facts.collect(), **prometheus.facts()},
@@ -790,6 +815,7 @@ def main() -> None:
             "restarting_at_once": {"type": "int", "default": 20},
             "grown_osds": {"type": "bool", "default": False},
             "thorough": {"type": "bool", "default": False},
+            "question": {"type": "dict", "default": {}},
             "package_query": {"type": "dict", "default": {}},
             "package_repository": {"type": "raw"},
             "runtime": {"type": "str", "choices": ["packages", "podman"]},
@@ -804,6 +830,7 @@ def main() -> None:
         given["restarting_at_once"],
         grown=given["grown_osds"],
         thorough=given["thorough"],
+        question=given["question"],
     )
     query = given["package_query"]
     offers = installation.offers(query, given["package_repository"]) if query else None

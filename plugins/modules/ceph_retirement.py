@@ -35,11 +35,12 @@ options:
             OSD and use V(destroy), which does not ask again.
           - V(wiped) notes that the devices were wiped, and V(finish) ends a replacement.
           - V(noout) sets that flag on the host, V(return) unsets it and removes the request.
+          - V(hand_over) lets standbys take over from the mgrs and MDS in O(orders[].users).
           - V(drained) takes the empty host out of the CRUSH map.
         type: str
         required: true
-        choices: [check, store, forget, out, restore, destroy, wiped, finish, noout, return,
-                  drained]
+        choices: [check, store, forget, out, restore, destroy, wiped, finish, noout, hand_over,
+                  return, drained]
       request:
         description: The request, for V(store).
         type: dict
@@ -47,7 +48,7 @@ options:
         description: A new CRUSH weight for the OSD, for V(out), V(restore) and V(finish).
         type: float
       users:
-        description: Users of Ceph to delete, for V(drained).
+        description: Users of Ceph to delete, for V(drained). Daemons, for V(hand_over).
         type: list
         elements: str
 author: The ceph-orchestrator authors (@ceph-orchestrator)

@@ -82,6 +82,7 @@ class Waiting:
     - `grown`: whether to also find OSDs that are larger than their CRUSH weight
     - `thorough`: whether to read all that is otherwise read in turns
     - `claimed`: store, bucket and user of the bucket claims that Kubernetes knows
+    - `question`: about the places of data, as the module ceph_host_info describes it
     """
 
     osds: Sequence[int] = ()
@@ -89,6 +90,7 @@ class Waiting:
     grown: bool = False
     thorough: bool = False
     claimed: Sequence[tuple[str, str, str]] = ()
+    question: Mapping[str, Any] | None = None
 
 
 NONE_WAITING = Waiting()
@@ -112,6 +114,7 @@ def collect(
     errors: list[str] = []
     answers: dict[str, Any] = {}
     stops: list[dict[str, Any]] = []
+    places: dict[str, Any] = {}
     mons = own_mon.fallback_mon_host()
     for name, keyring in keyrings:
         try:
@@ -129,6 +132,7 @@ def collect(
                 stops = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
                 )
+                places = _places(client, answers.get(INTENTS), restart_queue.question)
             break
         except ceph_client.CephError as error:
             errors.append(f"connect: {error.message}")
@@ -139,8 +143,20 @@ def collect(
         **from_mon(mon_view),
         **build_sections(answers, errors, secret_digests),
         **asked,
+        **places,
         "errors": errors,
     }
+
+
+def _places(
+    client: ceph_client.CephClient, stored: object, question: Mapping[str, Any] | None
+) -> dict[str, Any]:
+    is_moving = isinstance(stored, dict) and f"{intents.PREFIX}move/current" in stored
+    if not (is_moving or question):
+        return {}
+    from ..placement import placement_view  # noqa: PLC0415 - a usual look does not pay for it
+
+    return placement_view.sections(client, question, is_moving=is_moving)
 
 
 def run_queries(  # noqa: PLR0913 - one keyword for each optional question

@@ -307,6 +307,7 @@ def _query_cluster(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
+        question=parameters.get("question"),
         thorough=bool(parameters.get("thorough")),
         claimed=[tuple(names) for names in parameters.get("claimed") or ()],
     )

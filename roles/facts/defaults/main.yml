@@ -28,3 +28,6 @@ facts_speaks: false
 
 # Whether to read all that is otherwise read in turns.
 facts_thorough: false
+
+# A question about the places of data. The module ceph_host_info describes it.
+facts_question: {}

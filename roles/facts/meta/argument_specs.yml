@@ -62,3 +62,7 @@ argument_specs:
         description: Whether to read all that is otherwise read in turns.
         type: bool
         default: false
+      facts_question:
+        description: A question about the places of data. The module ceph_host_info describes it.
+        type: dict
+        default: {}

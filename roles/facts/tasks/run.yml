@@ -12,6 +12,7 @@
     package_query: "{{ facts_package_query }}"
     package_repository: "{{ ceph_package_repository | default(omit) }}"
     thorough: "{{ facts_thorough }}"
+    question: "{{ facts_question }}"
     runtime: "{{ ceph_runtime | default(omit) }}"
     speaks: "{{ facts_speaks }}"
   register: _facts_seen

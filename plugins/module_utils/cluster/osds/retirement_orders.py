@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from .. import commands, intents
+from .. import commands, hand_over, intents
 from . import retirement_checks
 
 if TYPE_CHECKING:
@@ -130,6 +130,10 @@ class Order:
             self._note("noout")
             self._send("osd set-group", flags="noout", who=[bucket])
 
+    def hand_over(self) -> None:
+        for command in hand_over.commands(self._client, self._order.get("users") or ()):
+            self._send(command.prefix, **command.arguments)
+
     def return_host(self) -> None:
         if self._request.get("goal") in ("maintenance", "return"):
             self._unset_noout()
@@ -183,6 +187,7 @@ ACTIONS = {
     "wiped": Order.note_wipe,
     "finish": Order.finish_replacement,
     "noout": Order.set_noout,
+    "hand_over": Order.hand_over,
     "return": Order.return_host,
     "drained": Order.finish_drain,
 }

@@ -1,0 +1,153 @@
+"""Edits a copy of the CRUSH map and asks it for places. Ceph's crushtool does both.
+
+osdmaptool has the same CRUSH, but it knows no OSD that is yet to come and no other size of a pool.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import tempfile
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from ..cluster.pool import crush_text
+from ..common import program
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    Json = Mapping[str, Any]
+
+ONE = 0x10000
+"""Ceph stores weights as multiples of 1/ONE."""
+
+_SECONDS = 100.0
+_DEVICE = re.compile(r"^device \d+ .*\n", re.MULTILINE)
+_ITEM = re.compile(r"^\titem (\S+) weight [\d.]+", re.MULTILINE)
+_PLACES = re.compile(r"\[[\d,]*\]")
+
+
+class CrushMap:
+    """A compiled map. Each edit returns a new one."""
+
+    def __init__(self, compiled: bytes) -> None:
+        self.compiled = compiled
+
+    @cached_property
+    def dump(self) -> Json:
+        return dict(json.JSONDecoder().raw_decode(_ask(self.compiled, "--dump").lstrip())[0])
+
+    @cached_property
+    def buckets(self) -> dict[int, Json]:
+        """Also the shadows, such as `default~ssd`, which have the OSDs of one device class."""
+        return {bucket["id"]: bucket for bucket in self.dump["buckets"]}
+
+    @cached_property
+    def rules(self) -> dict[int, Json]:
+        return {rule["rule_id"]: rule for rule in self.dump["rules"]}
+
+    @cached_property
+    def classes(self) -> dict[int, str]:
+        real = (one for one in self.dump["devices"] if one["name"] == f"osd.{one['id']}")
+        return {one["id"]: one.get("class", "") for one in real}
+
+    @cached_property
+    def parents(self) -> dict[int, Json]:
+        real = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
+        return {item["id"]: bucket for bucket in real for item in bucket["items"]}
+
+    @cached_property
+    def weights(self) -> dict[int, int]:
+        real = {bucket["id"]: bucket for bucket in self.parents.values()}
+        return {item["id"]: item["weight"] for one in real.values() for item in one["items"]}
+
+    @cached_property
+    def ids(self) -> dict[str, int]:
+        osds = {f"osd.{osd}": osd for osd in self.classes}
+        return {**osds, **{bucket["name"]: number for number, bucket in self.buckets.items()}}
+
+    def above(self, item: int) -> list[Json]:
+        """List the buckets that hold an item, the nearest first."""
+        parent = self.parents.get(item)
+        return [parent, *self.above(parent["id"])] if parent else []
+
+    def osds_in(self, item: int) -> Iterator[int]:
+        if item >= 0:
+            yield item
+        for child in self.buckets[item]["items"] if item < 0 else ():
+            yield from self.osds_in(child["id"])
+
+    def domains(self, kind: str | int) -> dict[int, int]:
+        """Map each OSD to its bucket of the type with this name or id."""
+        found = (one for one in self.buckets.values() if kind in (one["type_name"], one["type_id"]))
+        real = (one["id"] for one in found if "~" not in one["name"])
+        return {osd: bucket for bucket in real for osd in self.osds_in(bucket)}
+
+    def with_weight(self, osd: int, weight: float) -> CrushMap:
+        return self._edited("--reweight-item", f"osd.{osd}", str(weight))
+
+    def with_osd(self, osd: int, weight: float, location: Mapping[str, str]) -> CrushMap:
+        verb = "--update-item" if osd in self.parents else "--add-item"
+        return self._edited(verb, str(osd), str(weight), f"osd.{osd}", *_words(location))
+
+    def with_bucket_at(self, name: str, location: Mapping[str, str]) -> CrushMap:
+        return self._edited("--move", name, *_words(location))
+
+    def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
+        return _compiled(crush_text.with_rule(self._text(), name, steps))
+
+    def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
+        """`order` is that of the cluster's classes. It decides which ids new shadows get."""
+        classes = {**self.classes, **changed}
+        rank = [*order, *classes.values()].index
+        devices = "".join(
+            f"device {osd} osd.{osd}{classes[osd] and ' class '}{classes[osd]}\n"
+            for osd in sorted(classes, key=lambda osd: rank(classes[osd]))
+        )
+        return _compiled(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
+
+    def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
+        """Return the OSDs for some PGs of a pool, without upmaps."""
+        hashed = "hashpspool" in pool["flags_names"]
+        first = seeds.start + (0 if hashed else pool["pool"])
+        text = _ask(
+            self.compiled,
+            *("--test", "--show-mappings", f"--rule={pool['crush_rule']}"),
+            *(f"--num-rep={pool['size']}", f"--min-x={first}", f"--max-x={first + len(seeds) - 1}"),
+            *([f"--pool-id={pool['pool']}"] if hashed else []),
+            *(str(word) for pair in reweights.items() for word in ("--weight", *pair)),
+        )
+        return list(json.loads(f"[{','.join(_PLACES.findall(text))}]"))
+
+    def _edited(self, *words: str) -> CrushMap:
+        return CrushMap(_convert(self.compiled, "-i", *words))
+
+    def _text(self) -> str:
+        """Decompile the map. crushtool rounds the weights, and that alone would move some PGs."""
+
+        def exact(item: re.Match[str]) -> str:
+            return f"\titem {item[1]} weight {(self.weights[self.ids[item[1]]] + 0.25) / ONE:.9f}"
+
+        return _ITEM.sub(exact, _convert(self.compiled, "-d").decode())
+
+
+def _words(location: Mapping[str, str]) -> list[str]:
+    return [word for pair in location.items() for word in ("--loc", *pair)]
+
+
+def _compiled(text: str) -> CrushMap:
+    return CrushMap(_convert(text.encode(), "-c"))
+
+
+def _convert(content: bytes, verb: str, *words: str) -> bytes:
+    with tempfile.NamedTemporaryFile() as result:
+        _ask(content, *words, "-o", result.name, verb=verb)
+        return Path(result.name).read_bytes() or content  # it writes no map that is unchanged
+
+
+def _ask(content: bytes, *words: str, verb: str = "-i") -> str:
+    with tempfile.NamedTemporaryFile() as given:
+        Path(given.name).write_bytes(content)
+        return program.run([crush_text.PROGRAM, verb, given.name, *words], _SECONDS)

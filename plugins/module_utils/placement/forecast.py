@@ -1,0 +1,157 @@
+"""Says what edits of Ceph's maps do to the data, and which of them would do harm."""
+
+from __future__ import annotations
+
+from collections import Counter
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from .future import Future
+from .maps import HOLE
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+
+    from .maps import Maps, Pool
+
+    Json = Mapping[str, Any]
+    Places = Mapping[int, Sequence[Sequence[int]]]
+    Seeds = Mapping[int, Collection[int]]
+
+
+class Fill:
+    """How full each OSD is once the PGs have reached `places`."""
+
+    def __init__(self, maps: Maps, sizes: Mapping[int, int], places: Places) -> None:
+        self._maps, self._sizes, self._places = maps, sizes, places
+        self._used = {osd: float(maps.used.get(osd, 0)) for osd, size in sizes.items() if size}
+        for number, pool in maps.pools.items():
+            for group, osds in zip(pool.groups, places[number]):
+                if osds != group.acting:
+                    self._add(osds, group.bytes * pool.on_disk)
+                    self._add(
+                        filter(maps.used.__contains__, group.acting), -group.bytes * pool.on_disk
+                    )
+        self.shares = {osd: max(0.0, used / sizes[osd]) for osd, used in self._used.items()}
+
+    def _add(self, osds: Iterable[int], size: float) -> None:
+        for osd in osds:
+            if osd in self._used:
+                self._used[osd] += size
+
+    def room(self, pool: int) -> int:
+        """Return how many bytes clients can add to the pool until its first OSD is full."""
+        places, limit = self._places[pool], self._maps.dump["full_ratio"]
+        for_each_group = (
+            (limit - self.shares[osd]) * self._sizes[osd] / groups
+            for osd, groups in Counter(chain.from_iterable(places)).items()
+            if osd in self.shares
+        )
+        chunks = self._maps.pools[pool].needed
+        return max(0, int(min(for_each_group, default=0) * len(places) * chunks))
+
+
+class Forecast:
+    """Compares the end of the edits with the end of what Ceph is moving already.
+
+    `sent` has the PGs of each pool that a gentle move has sent ahead.
+    """
+
+    def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
+        self._maps, self._future = maps, Future(maps, edits)
+        now: Places = {pool: [one.up for one in maps.pools[pool].groups] for pool in maps.pools}
+        self.places = now
+        if edits:
+            self.places = {x: self._future.places(x, (sent or {}).get(x, ())) for x in maps.pools}
+        self._before = Fill(maps, maps.sizes, now)
+        self._after = Fill(maps, self._future.sizes, self.places)
+        self._receivers: set[int] = set()
+        self._pools = [self._compare(number, pool) for number, pool in maps.pools.items()]
+
+    def _compare(self, number: int, pool: Pool) -> dict[str, Any]:
+        size = self._future.pools[number]["size"]
+        moved = copied = read = short = lacking = 0
+        for group, osds in zip(pool.groups, self.places[number]):
+            if osds == group.up and size == len(osds) and HOLE not in osds:
+                continue
+            missing = size - len(osds) + osds.count(HOLE)
+            short += missing > 0
+            had = len(group.up) - group.up.count(HOLE)
+            lacking += (size - len(self._future.living(osds))) - (pool.entry["size"] - had)
+            if arrivals := self._future.living(pool.arrivals(group.up, osds)):
+                moved, read = moved + 1, read + group.bytes
+                copied += group.bytes * len(arrivals) // pool.needed
+                self._receivers.update(arrivals)
+        return {
+            "name": pool.name,
+            "pgs": len(pool.groups),
+            "moved_pgs": moved,
+            "moved_bytes": copied,
+            "recovered_bytes": read,
+            "short_pgs": short,
+            "lost_places": lacking,
+            "room_before": self._before.room(number),
+            "room_after": self._after.room(number),
+        }
+
+    def overfull(self) -> list[int]:
+        """List the OSDs that get data, and would pass `backfillfull`. The fullest comes first."""
+        shares, limit = self._after.shares, self._maps.dump["backfillfull_ratio"]
+        found = (osd for osd in self._receivers if shares.get(osd, 0) >= limit)
+        return sorted(found, key=shares.__getitem__, reverse=True)
+
+    def harms(self) -> Iterator[str]:
+        """Say what would be wrong afterwards, and worse than without the edits."""
+        for pool in self._pools:
+            if pool["short_pgs"] and pool["lost_places"] > 0:
+                groups = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
+                yield f"{groups} would find too few OSDs"
+        limit = self._maps.dump["backfillfull_ratio"]
+        before, after = (
+            sum(max(0.0, share - limit) for share in fill.shares.values())
+            for fill in (self._before, self._after)
+        )
+        for osd in self.overfull()[:1] if after > before and not self._restores_copies() else ():
+            share = self._after.shares[osd]
+            yield f"osd.{osd} would be {share:.0%} full, and Ceph stops moving data at {limit:.0%}"
+
+    def _restores_copies(self) -> bool:
+        """A new disk that is too small for all missing copies still takes some."""
+        are_new = self._maps.sizes.keys().isdisjoint(self.overfull())
+        return are_new and sum(pool["lost_places"] for pool in self._pools) < 0
+
+    def figures(self) -> dict[str, Any]:
+        return {"pools": self._pools, "osds": list(self._osds())}
+
+    def _osds(self) -> Iterator[dict[str, Any]]:
+        crush, maps = self._future.crush, self._maps
+        for osd in sorted(self._future.reweights.keys() & crush.parents.keys()):
+            is_in = self._future.reweights[osd] and osd in self._after.shares
+            yield {
+                "id": osd,
+                "place": [f"{one['type_name']} {one['name']}" for one in crush.above(osd)[::-1]],
+                "device_class": crush.classes.get(osd, ""),
+                "size": self._future.sizes.get(osd, 0),
+                "now": round(maps.used[osd] / maps.sizes[osd], 4) if osd in maps.sizes else None,
+                "after": round(self._after.shares[osd], 4) if is_in else None,
+            }
+
+
+def answer(
+    maps: Maps, edits: Sequence[Json], begun: Sequence[Json] = (), sent: Seeds | None = None
+) -> dict[str, Any]:
+    """Return the figures, and the harm of each `key` whose edits should not be made.
+
+    If all edits together do harm, they are tried in their order. So a drain that has no room does
+    not hold back a new disk. `begun` has the edits that a gentle move leads to.
+    """
+    whole, harms = Forecast(maps, [*begun, *edits], sent), {}
+    keys = dict.fromkeys(edit["key"] for edit in edits) if any(whole.harms()) else {}
+    accepted: list[Json] = []
+    for key in keys:
+        own = [edit for edit in edits if edit["key"] == key]
+        tried = Forecast(maps, [*accepted, *own], sent) if len(keys) > 1 or begun else whole
+        harms[key] = next(tried.harms(), "")
+        if not harms[key] or own[0].get("forced"):
+            accepted, whole = [*accepted, *own], tried
+    return {**whole.figures(), "harms": {key: harm for key, harm in harms.items() if harm}}

@@ -1,0 +1,116 @@
+"""Works out the place of every PG after some edits of Ceph's maps.
+
+The option `question` of the module ceph_host_info describes the fields of an edit.
+"""
+
+from __future__ import annotations
+
+import os
+from functools import cached_property
+from itertools import count
+from typing import TYPE_CHECKING, Any
+
+from ..common.managed_file import HostError
+from . import upmaps
+from .crush_map import ONE
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Mapping, Sequence
+
+    from .maps import Maps
+
+    Json = Mapping[str, Any]
+
+_SEEDS_AT_ONCE = 16384
+_MOST_PROCESSES = 4  # this host has a mon
+
+
+class Future:
+    """The maps after the edits. Nothing is changed in the cluster."""
+
+    def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:
+        if maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
+            raise HostError("crushtool cannot test a pool that has a weight set of its own")
+        self.maps, self.crush, self.sizes = maps, maps.crush, dict(maps.sizes)
+        self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
+        self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
+        self.down = {number for number, osd in maps.osds.items() if not osd["up"]}
+        free = (osd for osd in count() if osd not in maps.osds)  # the mons take the lowest
+        edits = [{**x, "osd": next(free)} if "size" in x and "osd" not in x else x for x in edits]
+        if classes := {x["osd"]: x["device_class"] for x in edits if "device_class" in x}:
+            self.crush = self.crush.with_classes(classes, maps.class_order)
+        for edit in edits:
+            if "pool" in edit:
+                self._edit_pool(edit)
+            elif "bucket" in edit:
+                self.crush = self.crush.with_bucket_at(edit["bucket"], edit["location"])
+            else:
+                self._edit_osd(edit["osd"], edit)
+
+    def _edit_osd(self, osd: int, edit: Json) -> None:
+        if "size" in edit:
+            self.sizes[osd], self.reweights[osd] = edit["size"], 1.0
+        if "size" in edit or "location" in edit:
+            self.down.discard(osd)
+        if "location" in edit:
+            weight = edit.get("weight", self.maps.crush.weights.get(osd, 0) / ONE)
+            self.crush = self.crush.with_osd(osd, weight, edit["location"])
+        elif "weight" in edit:
+            self.crush = self.crush.with_weight(osd, edit["weight"])
+        if "reweight" in edit:
+            self.reweights[osd] = edit["reweight"]
+        if osd not in self.sizes:
+            self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // ONE
+
+    def _edit_pool(self, edit: Json) -> None:
+        entry = {one["pool_name"]: one for one in self.pools.values()}[edit["pool"]]
+        entry["size"] = edit.get("copies", entry["size"])
+        if name := edit.get("rule"):
+            if name not in self._rule_ids() and edit.get("steps"):
+                self.crush = self.crush.with_rule(name, edit["steps"])
+            entry["crush_rule"] = self._rule_ids()[name]
+
+    def _rule_ids(self) -> dict[str, int]:
+        return {rule["rule_name"]: number for number, rule in self.crush.rules.items()}
+
+    @cached_property
+    def _raw(self) -> dict[int, list[list[int]]]:
+        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few looks need it
+
+        lowered = {osd: weight for osd, weight in self.reweights.items() if weight < 1}
+        jobs = [
+            (entry, range(entry["pg_placement_num"])[first : first + _SEEDS_AT_ONCE])
+            for entry in self.pools.values()
+            for first in range(0, entry["pg_placement_num"], _SEEDS_AT_ONCE)
+        ]
+        raw: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
+        with ThreadPoolExecutor(min(os.cpu_count() or 1, _MOST_PROCESSES)) as threads:
+            answers = threads.map(lambda job: self.crush.places(job[0], job[1], lowered), jobs)
+            for (entry, __), places in zip(jobs, answers):
+                raw[entry["pool"]] += places
+        return raw
+
+    def places(self, pool: int, without: Collection[int] = ()) -> list[list[int]]:
+        """List the OSDs of each PG, also those that are down.
+
+        The PGs in `without` are taken to have no entry of `pg-upmap`.
+        """
+        entry, raw = self.pools[pool], self._raw[pool]
+        places = raw + [raw[_parent(seed, len(raw))] for seed in range(len(raw), entry["pg_num"])]
+        named, swaps = upmaps.whole(self.maps.dump, pool), upmaps.pairs(self.maps.dump, pool)
+        named = {seed: osds for seed, osds in named.items() if seed not in without}
+        if named or swaps:
+            out = [osd for osd, weight in self.reweights.items() if not weight]
+            judge = upmaps.Judge(self.crush, entry, out)
+            for seed in {*named, *swaps}:
+                places[seed] = judge.places(places[seed], named.get(seed), swaps.get(seed, ()))
+        return places
+
+    def living(self, osds: Sequence[int]) -> list[int]:
+        return [osd for osd in osds if osd in self.reweights and osd not in self.down]
+
+
+def _parent(seed: int, placed: int) -> int:
+    """While pgp_num is below pg_num, a PG stays with the one that it was split from."""
+    mask = (1 << (placed - 1).bit_length()) - 1
+    return seed & mask if seed & mask < placed else seed & (mask >> 1)

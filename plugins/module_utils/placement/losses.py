@@ -1,0 +1,160 @@
+"""Says what the loss of OSDs does to the PGs, and whether Ceph would heal."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from .forecast import Forecast
+from .maps import HOLE
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator, Mapping, Sequence
+
+    from .maps import Maps, Pool
+
+    Json = Mapping[str, Any]
+
+OPTIONS = ("mon_osd_down_out_interval", "mon_osd_down_out_subtree_limit", "mon_osd_min_in_ratio")
+"""They decide whether the mons mark a dead OSD out."""
+
+_PGS_FOR_EACH_LEVEL = 400_000
+_PGS_LIKE_ONE_START = 3_000
+"""Each healing needs the places of all PGs, and a start of crushtool for each pool."""
+
+
+class Losses:
+    """Judges the copies that are there now, so a degraded PG survives less."""
+
+    def __init__(self, maps: Maps, options: Mapping[str, str]) -> None:
+        self._maps, self._options = maps, options
+        self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
+        self._groups_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
+        self._unwell: list[tuple[int, int]] = []
+        self._sites = {
+            number: maps.crush.domains(pool.entry["peering_crush_bucket_barrier"])
+            for number, pool in maps.pools.items()
+            if pool.entry.get("peering_crush_bucket_count")
+        }
+        for number, pool in maps.pools.items():
+            for seed, group in enumerate(pool.groups):
+                name = (number, seed)
+                for osd in group.acting:
+                    self._groups_on[osd].append(name)
+                if len(set(group.acting) - self._down) < pool.entry["min_size"]:
+                    self._unwell.append(name)
+
+    def together(self, names: Sequence[str]) -> dict[str, Any]:
+        """Answer for the loss of these OSDs and CRUSH buckets at once."""
+        crush = self._maps.crush
+        osds = {osd for name in crush.ids.keys() & names for osd in crush.osds_in(crush.ids[name])}
+        forecast = self._forecast(osds)
+        loss = {"name": "", **self._damage(osds), "healing": self._healing(osds, forecast)}
+        return {**forecast.figures(), "losses": [loss]}
+
+    def each(self, levels: Collection[str]) -> dict[str, Any]:
+        """Answer for every single OSD or bucket of these types.
+
+        In a large cluster, only the losses that press hardest on their neighbours get `healing`.
+        """
+        crush, losses = self._maps.crush, []
+        cost = sum(len(pool.groups) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
+        for level in levels:
+            found = [
+                (item, {"name": name, **self._damage(set(crush.osds_in(item)))})
+                for name, item in crush.ids.items()
+                if "~" not in name
+                and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
+            ]
+            found.sort(key=lambda pair: self._rank(*pair), reverse=True)
+            for item, loss in found[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))]:
+                osds = set(crush.osds_in(item))
+                loss["healing"] = self._healing(osds, self._forecast(osds))
+            losses += [loss for __, loss in found]
+        return {"losses": losses}
+
+    def _rank(self, item: int, loss: Json) -> tuple[int, int, float]:
+        maps, own = self._maps, set(self._maps.crush.osds_in(item))
+        parent = maps.crush.parents.get(item)
+        used: Counter[str] = Counter()
+        room: Counter[str] = Counter()
+        for osd in maps.sizes.keys() & maps.crush.osds_in(parent["id"] if parent else item):
+            used[maps.crush.classes[osd]] += maps.used[osd]
+            room[maps.crush.classes[osd]] += 0 if osd in own else maps.sizes[osd]
+        kinds = {maps.crush.classes[osd] for osd in own}
+        pressure = max((used[kind] / (room[kind] or 1) for kind in kinds), default=0.0)
+        return sum(loss["lost_pgs"].values()), sum(loss["inactive_pgs"].values()), pressure
+
+    def _damage(self, osds: set[int]) -> dict[str, Any]:
+        gone = osds | self._down
+        inactive: Counter[str] = Counter()
+        lost: Counter[str] = Counter()
+        lost_bytes = recovering = 0
+        sites = {pool: {of[osd] for osd in of.keys() - gone} for pool, of in self._sites.items()}
+        for number, seed in {*self._unwell, *(x for osd in osds for x in self._groups_on[osd])}:
+            pool = self._maps.pools[number]
+            group = pool.groups[seed]
+            left = [osd for osd in group.acting if osd not in gone]
+            recovering += "recover" in group.state
+            if not self._is_active(pool, left, sites.get(number)):
+                inactive[pool.name] += 1
+            if group.acting and len(left) < pool.needed:
+                lost[pool.name] += 1
+                lost_bytes += group.bytes
+        return {
+            "inactive_pgs": dict(inactive),
+            "lost_pgs": dict(lost),
+            "lost_bytes": lost_bytes,
+            "recovering_pgs": recovering,
+        }
+
+    def _is_active(self, pool: Pool, left: Sequence[int], sites: Collection[int] | None) -> bool:
+        enough = bool(len(left) >= pool.entry["min_size"])
+        if sites is None:
+            return enough
+        if len(sites) == 1 and self._maps.dump["stretch_mode"]["stretch_mode_enabled"]:
+            return bool(left)  # the mons lower min_size when a whole site has gone
+        spanned = {self._sites[pool.entry["pool"]].get(osd) for osd in left}
+        return enough and len(spanned) >= pool.entry["peering_crush_bucket_count"]
+
+    def _forecast(self, osds: set[int]) -> Forecast:
+        gone = self._maps.osds.keys() & (osds | self._down)
+        return Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in gone])
+
+    def _healing(self, osds: set[int], forecast: Forecast) -> dict[str, Any]:
+        figures = forecast.figures()
+        staying = (osd for osd in figures["osds"] if osd["after"] is not None)
+        return {
+            "held_by": next(self._reasons_to_stay_in(osds), ""),
+            "short_pgs": {x["name"]: x["short_pgs"] for x in figures["pools"] if x["short_pgs"]},
+            "overfull": forecast.overfull(),
+            "moved_bytes": sum(pool["moved_bytes"] for pool in figures["pools"]),
+            "recovered_bytes": sum(pool["recovered_bytes"] for pool in figures["pools"]),
+            "fullest": max(staying, key=lambda osd: osd["after"], default=None),
+        }
+
+    def _reasons_to_stay_in(self, lost: set[int]) -> Iterator[str]:
+        dump, crush = self._maps.dump, self._maps.crush
+        interval, subtree, ratio = (self._options[name] for name in OPTIONS)
+        inside = {number for number, osd in self._maps.osds.items() if osd["in"]}
+        widest = {one["name"]: one["type_id"] for one in crush.dump["types"]}.get(subtree)
+        osds, gone = lost & inside, lost | self._down
+        if not osds:
+            return
+        buckets = {bucket["id"]: bucket for osd in osds for bucket in crush.above(osd)}.values()
+        flags = chain(
+            dump["flags_set"],
+            *(self._maps.osds[osd]["state"] for osd in osds),
+            *(dump["crush_node_flags"].get(bucket["name"], ()) for bucket in buckets),
+            *(dump["device_class_flags"].get(crush.classes.get(osd), ()) for osd in osds),
+        )
+        yield from (f"{x} is set" for x in flags if x in ("noout", "norecover", "nobackfill"))
+        if not float(interval):
+            yield "mon_osd_down_out_interval is 0"
+        for one in buckets:
+            if widest and one["type_id"] >= widest and gone.issuperset(crush.osds_in(one["id"])):
+                yield f"Ceph marks no whole {one['type_name']} out (mon_osd_down_out_subtree_limit)"
+        # The mons look at the ratio before they mark an OSD out, not after.
+        if (len(inside - gone) + 1) / len(self._maps.osds) < float(ratio):
+            yield f"Ceph keeps {float(ratio):.0%} of the OSDs in (mon_osd_min_in_ratio)"

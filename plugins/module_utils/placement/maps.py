@@ -1,0 +1,137 @@
+"""Reads Ceph's maps, and where the data of the placement groups (PGs) is now."""
+
+from __future__ import annotations
+
+import errno
+import json
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from operator import itemgetter
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from ..ceph.ceph_client import CephError
+from .crush_map import CrushMap
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
+    from ..ceph.ceph_client import CephClient
+
+    Json = Mapping[str, Any]
+
+HOLE = 2**31 - 1
+"""Stands for a shard that has no OSD."""
+
+_COLUMNS = ("PG", "OBJECTS", "BYTES", "OMAP_BYTES*", "STATE", "UP", "ACTING")
+_PRIMARY = re.compile(r"p-?\d+")
+
+
+class Group(NamedTuple):
+    """A PG as it last reported. Its data is on `acting`, and Ceph wants it on `up`."""
+
+    objects: int
+    bytes: int
+    state: str
+    up: Sequence[int]
+    acting: Sequence[int]
+
+
+UNKNOWN = Group(0, 0, "unknown", (), ())
+
+
+@dataclass(frozen=True)
+class Pool:
+    """A pool with its entry in the OSD map. `data_chunks` is 0 if it is replicated."""
+
+    entry: Json
+    data_chunks: int
+    groups: Sequence[Group]
+    raw_bytes: int = 0
+
+    @property
+    def name(self) -> str:
+        return str(self.entry["pool_name"])
+
+    @property
+    def needed(self) -> int:
+        """How many copies or shards have all the data."""
+        return self.data_chunks or 1
+
+    @cached_property
+    def on_disk(self) -> float:
+        """What a byte takes on each of its OSDs, with padding and compression."""
+        held = sum(one.bytes * (len(one.acting) - one.acting.count(HOLE)) for one in self.groups)
+        return self.raw_bytes / held if self.raw_bytes and held else 1 / self.needed
+
+    def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
+        """List the OSDs that get data. A copy is the same anywhere, but each shard differs."""
+        if self.data_chunks and before:
+            return [new for old, new in zip(before, after) if new not in (old, HOLE)]
+        return [osd for osd in after if osd not in before and osd != HOLE]
+
+
+@dataclass(frozen=True)
+class Maps:
+    """`sizes` and `used` are in bytes. They lack the OSDs that are out or have not reported."""
+
+    dump: Json
+    crush: CrushMap
+    class_order: Sequence[str]
+    pools: Mapping[int, Pool]
+    sizes: Mapping[int, int]
+    used: Mapping[int, int]
+
+    @cached_property
+    def osds(self) -> dict[int, Json]:
+        return {osd["osd"]: osd for osd in self.dump["osds"]}
+
+
+def read(client: CephClient) -> Maps:
+    """Raise CephError if the mgr cannot tell now."""
+    if not client.command("mgr stat")["available"]:
+        raise CephError(errno.EAGAIN, "no mgr is active")
+    dump, df = client.command("osd dump"), client.command("df")
+    crush = CrushMap(client.read_bytes("osd getcrushmap"))
+    groups = parse_groups(client.read_bytes("pg ls", target="mgr").decode())
+    nodes = [node for node in client.command("osd df", target="mgr")["nodes"] if node["kb"]]
+    is_counted = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
+    raw = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
+    pools = {}
+    for entry in dump["pools"]:
+        number = entry["pool"]
+        own = [groups.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
+        if raw.get(number) and any(group.state == UNKNOWN.state for group in own):
+            raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
+        profile = dump["erasure_code_profiles"].get(entry["erasure_code_profile"], {})
+        pools[number] = Pool(entry, int(profile.get("k", 0)), own, is_counted * raw.get(number, 0))
+    return Maps(
+        dump=dump,
+        crush=crush,
+        class_order=client.command("osd crush class ls"),
+        pools=pools,
+        sizes={node["id"]: node["kb"] << 10 for node in nodes},
+        used={node["id"]: node["kb_used"] << 10 for node in nodes},
+    )
+
+
+def pg_name(pool: int, seed: int) -> str:
+    return f"{pool}.{seed:x}"
+
+
+def parse_groups(table: str) -> dict[str, Group]:
+    """Parse what `ceph pg ls` prints. As JSON it would be ten times as long."""
+    heading, *lines = table.splitlines() or [""]
+    lines = [line for line in lines if line[:1].isdigit()]
+    if not lines:
+        return {}
+    columns = [heading.split().index(name) for name in _COLUMNS]
+    pick, last = itemgetter(*columns), max(columns) + 1
+    rows = (pick(line.split(None, last)) for line in lines)
+    names, objects, data, omap, states, up, acting = zip(*rows)
+    sizes = (max(0, int(first) + int(second)) for first, second in zip(data, omap))
+    return dict(zip(names, map(Group, map(int, objects), sizes, states, _sets(up), _sets(acting))))
+
+
+def _sets(texts: Iterable[str]) -> list[list[int]]:
+    return list(json.loads(f"[{_PRIMARY.sub('', ','.join(texts))}]".replace("NONE", str(HOLE))))

@@ -1,0 +1,54 @@
+"""What the mons store about a gentle move. Each change is noted here before it is made."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+KEY = "move/current"
+WISH = "move/wish"
+"""An admin's `pause` or `undo`. It has its own key, because it is written during a run."""
+
+
+@dataclass
+class Record:
+    """Sets of numbers are packed, because an entry of the store holds only 64 KiB.
+
+    - `share`, `hours`: the pace
+    - `known`: the OSDs that are not new, or whose weights are noted
+    - `weights`, `replaced`: the CRUSH weights that OSDs get at the end; old ids with new disks
+    - `sent`, `refused`: by pool, the PGs that have our upmap; those whose upmap the mons refused
+    - `options`: the former value of each option that the move has set, or None
+    - `most_bytes`: the most that was left to move
+    """
+
+    share: float = 1.0
+    hours: str = ""
+    known: str = "0"
+    weights: dict[str, float] = field(default_factory=dict)
+    replaced: list[int] = field(default_factory=list)
+    sent: dict[str, str] = field(default_factory=dict)
+    refused: dict[str, str] = field(default_factory=dict)
+    options: dict[str, str | None] = field(default_factory=dict)
+    most_bytes: int = 0
+
+
+def packed(numbers: Iterable[int]) -> str:
+    return f"{sum(1 << number for number in set(numbers)):x}"
+
+
+def unpacked(text: str) -> set[int]:
+    return {number for number, bit in enumerate(f"{int(text, 16):b}"[::-1]) if bit == "1"}
+
+
+def is_within(hours: str, now: datetime) -> bool:
+    """`hours` is empty, or such as `22:00-06:00 Europe/Berlin`."""
+    span, __, zone = hours.partition(" ")
+    start, __, end = span.partition("-")
+    clock = f"{now.astimezone(ZoneInfo(zone) if zone else timezone.utc):%H:%M}"
+    return start <= clock < end if start < end else not end <= clock < start

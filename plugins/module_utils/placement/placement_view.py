@@ -1,0 +1,63 @@
+"""Answers the questions about the places of data. They are asked only when they matter."""
+
+from __future__ import annotations
+
+import gc
+from typing import TYPE_CHECKING, Any
+
+from ..ceph.ceph_client import CephError
+from ..common.managed_file import HostError
+from . import forecast, gentle_move, losses, maps
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from ..ceph.ceph_client import CephClient
+
+    Json = Mapping[str, Any]
+
+
+def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> dict[str, Any]:
+    """Return `move` while one is stored, and `forecast` if there is a question."""
+    found = {}
+    if is_moving:
+        found["move"] = _tried(lambda: gentle_move.Move(client, check=True).advance())
+    if question and "edits" in question:
+        found["forecast"] = _tried(lambda: _forecast(client, question, is_moving=is_moving))
+    elif question:
+        found["forecast"] = _tried(lambda: _losses(client, question))
+    return found
+
+
+def _losses(client: CephClient, question: Json) -> dict[str, Any]:
+    options = {
+        x: str(client.command("config get", who="mon", key=x)).strip() for x in losses.OPTIONS
+    }
+    judge = losses.Losses(maps.read(client), options)
+    return judge.together(question["lose"]) if "lose" in question else judge.each(question["each"])
+
+
+def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
+    if is_moving:
+        move = gentle_move.Move(client, check=True)
+        begun = [] if move.wish == "undo" else move.edits
+        return forecast.answer(move.maps, question["edits"], begun, move.sent)
+    seen = maps.read(client)
+    return {
+        **forecast.answer(seen, question["edits"]),
+        "no_upmaps": gentle_move.old_clients(seen.dump),
+    }
+
+
+def _tried(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+    gc.disable()  # it would search the lists of all PGs again and again
+    try:
+        return ask()
+    except CephError as error:
+        return {"error": error.message, "transient": True}
+    except HostError as error:
+        return {"error": str(error)}
+    except (ArithmeticError, LookupError, TypeError, ValueError) as error:
+        return {"error": f"odd answer ({type(error).__name__}: {error})"}
+    finally:
+        gc.enable()

@@ -1,0 +1,68 @@
+"""Applies the exceptions to CRUSH that the OSD map lists, as far as the mons would keep them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from .maps import HOLE
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping, Sequence
+
+    from .crush_map import CrushMap
+
+    Json = Mapping[str, Any]
+    Pairs = Sequence[tuple[int, int]]
+
+
+def whole(dump: Json, pool: int) -> dict[int, list[int]]:
+    """Return the entries of `pg-upmap`, which name all OSDs of a PG."""
+    return {seed: entry["osds"] for seed, entry in _of_pool(dump["pg_upmap"], pool).items()}
+
+
+def pairs(dump: Json, pool: int) -> dict[int, Pairs]:
+    """Return the entries of `pg-upmap-items`, which swap single OSDs. The balancer writes them."""
+    entries = _of_pool(dump["pg_upmap_items"], pool).items()
+    return {seed: [(x["from"], x["to"]) for x in entry["mappings"]] for seed, entry in entries}
+
+
+def _of_pool(entries: Sequence[Json], pool: int) -> dict[int, Json]:
+    prefix = f"{pool}."
+    return {int(x["pgid"][len(prefix) :], 16): x for x in entries if x["pgid"].startswith(prefix)}
+
+
+def swapped(places: Sequence[int], swaps: Pairs) -> list[int]:
+    result = list(places)
+    for old, new in swaps:
+        if old in result and new not in result:
+            result[result.index(old)] = new
+    return result
+
+
+class Judge:
+    """With each new map, the mons drop the upmaps of a PG that break the rule of its pool."""
+
+    def __init__(self, crush: CrushMap, pool: Json, out: Collection[int]) -> None:
+        steps = crush.rules[pool["crush_rule"]]["steps"]
+        taken = {osd for one in steps if one["op"] == "take" for osd in crush.osds_in(one["item"])}
+        self._usable = {osd for osd in taken if crush.weights[osd] and osd not in out}
+        self._choices = [(one, crush.domains(one["type"])) for one in steps if "type" in one]
+        self._size, self._out = pool["size"], frozenset(out)
+
+    def places(self, raw: list[int], named: Sequence[int] | None, swaps: Pairs) -> list[int]:
+        """Return the OSDs of a PG for which CRUSH has chosen `raw`."""
+        if named and (len(named) != self._size or self._out.intersection(named)):
+            return raw
+        kept = [(old, new) for old, new in swaps if old in raw and new not in self._out]
+        places = swapped(named or raw, kept)
+        return places if self._allows([osd for osd in places if osd != HOLE]) else raw
+
+    def _allows(self, osds: Sequence[int]) -> bool:
+        for step, domain_of in self._choices:
+            domains = [domain_of[osd] for osd in osds if osd in domain_of]
+            if step["op"].startswith("chooseleaf"):
+                if len(set(domains)) < len(domains):
+                    return False
+            elif len(set(domains)) > step["num"] + (self._size if step["num"] <= 0 else 0):
+                return False
+        return self._usable.issuperset(osds)

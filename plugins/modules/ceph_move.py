@@ -1,0 +1,108 @@
+"""Moves data to new OSDs, and away from those that leave, at a set pace."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: ceph_move
+short_description: Move data gently while disks come or go
+version_added: 0.2.0
+description:
+  - Sends placement groups with upmaps to the places that they will have. When all are there, new
+    OSDs get their weights, drained ones are marked out, and the upmaps are removed.
+  - One call sends what the pace allows, and does not wait. The mons store how far the move is.
+extends_documentation_fragment:
+  [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]
+options:
+  action:
+    description:
+      - V(hold) lets the OSDs that are made from now on start without data.
+      - V(advance) sends the next placement groups, or ends the move.
+      - V(pause), V(undo) and V(resume) say what later calls with V(advance) do.
+    type: str
+    required: true
+    choices: [hold, advance, pause, undo, resume]
+  share:
+    description: The share of all copies of objects that may be misplaced at a time.
+    type: float
+    default: 0.05
+  hours:
+    description: When to send, such as V(22:00-06:00) in UTC or V(22:00-06:00 Europe/Berlin).
+    type: str
+    default: ""
+  replaced:
+    description: For V(hold), the destroyed OSDs whose ids the new ones get.
+    type: list
+    elements: int
+    default: []
+author: The ceph-orchestrator authors (@ceph-orchestrator)
+"""
+
+EXAMPLES = r"""
+- name: Send the next placement groups
+  ceph_orchestrator.ceph.ceph_move:
+    action: advance
+    share: 0.02
+"""
+
+RETURN = r"""
+commands:
+  description: What was done, or would be done in check mode.
+  returned: always
+  type: list
+  elements: str
+  sample: [osd rm-pg-upmap pgid=2.1f]
+"""
+
+
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.cluster import cluster, commands, intents
+from ..module_utils.common.managed_file import HostError
+from ..module_utils.placement import gentle_move, move_record
+
+
+def _wish(module: AnsibleModule) -> dict[str, Any]:
+    wish = {"wish": module.params["action"]}
+    with cluster.connect(module.params) as client:
+        stored = intents.read_all(client)
+        if move_record.KEY not in stored or stored.get(move_record.WISH) == wish:
+            return commands.result([])
+        if not module.check_mode:
+            intents.put(client, move_record.WISH, wish)
+    return commands.result([f"config-key set {intents.PREFIX}{move_record.WISH}"])
+
+
+def _move(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    with cluster.connect(given) as client:
+        try:
+            move = gentle_move.Move(client, check=module.check_mode)
+            move.record.share, move.record.hours = given["share"], given["hours"]
+            if given["action"] == "hold":
+                move.hold(given["replaced"])
+            else:
+                move.advance()
+        except (HostError, KeyError) as error:  # the latter for a time zone that this host lacks
+            module.fail_json(msg=str(error))
+    return commands.result(move.done)
+
+
+def main() -> None:
+    actions = ["hold", "advance", "pause", "undo", "resume"]
+    module = AnsibleModule(
+        argument_spec={
+            **cluster.ARGUMENTS,
+            "action": {"type": "str", "required": True, "choices": actions},
+            "share": {"type": "float", "default": 0.05},
+            "hours": {"type": "str", "default": ""},
+            "replaced": {"type": "list", "elements": "int", "default": []},
+        },
+        supports_check_mode=True,
+    )
+    cluster.run_and_exit(module, _move if module.params["action"] in actions[:2] else _wish)
+
+
+if __name__ == "__main__":
+    main()
