@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome, causes_of
-from orchestrator.model.plan import Action, Change, ConfigStep, ObjectStep, Step
+from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
 from orchestrator.reconcile import Result, World, reconcile, release_lock
 
@@ -155,8 +155,9 @@ def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
             return result
         else:
             looked_again = False
-            if any(change.action is Action.UPGRADE for change in result.step.changes):
-                waited = 0.0  # each daemon gets the whole time to come back
+            upgrades = any(change.action is Action.UPGRADE for change in result.step.changes)
+            if upgrades or isinstance(result.step, MoveStep):
+                waited = 0.0  # each daemon, and each batch of PGs, gets the whole time
 
 
 def _is_same_work(next_step: Step | None, done: Step) -> bool:

@@ -20,6 +20,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
 from orchestrator.planning import requested_restarts, skipped_steps
 from orchestrator.planning.adoption import from_cephadm, release
+from orchestrator.planning.moves import consequences, gentle
 from orchestrator.planning.packages import conversions, demands, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
 from orchestrator.planning.retirement import in_service
@@ -69,7 +70,7 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         facts = replace(facts, identity=memory.wiped)
     if refused := tuple(_refusals(objects, facts, memory)):
         return Plan(blocked=refused)
-    facts = upgrading.mark_daemons(objects, facts)
+    facts = upgrading.mark_daemons(objects, gentle.hide_resting_balancer(facts))
     packages = _packages(objects, facts, memory)
     facts = packages.predict_facts(facts)
     pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
@@ -143,6 +144,7 @@ def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: 
         bare = replace(cluster_plan, steps=(), later=(), notices=(), asks=False, blocked=blocked)
         return requested_restarts.add_to_plan(objects.cluster.spec, bare, facts)
     whole = resources.plan(objects, facts, cluster_plan)
+    whole = gentle.add_to_plan(objects.cluster, consequences.add_to_plan(whole, facts), facts)
     whole = addons.add_to_plan(whole, objects, facts)
     whole = requested_restarts.add_to_plan(objects.cluster.spec, whole, facts)
     whole = from_cephadm.prepend_to(conversions.add_to_plan(whole, facts), facts)

@@ -4,7 +4,7 @@ A pass needs nothing from earlier passes except cached facts. If the cache is em
 gathers the facts again. The caller decides when the next pass starts.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
@@ -20,9 +20,9 @@ from orchestrator.ansible.results.facts import Member
 from orchestrator.condition_times import Condition
 from orchestrator.kinds import replicated
 from orchestrator.model.daemons import overview
-from orchestrator.model.disks import refusal
+from orchestrator.model.disks import pace, refusal
 from orchestrator.model.disks.decisions import Decision
-from orchestrator.model.facts import Facts, Lock, Restarts, StoredIdentity
+from orchestrator.model.facts import Cluster, Facts, Lock, Restarts, StoredIdentity
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
 from orchestrator.model.names import ClusterKey, Fsid, HostName
@@ -40,6 +40,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephCluster
 from orchestrator.planner import Memory, Release
+from orchestrator.planning.moves import consequences
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
@@ -175,13 +176,33 @@ def compute_plan(
         outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
         facts = world.cache.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
         plan = _plan(cluster, world, facts)
-    if not plan.asks or (plan.first and not all_steps):
-        return facts, plan
+    if plan.asks and (all_steps or not plan.first):
+        facts, plan = _with_stop_answers(cluster, world, facts, plan)
+    if consequences.is_question_due(plan, facts, all_steps=all_steps):
+        told = ask(world, {"edits": list(plan.edits)})
+        facts = world.cache.facts[cluster.key] = consequences.with_answer(facts, plan.edits, told)
+        plan = _plan(cluster, world, facts)
+        if plan.asks and not plan.first:  # what stood before the restarts is blocked
+            fresh, _ = _with_stop_answers(cluster, world, facts, plan)
+            asked_edits = plan.forecast.asked if plan.forecast else ()
+            facts = consequences.with_answer(fresh, asked_edits, told)
+            plan = _plan(cluster, world, facts)
+    return facts, plan
+
+
+def _with_stop_answers(
+    cluster: CephCluster, world: World, facts: Facts, plan: Plan
+) -> tuple[Facts, Plan]:
     _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
     facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
     return facts, _plan(cluster, world, facts)
+
+
+def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
+    """Look at the cluster with a question about the places of data."""
+    return answers.reported_cluster_state(world.ansible.observe(Restarts(question=question)))
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
@@ -195,7 +216,11 @@ def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
 
 def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
     """Compute the plan for facts that are expected after a change, as a preview."""
-    return world.review(planner.plan(_objects(cluster, world), facts, world.memory))
+    plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    if consequences.is_question_due(plan, facts, all_steps=True):
+        facts = consequences.with_answer(facts, plan.edits, ask(world, {"edits": list(plan.edits)}))
+        plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    return world.review(plan)
 
 
 def _objects(cluster: CephCluster, world: World) -> Objects:
@@ -303,6 +328,7 @@ def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Fa
         owner=world.owner.id,
         namespace=key.namespace,
         cephx_status=previous.get("cephx") or {},
+        pace=pace.shown(facts.cluster, previous),
         restarts=_pending_restarts(key, world),
         outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
     )

@@ -4430,6 +4430,13 @@ spec:
                       type: string
                       nullable: true
                       description: When `orchestrator backup` last saved the cluster.
+                    move:
+                      type: string
+                      nullable: true
+                    recoveryBytesPerSecond:
+                      type: integer
+                      format: int64
+                      nullable: true
                     requests:
                       type: array
                       items:
@@ -4455,6 +4462,21 @@ spec:
                         type: string
                       nullable: true
                       description: The hosts that did not answer the last look.
+                    survives:
+                      type: object
+                      properties:
+                        level:
+                          type: string
+                          nullable: true
+                        noQuorum:
+                          type: array
+                          items:
+                            type: string
+                          nullable: true
+                        warning:
+                          type: string
+                          nullable: true
+                      nullable: true
                   nullable: true
                   description: Which daemons serve, which hosts do not answer, and which requests are
                     open.

@@ -217,6 +217,8 @@ class Runner:
         asked = osd_query_variables(restarts)
         if restarts.thorough:
             asked["facts_thorough"] = True
+        if restarts.question:
+            asked["facts_question"] = restarts.question
         extra = asked | self._late.variables()
         order = Order(playbook=LOOK, extra=extra, forks=LOOKING_FORKS, slow_after=SLOW_SECONDS)
         outcome = self.run(order)
@@ -441,7 +443,7 @@ def _event_handler(
 def _new_run_id(playbook: str) -> str:
     now = time.time()
     stamp = time.strftime("%Y%m%dT%H%M%S", time.gmtime(now))
-    return f"{stamp}.{int(now % 1 * 1000):03d}-{playbook.removesuffix('.yml')}"
+    return f"{stamp}.{int(now % 1 * 1000):03d}-{Path(playbook).stem}"
 
 
 def _program_path(name: str) -> str:

@@ -24,6 +24,7 @@ from orchestrator.cli import (
     ending,
     host,
     init,
+    move,
     operator,
     osd,
     plan,
@@ -34,6 +35,7 @@ from orchestrator.cli import (
     run,
     status,
     upgrade,
+    what_if,
 )
 from orchestrator.cli.daily import bundle, daemons, logs, monitoring, restart, tools
 
@@ -64,6 +66,8 @@ for command in (
     devices.devices,
     osd.osd,
     host.host,
+    move.move,
+    what_if.what_if,
     credentials.credentials,
     status.status,
     upgrade.upgrade,

@@ -1,19 +1,22 @@
 """`orchestrator host`: takes a host out of service, temporarily or permanently."""
 
 from functools import partial
+from pathlib import Path
+from typing import Any
 
 import click
 
-from orchestrator.cli import request_options
+from orchestrator.cli import ending, options, request_options
 from orchestrator.cli.request_options import EXIT_CODES, Invocation
 from orchestrator.model.names import HostName
 
 host_argument = click.argument("host_name", metavar="HOST")
+_PLAYBOOK = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
 @click.group()
 def host() -> None:
-    """Take a host out of service, or bring it back."""
+    """Take a host out of service, bring it back, or reboot it."""
 
 
 @host.command(epilog=EXIT_CODES)
@@ -58,3 +61,48 @@ def return_host(call: Invocation, host_name: HostName) -> None:
     from orchestrator.planning.retirement import host_requests
 
     retirement.carry_out(call, partial(host_requests.return_to_service, name=host_name))
+
+
+@host.command(epilog=ending.EXIT_CODES)
+@click.argument("names", metavar="[HOST]...", nargs=-1)
+@options.target_options
+@click.option("--all", "every", is_flag=True, help="All hosts, or those that an earlier call left.")
+@click.option("--if-needed", is_flag=True, help="Only hosts that ask for it, also after --before.")
+@click.option("--before", type=_PLAYBOOK, help="Your playbook, for each host before its reboot.")
+@click.option("--after", type=_PLAYBOOK, help="Your playbook, for each host once it serves again.")
+@click.option("--force", is_flag=True, help="Go on even if clients will have to wait for a host.")
+@click.option(
+    "--timeout",
+    type=click.FloatRange(min=0),
+    default=1200,
+    show_default=True,
+    help="Seconds to wait until a host may stop, and until it is back.",
+)
+@click.option("-y", "--yes", is_flag=True, help="Go on without asking.")
+@click.option("--check", is_flag=True, help="Only show what would be done.")
+@click.option("--cancel", is_flag=True, help="Give up what an earlier call left.")
+@ending.report_user_errors
+def reboot(
+    target: options.Target,
+    *,
+    every: bool,
+    yes: bool,
+    check: bool,
+    cancel: bool,
+    **wishes: Any,  # noqa: ANN401 - the fields of Wishes
+) -> None:
+    """Reboot hosts, one failure domain at a time, while clients are served.
+
+    It stops at the first host that does not come back, and goes on when it is called again.
+    """
+    from orchestrator.cli.reboot import Reboot, Wishes
+
+    if cancel and check:
+        raise click.UsageError("--cancel has no --check")
+    if not cancel and bool(wishes["names"]) == every:
+        raise click.UsageError("name hosts, or use --all")
+    call = Reboot(target, Wishes(**wishes))
+    if cancel:
+        call.cancel()
+    else:
+        call.carry_out(check=check, yes=yes)

@@ -1,11 +1,12 @@
 """`orchestrator plan`: shows what `run` would change, and changes nothing."""
 
 import sys
+from pathlib import Path
 from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli import ending, options, report, what_if
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -14,16 +15,23 @@ from orchestrator.cli import ending, options
 @click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
 @options.thorough_option
+@report.page_option
 @ending.report_user_errors
-def plan(
-    target: options.Target, output: str, *, explain: bool, diff: bool, thorough: bool
+def plan(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    output: str,
+    *,
+    explain: bool,
+    diff: bool,
+    thorough: bool,
+    page: Path | None,
 ) -> NoReturn:
     """Show every change that `run` would make now. Nothing is changed.
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
     from orchestrator.cli import reading, stations
-    from orchestrator.console import differences, documents, placements, plans
+    from orchestrator.console import differences, documents, forecasts, placements, plans
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     station.world.thorough = thorough
@@ -42,4 +50,9 @@ def plan(
         click.echo(
             documents.dumps({**documents.plan_document(wanted), **placed, **written}, output)
         )
+    if page:
+        told = wanted.forecast
+        told = told if told and told.osds else what_if.ask(station, edits=list(wanted.edits))
+        rows = (*forecasts.summary(told), *(("blocked", one.message) for one in wanted.blocked))
+        report.write_picture(page, station, "after the plan", rows, told)
     sys.exit(ending.plan_exit_code(wanted))

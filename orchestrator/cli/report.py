@@ -3,13 +3,26 @@
 import os
 import shutil
 import sys
+from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from orchestrator.cli import ending, options
 from orchestrator.cli.sources import Sources
+
+if TYPE_CHECKING:
+    from orchestrator import app
+    from orchestrator.model.disks.forecast import Forecast
+
+page_option = click.option(
+    "--report",
+    "page",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Also write a page with the CRUSH tree, and the fill of each OSD now and afterwards.",
+)
 
 
 @click.command()
@@ -41,6 +54,22 @@ def report(manifest: Sources | None, name: str, output: Path) -> None:
     _write(output, page)
     if str(output) != "-":
         ending.print_to_stderr(f"{key}: the report of the last run is in {output}")
+
+
+def write_picture(
+    output: Path,
+    station: "app.Workstation",
+    title: str,
+    rows: Iterable[tuple[str, str]],
+    forecast: "Forecast",
+) -> None:
+    from orchestrator.report import page
+
+    key = station.cluster.key
+    cluster = station.world.cache.facts[key].cluster
+    ratios = cluster.full_ratios if cluster else {}
+    _write(output, page.picture(f"{key} {title}", rows, forecast, ratios, datetime.now(UTC)))
+    ending.print_to_stderr(f"{key}: the page is in {output}")
 
 
 def _write(output: Path, page: str) -> None:

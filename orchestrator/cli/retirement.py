@@ -16,7 +16,7 @@ import click
 from orchestrator import app, reconcile
 from orchestrator.cli import consent, ending, reading, stations
 from orchestrator.cli.request_options import Invocation
-from orchestrator.console import documents, plans
+from orchestrator.console import documents, forecasts, plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import Plan, RetirementStep
@@ -53,7 +53,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     if call.check:
         sys.exit(ending.PENDING if session.step else ending.plan_exit_code(session.plan))
     if session.step or others:
-        _confirm(yes=call.yes)
+        confirm(yes=call.yes)
     session.store()
     session.finish(session.work())
 
@@ -91,16 +91,21 @@ class _Session:
         self._view = reading.progress_view(call.output)
         self.station: app.Workstation = stations.build_workstation(call.target, self._view)
         if self.station.cluster.deleting:
-            _refuse("the cluster is being deleted")
+            refuse("the cluster is being deleted")
         facts = self._look()[1]
         self._proposal = _proposal(propose, self.station.cluster.spec, facts)
         self.plan = reconcile.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
         if self.plan.admin_host is None:
-            _refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
+            refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
+        if why := self._proposal.objection(self.plan):
+            refuse(why)
         self.step = self._proposal.step(self.plan, facts)
-        call.say("\n".join(self._proposal.lines))
+        warnings = (f"note: {x.message}" for x in self.plan.notices if x.code == "DataHasNoRoom")
+        call.say(
+            "\n".join((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
+        )
 
     def _look(self) -> tuple[Plan, Facts]:
         plan, seen = self.station.plan()
@@ -114,7 +119,7 @@ class _Session:
             outcome = self.station.request(self.step, check=self._call.check)
         for cause in causes_of(outcome.failures):
             if cause.code == REFUSED:
-                _refuse(cause.message)
+                refuse(cause.message)
         if not outcome.ok:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 
@@ -192,7 +197,7 @@ def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal
     except NotFoundError as error:
         _exit(ending.USAGE, f"Error: {error}")
     except RefusedError as error:
-        _refuse(str(error))
+        refuse(str(error))
 
 
 def _is_stuck(plan: Plan) -> bool:
@@ -208,7 +213,7 @@ def _print_reasons(plan: Plan) -> None:
         )
 
 
-def _confirm(*, yes: bool) -> None:
+def confirm(*, yes: bool) -> None:
     if yes:
         return
     if not sys.stdin.isatty():
@@ -217,7 +222,7 @@ def _confirm(*, yes: bool) -> None:
         _exit(ending.FAILED, "nothing was changed")
 
 
-def _refuse(why: str) -> NoReturn:
+def refuse(why: str) -> NoReturn:
     _exit(ending.BLOCKED, f"refused: {why}\nnothing was changed")
 
 

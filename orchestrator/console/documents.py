@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 
 from orchestrator.ansible.arguments import variables
-from orchestrator.console import links
+from orchestrator.console import forecasts, links
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.reconcile import Result
@@ -28,6 +28,11 @@ def plan_document(plan: Plan) -> dict[str, Any]:
         "blocked": [_reason_document(one) for one in plan.blocked],
         "notices": [_reason_document(one) for one in plan.notices],
         **({"later": [_change_document(change) for change in plan.later]} if plan.later else {}),
+        **(
+            {"data": forecasts.document(plan.forecast)}
+            if plan.forecast and plan.forecast.pools
+            else {}
+        ),
         **({"upgrade": upgrade_document(plan.upgrade)} if plan.upgrade else {}),
     }
 

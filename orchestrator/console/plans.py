@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from orchestrator.console import links, upgrades
+from orchestrator.console import forecasts, links, upgrades
 from orchestrator.console.documents import playbook
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.formats import wording
@@ -14,7 +14,7 @@ from orchestrator.model.subjects import Noun, Subject
 def plan_text(key: ClusterKey, plan: Plan) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
     path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
-    first, second = _step_lines(plan), _reason_lines(plan)
+    first, second = [*_step_lines(plan), *forecasts.lines(plan.forecast)], [*_reason_lines(plan)]
     if any(change.takes_over for change in plan.changes):  # the old tool can still be kept
         first, second = second, first
     return "\n".join([_headline(key, plan), *path, *first, *second])

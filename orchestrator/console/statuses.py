@@ -48,6 +48,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
         *_services(ceph, status),
         *_capacity(ceph),
+        *(() if _is_silent(ceph) else _data(status.get(overview.FIELD) or {})),
         *_last_backup(status.get(overview.FIELD) or {}),
         *_certificates(status.get(overview.FIELD) or {}),
         *_health_check_rows(ceph),
@@ -138,6 +139,15 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         used, total = (capacity.get(name, 0) / 1024**3 for name in ("bytesUsed", "bytesTotal"))
         age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_silent(ceph))
         yield "capacity", f"{used:.1f} of {total:.1f} GiB used{age}"
+
+
+def _data(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if found := seen.get("survives"):
+        level, warning = found.get("level", "").replace("osd", "OSD"), found.get("warning")
+        text = f"the loss of any one {level}" if level else "no further loss for certain"
+        yield "survives", f"{text}; WARNING: {warning}" if warning else text
+    if seen.get("move"):
+        yield "move", seen["move"]
 
 
 def _last_backup(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

@@ -29,7 +29,7 @@ class ClusterAnsible(Ansible, Protocol):
         when the pass ends.
         """
 
-    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
         """Read the state of the cluster without scanning any disks.
 
         This starts no Job, so it may run at the same time as a reconcile pass.
@@ -111,10 +111,10 @@ class Beside:
     namespace: str
     rights: Rights = field(default_factory=Rights)
 
-    def facts(self) -> Facts:
+    def facts(self, restarts: Restarts = NO_RESTARTS) -> Facts:
         """Return the current facts from the API server and from Ceph."""
         self.rights.check()
-        seen = self.inner.glance(self.rights.canceled)
+        seen = self.inner.glance(self.rights.canceled, restarts)
         return replace(answers.build_facts(self.inner.members(), seen), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:

@@ -24,7 +24,7 @@ from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import Facts, Restarts
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
@@ -35,6 +35,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
 from orchestrator.planning import stretch
 from orchestrator.planning.keys import members
+from orchestrator.planning.moves import consequences, edits
 from orchestrator.planning.recovery import census
 from orchestrator.reconcile import Result
 from orchestrator.stores import SilentError, StoreError
@@ -338,6 +339,9 @@ class ObjectPasses:
     ) -> tuple[list[ObjectPlan], dict[ObjectKey, ObjectPlan]]:
         """Return the plan of each kind and of each resource, and write their notes as Events."""
         plans = beside.plan_each_kind(wanted, facts)
+        if asked := [edit for plan in plans for edit in edits.of_pools(plan.roles, facts)]:
+            told = managed.beside.facts(Restarts(question={"edits": asked})).cluster
+            plans = beside.plan_each_kind(wanted, consequences.with_answer(facts, asked, told))
         own = beside.by_object(plans, wanted)
         stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)
         for resource in resources:

@@ -28,6 +28,7 @@ from orchestrator.model.daemons.daemon_types import (
 from orchestrator.model.daemons.packages import Packages, Policy
 from orchestrator.model.daemons.supervisor import Supervised
 from orchestrator.model.daemons.upgrade import Turn, Upgrade
+from orchestrator.model.disks.forecast import Forecast, Move
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.platform import Platform
@@ -479,6 +480,8 @@ class Host:
     moving_addresses: tuple[str, ...] = ()
     reached_at: str = ""
     boot_id: str = ""
+    boot_ticks: str = ""
+    wants_reboot: bool = False
     ceph_version: str = ""
     packages: Packages = field(default_factory=Packages)
     package_policy: Policy = Policy.UNSET
@@ -824,6 +827,7 @@ class Cluster:
       host; the keys are the same as in `intents`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
     - `osd_usage`: empty if no mgr answered; None if the pools are too empty to ask
+    - `forecast`, `move`: None unless there was a question, or a gentle move is stored
     - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest Ceph release that OSDs may run
     - `dashboard`: None if the dashboard module is off, or if its state is unknown
@@ -855,6 +859,8 @@ class Cluster:
     request_states: Mapping[str, RequestState] = field(default_factory=dict)
     grown_osds: tuple[GrownOsd, ...] = ()
     osd_usage: Mapping[OsdId, OsdUsage] | None = None
+    forecast: Forecast | None = None
+    move: Move | None = None
     crush_rules: tuple[CrushRule, ...] = ()
     pools: tuple[Pool, ...] | None = None
     filesystems: tuple[Filesystem, ...] | None = None
@@ -898,6 +904,7 @@ class Restarts:
     - `refused_seconds`: how long `refused` has been true
     - `sizes`: whether we also ask Ceph which OSDs are now larger than their CRUSH weight
     - `thorough`: whether the same look also reads all that is otherwise read in turns
+    - `question`: what the same look asks about the places of data
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -907,6 +914,7 @@ class Restarts:
     refused_seconds: float = 0.0
     sizes: bool = False
     thorough: bool = False
+    question: Mapping[str, Any] | None = field(default=None, hash=False)
 
     @property
     def progress(self) -> str:
@@ -949,6 +957,7 @@ class Facts:
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
+    - `pace`: the bytes per second that Ceph has recovered lately; 0 if unknown
     """
 
     hosts: Mapping[HostName, Host]
@@ -961,6 +970,7 @@ class Facts:
     outages: Mapping[str, Outage] = field(default_factory=dict)
     namespace: str = "rook-ceph"
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
+    pace: int = 0
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
         """Return a copy with new facts for the given hosts and for the cluster."""

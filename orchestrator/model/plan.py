@@ -15,6 +15,7 @@ from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks.decisions import Decision, WantedDevice
+from orchestrator.model.disks.forecast import Edit, Forecast
 from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.endpoints import Ports
@@ -554,6 +555,11 @@ class RestartStep(ObjectStep):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class MoveStep(ObjectStep):
+    """Holds data in place, or releases some of it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ImageStep(ObjectStep):
     """Pulls Ceph's image, lets hosts use it or their packages, or removes former images."""
 
@@ -646,6 +652,7 @@ class Plan:
     - `asks`: whether we must run `ceph osd ok-to-stop` to learn which OSDs may be stopped
     - `package_queries`: hosts whose package repositories we must query before we can plan an
       installation
+    - `edits`, `forecast`: the changes that move data, and their consequences once Ceph was asked
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
       and other resources also use these two values. Both are empty if unknown.
@@ -661,6 +668,8 @@ class Plan:
     upgrade: Upgrade | None = None
     asks: bool = False
     package_queries: Mapping[HostName, Order] = field(default_factory=dict)
+    edits: tuple[Edit, ...] = ()
+    forecast: Forecast | None = None
     again: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None

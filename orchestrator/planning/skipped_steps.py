@@ -9,7 +9,17 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import AbsentStep, CreationStep, KeyStep, MonStep, Plan, Reason, Step
+from orchestrator.model.plan import (
+    AbsentStep,
+    CreationStep,
+    KeyStep,
+    MonStep,
+    MoveStep,
+    Plan,
+    Reason,
+    Step,
+)
+from orchestrator.planning.moves.gentle import makes_osds
 
 ChangeKey = tuple[type[Step], str, HostName | None]
 """Identifies a change: the kind of its step, its subject and its host.
@@ -40,6 +50,8 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     )
     if any(isinstance(step, KeyStep) for step in left):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))
+    if any(isinstance(step, MoveStep) for step in left):  # new OSDs would take their data at once
+        steps = tuple(step for step in steps if not makes_osds(step))
     return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(left, given_up)))
 
 

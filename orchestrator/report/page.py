@@ -9,10 +9,11 @@ import jinja2
 
 from orchestrator import __version__
 from orchestrator.console.explanations import explanations
+from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.formats import wording
 from orchestrator.model.formats.wording import format_bytes
 from orchestrator.model.plan import Reason
-from orchestrator.report import sections
+from orchestrator.report import crush_tree, sections
 from orchestrator.report.cleaning import clean
 from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.timeline import duration, timeline
@@ -49,7 +50,8 @@ def page(
     rows = sections.run_rows(record, tasks, spans)
     results = sections.results_in_host_order(record, tasks)
     cards, reasons = sections.host_cards(record, status), _reasons(record)
-    return _template().render(
+    return _template("page.html.j2").render(
+        tree=crush_tree.tree(record.fills, record.full_ratios),
         record=record,
         saying=GOING_ON if running and record.ending is Ending.OPEN else SAYINGS[record.ending],
         status=status,
@@ -64,6 +66,24 @@ def page(
         took=sections.total_seconds(record, spans),
         results=len(results),
         changed=sum(len(run.changes) for run in record.runs),
+        made=created_at,
+        version=__version__,
+    )
+
+
+def picture(
+    title: str,
+    rows: Iterable[tuple[str, str]],
+    forecast: Forecast,
+    ratios: Mapping[str, float],
+    created_at: datetime,
+) -> str:
+    """Return the page of `plan` and `what-if`."""
+    return _template("picture.html.j2").render(
+        title=title,
+        rows=rows,
+        pools=forecast.pools,
+        tree=crush_tree.tree(forecast.osds, ratios),
         made=created_at,
         version=__version__,
     )
@@ -88,7 +108,7 @@ def _code_explanations(
     return {code: explanations()[code] for code in sorted(told) if code in explanations()}
 
 
-def _template() -> jinja2.Template:
+def _template(name: str) -> jinja2.Template:
     """Load the template. It redacts secret keys in every value, and escapes HTML."""
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(HERE),
@@ -101,8 +121,9 @@ def _template() -> jinja2.Template:
     environment.filters.update(
         duration=duration, size=format_bytes, instant=_format_timestamp, counted=wording.pluralize
     )
+    environment.filters["percent"] = lambda share: "" if share is None else f"{share:.0%}"
     environment.globals.update(mark=_css_class)
-    return environment.get_template("page.html.j2")
+    return environment.get_template(name)
 
 
 def _format_timestamp(stamp: str) -> str:

@@ -6,12 +6,14 @@ hosts. The commands `plan`, `run` and `status` also print everything that is sav
 This module does no I/O.
 """
 
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
+from orchestrator.model.disks.forecast import OsdFill
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
@@ -84,6 +86,8 @@ class RunRecord:
     notices: tuple[Reason, ...] = ()
     failures: tuple[Failure, ...] = ()
     hosts: tuple[SeenHost, ...] = ()
+    fills: tuple[OsdFill, ...] = ()
+    full_ratios: Mapping[str, float] = field(default_factory=dict)
 
 
 _RECORD = TypeAdapter(RunRecord)

@@ -15,6 +15,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile import Result
+from orchestrator.report import crush_tree
 from orchestrator.report.record import PlaybookRun, RunRecord, host_summaries, with_end
 from orchestrator.stores import StoreError
 
@@ -62,6 +63,8 @@ class Recorder:
 
     def on_step(self, plan: Plan, step: Step) -> None:
         self._planned = step.changes
+        if self._record and plan.forecast and not self._record.fills:
+            self._record = replace(self._record, fills=plan.forecast.osds)
         self._view.on_step(plan, step)
 
     def on_progress(self, progress: Progress) -> None:
@@ -82,6 +85,9 @@ class Recorder:
 
         If a state file could not be written, a notice is added to the result.
         """
+        if self._record and result.facts and (cluster := result.facts.cluster):
+            fills = self._record.fills or crush_tree.at_rest(cluster)
+            self._record = replace(self._record, fills=fills, full_ratios=cluster.full_ratios)
         if self._record:
             self._save_record(with_end(self._record, result, self._current_timestamp()))
         self._record = None

@@ -67,7 +67,7 @@ class Scripted:
             self._write(CONFIG_MAP, ENDPOINTS)
         return outcome
 
-    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
         del canceled
         return self.machines.observe()
 

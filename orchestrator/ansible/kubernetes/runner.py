@@ -211,13 +211,13 @@ class ClusterRunner:
         """
         return replace(reports.failed_outcome(playbook, why), canceled=self._canceled())
 
-    def glance(self, canceled: Callable[[], bool]) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
         The state of the disks comes from the cached scans, even if they are outdated.
         """
         found = self._nodes()
-        answer = self._query_cluster(found, NO_RESTARTS, canceled)
+        answer = self._query_cluster(found, restarts, canceled)
         return reports.build_outcome(found, answer, self._disks.notes())
 
     def beside(
@@ -433,6 +433,7 @@ class ClusterRunner:
                 "restarting_at_once": restarts.at_once,
                 "grown_osds": _needs_osd_sizes(self._cluster_object()),
                 "thorough": restarts.thorough or is_thorough(self._cluster()),
+                "question": restarts.question,
                 "digests": digests,
                 "image": asdict(image),
             },

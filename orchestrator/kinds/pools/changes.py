@@ -84,20 +84,17 @@ def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     wanted = spec.replicated.size
     if spec.is_erasure_coded or existing.erasure_coded or wanted == existing.size:
         return
-    data = wording.format_bytes(abs(wanted - existing.size) * existing.stored)
-    effect = f"{data} are copied" if wanted > existing.size else f"{data} become free"
     copies = wording.pluralize(wanted, "copy", "copies")
     delta = Delta(safety.SIZE, str(wanted), str(existing.size))
-    yield delta, f"{copies} instead of {existing.size}; about {effect}"
+    yield delta, f"{copies} instead of {existing.size}"
 
 
 def _rule_change(
     spec: PoolSpec, existing: Pool, cluster: Cluster | None
 ) -> Iterator[tuple[Delta, str]]:
     if cluster and (wanted := new_crush_rule_name(spec, existing, cluster)):
-        data = wording.format_bytes(existing.size * existing.stored)
         delta = Delta(safety.RULE, wanted, existing.rule)
-        yield delta, f"{wanted} instead of {existing.rule}; up to {data} move"
+        yield delta, f"{wanted} instead of {existing.rule}"
 
 
 def new_crush_rule_name(spec: PoolSpec, existing: Pool, cluster: Cluster) -> str:
@@ -172,8 +169,7 @@ def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:
     if parameter in {"pg_num", "pgp_num"}:
         moved = placement_groups.estimate_moved_bytes(existing, parameter, value)
         return f"; about {wording.format_bytes(moved)} move"
-    everything = wording.format_bytes(existing.size * existing.stored)
-    return f"; up to {everything} move" if parameter == "crush_rule" else ""
+    return ""
 
 
 def _application_change(application: str, existing: Pool) -> Iterator[tuple[Delta, str]]:

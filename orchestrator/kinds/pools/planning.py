@@ -28,6 +28,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.moves import consequences
 from orchestrator.planning.options import earlier_values
 
 KIND = "CephBlockPool"
@@ -215,6 +216,7 @@ class _Judged:
         )
         if not self.rule:
             self.notices, self.blocked = (*self.blocked, *self.notices), ()
+        self.blocked += tuple(consequences.refusals(Subject(Noun.POOL, wanted.name), cluster))
         self.notices += tuple(
             changes.unapplied_setting_notices(wanted.name, wanted.spec, existing, cluster)
         )

@@ -161,12 +161,23 @@ class Certificate(Section):
     secret: str = ""
 
 
+class Survival(Section):
+    """The widest type of which any one may fail, and what pools promise beyond that."""
+
+    level: str = ""
+    no_quorum: tuple[str, ...] = ()
+    warning: str = ""
+
+
 class Overview(Section):
     certificates: tuple[Certificate, ...] = ()
     daemons: tuple[DaemonCount, ...] = ()
     last_backup: str = ""
+    move: str = ""
+    recovery_bytes_per_second: Int64 = 0
     requests: tuple[Request, ...] = ()
     silent_hosts: tuple[str, ...] = ()
+    survives: Survival = Survival()
 
 
 class Replication(Section):

@@ -7,7 +7,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.model import certificates
-from orchestrator.model.disks import retirement
+from orchestrator.model.daemons import survival
+from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.mons import last_backup
@@ -85,6 +86,9 @@ def after_look(
         overview["requests"] = list(_open_requests(facts))
         if made := last_backup.made(facts.cluster):
             overview["lastBackup"] = made
+    if facts.cluster:
+        no_quorum = survival.levels_without_quorum(facts, facts.cluster)
+        overview = _with_data(overview, facts.cluster, no_quorum, facts.pace)
     return with_counts({**status, FIELD: overview}, facts, wanted, stamp)
 
 
@@ -113,7 +117,23 @@ def with_counts(
 def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
     if FIELD in status and (made := last_backup.made(cluster)):
         status = {**status, FIELD: {**status[FIELD], "lastBackup": made}}
+    if FIELD in status:
+        no_quorum = status[FIELD].get("survives", {}).get("noQuorum", ())
+        seen = _with_data(status[FIELD], cluster, no_quorum, pace.shown(cluster, status))
+        status = {**status, FIELD: seen}
     return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
+
+
+def _with_data(
+    seen: Status, cluster: Cluster, no_quorum: Sequence[str], rate: int
+) -> dict[str, Any]:
+    is_known = cluster.pools and cluster.crush_rules and cluster.crush_hosts
+    fresh = {
+        "survives": is_known and survival.summary(cluster, no_quorum),
+        "move": cluster.move and pace.progress_text(cluster.move, cluster, rate),
+        pace.STATUS_FIELD: rate,
+    }
+    return {name: value for name, value in {**seen, **fresh}.items() if value or name not in fresh}
 
 
 def numbers(status: Status) -> list[Status]:

@@ -1,18 +1,12 @@
-"""Works out how a CRUSH rule divides the copies of a pool among OSDs.
-
-CRUSH divides them by weight, but gives a failure domain no more copies than the rule allows. With
-three copies on three hosts, each host has one whole copy, however few OSDs it has left.
-"""
+"""Counts the copies that a CRUSH rule can put on some OSDs. That needs no question to Ceph."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import prod
 
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import CrushRule
+from orchestrator.model.facts import Cluster, CrushRule, Osd
 from orchestrator.model.names import OsdId
-
-ROUNDING = 1e-9
 
 Levels = tuple[tuple[int, str], ...]
 """The `choose` steps of a rule: how many buckets of which type, from the top down."""
@@ -23,20 +17,19 @@ class Leaf:
     """An OSD in the CRUSH map. `location` has its bucket of each type, and itself as `osd`."""
 
     id: OsdId
-    weight: float
     device_class: str
     location: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class Share:
-    """How many copies of a pool an OSD holds, such as 0.25.
+def leaf(osd: Osd, cluster: Cluster) -> Leaf:
+    location = {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}
+    return Leaf(id=osd.id, device_class=osd.device_class, location=location)
 
-    `domain` is set if the OSD's failure domain has all the copies that it may have: `host a`.
-    """
 
-    copies: float
-    domain: str = ""
+def weighted(cluster: Cluster) -> list[Leaf]:
+    """List the OSDs that CRUSH can choose."""
+    weights = cluster.crush_weights
+    return [leaf(osd, cluster) for osd in cluster.osds if osd.in_ and weights.get(osd.id) != 0]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,9 +47,6 @@ class Take:
     def places(self, osds: Sequence[Leaf]) -> int:
         """Return how many copies find a place on these OSDs."""
         return _places(list(filter(self.reaches, osds)), self.levels)
-
-    def shares(self, osds: Sequence[Leaf]) -> dict[OsdId, Share]:
-        return dict(_divide(list(filter(self.reaches, osds)), self.levels, Share(self.copies)))
 
 
 def takes(rule: CrushRule, size: int) -> Iterator[Take]:
@@ -95,25 +85,3 @@ def _places(osds: Sequence[Leaf], levels: Levels) -> int:
     count, kind = levels[0]
     inside = (_places(bucket, levels[1:]) for bucket in _buckets(osds, kind).values())
     return sum(sorted(inside, reverse=True)[:count])
-
-
-def _weight(osds: Sequence[Leaf]) -> float:
-    return sum(osd.weight for osd in osds)
-
-
-def _divide(osds: Sequence[Leaf], levels: Levels, whole: Share) -> Iterator[tuple[OsdId, Share]]:
-    if not levels:
-        by_weight = whole.copies / _weight(osds)
-        yield from ((osd.id, Share(osd.weight * by_weight, whole.domain)) for osd in osds)
-        return
-    kind, below = levels[0][1], levels[1:]
-    buckets = _buckets(osds, kind)
-    most = {name: _places(bucket, below) for name, bucket in buckets.items()}
-    copies, weight = whole.copies, sum(map(_weight, buckets.values()))
-    # The buckets that reach their limit come first, so that the others get what is left.
-    for name in sorted(buckets, key=lambda name: most[name] / _weight(buckets[name])):
-        share = Share(copies * _weight(buckets[name]) / weight, whole.domain)
-        if share.copies > most[name] - ROUNDING:
-            share = Share(most[name], f"{kind} {name}")
-        yield from _divide(buckets[name], below, share)
-        copies, weight = copies - share.copies, weight - _weight(buckets[name])

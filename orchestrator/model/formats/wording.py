@@ -30,3 +30,11 @@ def format_age(seconds: float) -> str:
     units = (("d", 86400), ("h", 3600), ("m", 60))
     unit, size = next((pair for pair in units if seconds >= 2 * pair[1]), ("s", 1))
     return f"{int(seconds // size)}{unit}"
+
+
+def format_duration(seconds: float) -> str:
+    """Round a time that is only an estimate."""
+    for unit, length in (("days", 86400), ("h", 3600), ("min", 60)):
+        if seconds >= 2 * length:
+            return f"{seconds / length:.0f} {unit}"
+    return f"{max(seconds, 1):.0f} s"

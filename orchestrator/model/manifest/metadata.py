@@ -7,6 +7,7 @@ from pydantic import ConfigDict, Field
 
 from orchestrator.model import addon_requests, adoption, consent
 from orchestrator.model.daemons import upgrade
+from orchestrator.model.disks import pace
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
 
@@ -57,7 +58,10 @@ def check_annotations(metadata: Metadata) -> tuple[Finding, ...]:
     remedy = "write its fsid; the message that refuses the new cluster shows it"
     of_addons = tuple(
         Finding(("metadata", "annotations", name), message, advice, metadata.annotations[name])
-        for name, message, advice in addon_requests.mistakes(metadata.annotations)
+        for name, message, advice in (
+            *addon_requests.mistakes(metadata.annotations),
+            *pace.mistakes(metadata.annotations),
+        )
     )
     return (
         _check_pause(metadata)

@@ -10,6 +10,7 @@ do not add `crush_location`, because it would override the admin's choice.
 from collections.abc import Iterator, Mapping
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
@@ -53,19 +54,14 @@ def _default_bucket(host: Host) -> str:
     return host.hostname.split(".")[0]
 
 
-def osd_move_note(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> str:
-    """Return a note for the plan that says where the OSD moves in the CRUSH map.
-
-    The OSD moves when it starts on its new host. The note is empty if the OSD keeps its
-    CRUSH location.
-    """
+def osd_move(spec: CephClusterSpec, buckets: Buckets, host: Host, osd: OsdId) -> Delta | None:
+    """Return the host in the CRUSH map to which the OSD moves when it starts, if it moves."""
     before = buckets.osds(host).get(osd, "")
     if not before or before in buckets.places(host) or _is_place_fixed(buckets, host):
-        return ""
+        return None
     line = desired_location(spec, buckets, host) or host.conf.crush_location or ""
     after = _host_in_location(line) or _default_bucket(host)
-    size = topology.data_amount_text(buckets.facts, [osd])
-    return f"; in the CRUSH map it goes from host {before} to {after}, with {size}"
+    return Delta("host", after, before)
 
 
 def _is_map_unknown(facts: Facts) -> bool:
@@ -140,8 +136,8 @@ def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Rea
         names = ", ".join(f"osd.{osd}" for osd in sorted(osds))
         where = f"in host {bucket} of the CRUSH map" if bucket else "in no host of the CRUSH map"
         text = (
-            f"{names}: now {where}, and in host {target} after the next start, with "
-            f"{topology.data_amount_text(buckets.facts, osds)}; "
+            f"{names}: now {where}, and in host {target} after the next start, which moves data "
+            f"(`orchestrator what-if --move 'osd.{min(osds)} host={target}'`); "
             "`crush_location` in a section [osd.N] of "
             "this host's ceph.conf keeps an OSD where it is"
         )

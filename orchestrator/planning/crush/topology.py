@@ -6,12 +6,11 @@ A host that is already in the CRUSH map stays where it is, even if its labels ch
 would also move its data. So the plan only shows the command for the move, and an admin decides.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 
-from orchestrator.model.facts import Facts, Host
-from orchestrator.model.formats import wording
+from orchestrator.model.facts import Host
 from orchestrator.model.mons import mon_zones
-from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.crush.crush_names import Buckets, crush_name
@@ -68,30 +67,14 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     of data that would move.
     """
     name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
-    cluster = buckets.facts.cluster
-    osds = [osd.id for osd in cluster.osds if osd.host == name] if cluster else []
     said = " ".join(f"{level}={one}" for level, one in location_from_labels(host).items())
     who = f"its labels say {said}" if said else f"storage.config.crushRoot is {wanted['root']}"
     text = (
         f"{who}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
         f"`ceph osd crush move {name} {words}` moves them, "
-        f"and {data_amount_text(buckets.facts, osds)}"
+        f"and `orchestrator what-if --move '{name} {words}'` says what that does to the data"
     )
     return Reason(code="TopologyDiffers", host=host.name, message=text)
-
-
-def data_amount_text(facts: Facts, osds: Collection[OsdId]) -> str:
-    """Return a text that says how much data these OSDs hold.
-
-    The amount is estimated from the CRUSH weights of the OSDs.
-    """
-    weights = facts.cluster.crush_weights if facts.cluster else {}
-    used = facts.cluster.df.get("total_used_raw_bytes") if facts.cluster else None
-    total = sum(weights.values())
-    if not isinstance(used, int) or not total:
-        return "data"
-    share = sum(weights.get(osd, 0.0) for osd in osds) / total
-    return f"about {wording.format_bytes(used * share)} of data"
 
 
 def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:

@@ -416,12 +416,14 @@ def _explain_renaming(context: Context, host: Host, daemon: Daemon, change: Chan
 
 
 def _activation(context: Context, host: Host, osd: OsdId) -> Need:
-    move = crush_line.osd_move_note(context.spec, context.survey.buckets, host, osd)
+    move = crush_line.osd_move(context.spec, context.survey.buckets, host, osd)
+    note = f"; in the CRUSH map it goes from host {move.was} to {move.wanted}" if move else ""
     change = Change(
         action=Action.ACTIVATE,
         subject=Subject(DaemonType.OSD, osd),
         host=host.name,
-        reason=f"its disk is here and no unit starts it{move}",
+        reason=f"its disk is here and no unit starts it{note}",
+        differs=(move,) if move else (),
     )
     return Need(osd=osd, change=change)
 

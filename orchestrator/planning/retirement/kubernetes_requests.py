@@ -10,12 +10,11 @@ from dataclasses import replace
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
-from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets
-from orchestrator.planning.retirement import osd_requests, retiring_osd, room, succession
+from orchestrator.planning.retirement import osd_requests, retiring_osd, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import RetirementChange, store_order
 
@@ -73,22 +72,16 @@ def _new_replacements(
     stored = {one.request.uuid: one.request for one in osds}
     asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
     asked -= {uuid for uuid, request in stored.items() if request.destroys}
-    leaving = {one.request.id for one in osds if one.must_go_out}
     for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.intents is not None):
         request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
         obstacle = next((why for new in successors for why in new.obstacles()), "")
-        obstacle = obstacle or _lacking_room(cluster, {*leaving, osd.id})
-        if not obstacle:
-            leaving.add(osd.id)
-        yield request, obstacle
+        yield request, obstacle or _lacking_room(cluster, request)
 
 
-def _lacking_room(cluster: Cluster, leaving: set[OsdId]) -> str:
-    if cluster.osd_usage == {}:
-        return "no mgr has said how full the OSDs are"
-    why = room.Forecast(cluster, leaving).lacking_space
+def _lacking_room(cluster: Cluster, request: OsdRequest) -> str:
+    why = cluster.forecast.objection(request.key) if cluster.forecast else ""
     return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
 
 

@@ -10,8 +10,6 @@ from orchestrator.planning.osds import stop_consent
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
 """Placement group (PG) states which mean that the PG is waiting for a `down` OSD."""
 
-MINUTE, HOUR = 60, 3600
-
 
 def is_data_unavailable(cluster: Cluster) -> bool:
     states = stop_consent.pgmap(cluster).get("pgs_by_state") or ()
@@ -28,14 +26,12 @@ def estimate(cluster: Cluster) -> str:
     speed = _number(pgmap, "recovering_objects_per_sec")
     if not left:
         return ""
-    time = f"about {_duration(left / speed)} left" if speed else "none moves at the moment"
+    time = (
+        f"about {wording.format_duration(left / speed)} left"
+        if speed
+        else "none moves at the moment"
+    )
     return f"{wording.pluralize(left, 'object')} to move, {time}"
-
-
-def _duration(seconds: float) -> str:
-    if seconds < 2 * MINUTE:
-        return f"{max(seconds, 1):.0f} s"
-    return f"{seconds / MINUTE:.0f} min" if seconds < 2 * HOUR else f"{seconds / HOUR:.0f} h"
 
 
 def _number(section: Mapping[str, Any], name: str) -> float:

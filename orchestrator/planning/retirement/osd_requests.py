@@ -38,10 +38,11 @@ def retire(
     for one in found if zap or goal is OsdGoal.REPLACE else ():
         _refuse_on_claim(facts, one.request)
     leaving = [one.old for one in found if one.old]
-    notes = _check_room(cluster, leaving, goal, force=force) if leaving else []
+    if not force:
+        _check_domains(cluster, leaving, goal)
     described = (_lines(new, one) for new, one in zip(requests, found, strict=True))
     return Proposal(
-        lines=(*(line for lines in described for line in lines), *notes), stored=tuple(requests)
+        lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
     )
 
 
@@ -111,21 +112,12 @@ def _changed(request: OsdRequest, goal: OsdGoal, *, zap: bool, force: bool) -> O
     return replace(request, goal=goal, source=source, zap=zap, force=force, wiped=wiped)
 
 
-def _check_room(
-    cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal, *, force: bool
-) -> list[str]:
-    """Raise RefusedError if the data has no place to go. Return notes on OSDs that fill up."""
-    forecast = room.Forecast(cluster, {osd.id for osd in leaving})
-    if not force and (why := forecast.obstacle):
+def _check_domains(cluster: Cluster, leaving: Sequence[Osd], goal: OsdGoal) -> None:
+    if why := room.lacking_domains(cluster, {osd.id for osd in leaving}):
         names = ", ".join(f"osd.{osd.id}" for osd in leaving)
         raise RefusedError(
             f"the data of {names} has no place to go: {why}. {_remedy(leaving, goal)}"
         )
-    if not force and cluster.osd_usage == {} and any(osd.in_ for osd in leaving):
-        raise RefusedError("no mgr has said how full the OSDs are; try again when one answers")
-    if why := forecast.lacking_space:
-        return [f"note: {why}; add disks soon, because a full OSD stops all writes to its pools"]
-    return [f"note: {why}"] if (why := forecast.crowding) else []
 
 
 def _remedy(leaving: Sequence[Osd], goal: OsdGoal) -> str:

@@ -227,7 +227,7 @@ def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
 def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
     cluster = moving[0].cluster
     patient = [one.request.id for one in moving if not one.request.force]
-    if patient and (why := room.Forecast(cluster, patient).obstacle):
+    if patient and (why := room.lacking_domains(cluster, patient) or room.lacking_space(cluster)):
         ids = " ".join(map(str, patient))
         text = (
             f"the data of {', '.join(f'osd.{osd}' for osd in patient)} has no place to go: {why}. "

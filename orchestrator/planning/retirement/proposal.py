@@ -43,6 +43,17 @@ class Proposal:
     def predict_facts(self, facts: Facts) -> Facts:
         return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
 
+    def objection(self, plan: Plan) -> str:
+        """Say why the data of these OSDs cannot leave, by the plan for the predicted facts."""
+        if not (forecast := plan.forecast):
+            return ""
+        osds = {one.id for one in self.stored if isinstance(one, retirement.OsdRequest)}
+        keys = {x["key"] for x in forecast.asked if x.get("osd") in osds and not x.get("forced")}
+        codes = {"ClientsTooOld"} if keys else set()
+        if any(map(forecast.objection, keys)):
+            codes |= {"OsdDataCannotMove", "ConsequencesUnknown"}
+        return "; ".join(reason.message for reason in plan.blocked if reason.code in codes)
+
     def step(self, plan: Plan, facts: Facts) -> RetirementStep | None:
         """Return the step that saves this proposal in the cluster and marks OSDs `out` or `in`.
 
@@ -56,7 +67,7 @@ class Proposal:
         works = (
             *(_work(Action.CREATE, "store", one) for one in new),
             *(_work(Action.REMOVE, "forget", one) for one in self.forgotten),
-            *(item for one in osds for item in osd_steps.out_or_in_work(one)),
+            *(x for one in osds for x in osd_steps.out_or_in_work(one) if x.change in plan.changes),
         )
         return next(work.steps(plan, works), None)
 

@@ -1,0 +1,51 @@
+"""Shows what a change does to the data."""
+
+from collections.abc import Iterator
+from dataclasses import asdict
+from typing import Any
+
+from orchestrator.model.disks.forecast import Forecast, time_text
+from orchestrator.model.formats.wording import format_bytes
+
+
+def lines(forecast: Forecast | None) -> Iterator[str]:
+    if not (forecast and forecast.pools):
+        return
+    is_blocked = all(x["key"] in forecast.harms and not x.get("forced") for x in forecast.asked)
+    yield from ("", f"data{', if it were not blocked' * is_blocked}:")
+    yield from (f"  {name:<12} {text}" for name, text in summary(forecast))
+    width = max(len(pool.name) for pool in forecast.pools)
+    for pool in forecast.pools:
+        before, after = format_bytes(pool.room_before), format_bytes(pool.room_after)
+        yield f"  room in pool {pool.name:<{width}}  {before} before, {after} after"
+
+
+def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
+    whole = document(forecast)
+    yield (
+        "moves",
+        f"{format_bytes(whole['moved_bytes'])} in {whole['moved_pgs']} of {whole['pgs']} PGs",
+    )
+    if work := sum(pool.recovered_bytes for pool in forecast.pools):
+        why = (
+            f" at {format_bytes(forecast.pace)}/s"
+            if forecast.pace
+            else ": no recovery was seen here"
+        )
+        yield "time", f"{time_text(work, forecast.pace)}{why}"
+    if osd := forecast.fullest:
+        now = "new" if osd.now is None else f"now {osd.now:.0%}"
+        yield "fullest OSD", f"osd.{osd.id} in {osd.place[-1]}, {osd.after:.0%} afterwards ({now})"
+
+
+def document(forecast: Forecast) -> dict[str, Any]:
+    pools, osd = forecast.pools, forecast.fullest
+    work = sum(pool.recovered_bytes for pool in pools)
+    return {
+        "pgs": sum(pool.pgs for pool in pools),
+        "moved_pgs": sum(pool.moved_pgs for pool in pools),
+        "moved_bytes": sum(pool.moved_bytes for pool in pools),
+        "seconds": round(work / forecast.pace) if forecast.pace else None,
+        "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
+        "pools": list(map(asdict, pools)),
+    }

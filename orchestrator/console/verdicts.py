@@ -1,0 +1,86 @@
+"""Shows the answers of `orchestrator what-if`."""
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.disks.forecast import Healing, time_text
+from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
+from orchestrator.planning.moves.what_if import Verdict
+
+
+def headline(verdict: Verdict) -> str:
+    end = "clients are served" if verdict.survives else "CLIENTS STOP"
+    end = "DATA IS LOST" if verdict.damage.lost_pgs else end
+    return f"without {', '.join(map(str, verdict.lost))}: {end}"
+
+
+def text(verdict: Verdict, pace: float) -> str:
+    return "\n".join((headline(verdict), *(f"  {name:<12} {x}" for name, x in rows(verdict, pace))))
+
+
+def rows(verdict: Verdict, pace: float) -> Iterator[tuple[str, str]]:
+    damage, healing = verdict.damage, verdict.damage.healing or Healing()
+    quorum = "a quorum" if verdict.has_quorum else "NO QUORUM"
+    yield "mons", f"{verdict.mons_left} of {verdict.mons} are left: {quorum}"
+    if not verdict.has_mgr:
+        yield "mgr", "none is left: no metrics, no dashboard and no new subvolumes"
+    pools = _groups(damage.inactive_pgs) if verdict.has_quorum else "all"
+    for name, stopped in (
+        ("pools", pools),
+        ("filesystems", join_limited(verdict.filesystems)),
+        ("gateways", join_limited(verdict.gateways)),
+    ):
+        yield name, f"STOP: {stopped}" if stopped else "none stops"
+    lost = f"NO COPY of {format_bytes(damage.lost_bytes)} in {_groups(damage.lost_pgs)}"
+    yield "data", lost if damage.lost_pgs else "all of it has a copy left"
+    if damage.recovering_pgs:
+        yield (
+            "warning",
+            f"{pluralize(damage.recovering_pgs, 'PG')} in recovery may have fewer copies",
+        )
+    yield "healing", _healing(verdict, healing, pace)
+    if osd := healing.fullest:
+        yield "fullest OSD", f"osd.{osd.id}, {osd.after:.0%} afterwards (now {osd.now or 0:.0%})"
+
+
+def _groups(counts: Mapping[str, int]) -> str:
+    return join_limited([f"{pool} ({pluralize(counts[pool], 'PG')})" for pool in sorted(counts)])
+
+
+def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
+    if not verdict.has_quorum or verdict.damage.lost_pgs:
+        return "no, not until what is lost comes back"
+    if healing.short_pgs:
+        return f"no: too few failure domains are left for {_groups(healing.short_pgs)}"
+    if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
+        return f"no room: {full} would pass the backfillfull ratio"
+    time = time_text(healing.recovered_bytes, pace)
+    work = f"{format_bytes(healing.moved_bytes)} to copy, time {time}"
+    return (
+        f"only by hand, as {healing.held_by}; {work}" if healing.held_by else f"by itself; {work}"
+    )
+
+
+def document(verdict: Verdict) -> dict[str, Any]:
+    damage, healing = verdict.damage, verdict.damage.healing or Healing()
+    osd = healing.fullest
+    return {
+        "lost": list(map(str, verdict.lost)),
+        "survives": verdict.survives,
+        "quorum": verdict.has_quorum,
+        "mgr": verdict.has_mgr,
+        "stopped": {x: list(getattr(verdict, x)) for x in ("pools", "filesystems", "gateways")},
+        "inactive_pgs": dict(damage.inactive_pgs),
+        "lost_pgs": dict(damage.lost_pgs),
+        "lost_bytes": damage.lost_bytes,
+        "recovering_pgs": damage.recovering_pgs,
+        "healing": {
+            "possible": verdict.can_heal,
+            "by_itself": verdict.heals_by_itself,
+            "held_by": healing.held_by,
+            "short_pgs": dict(healing.short_pgs),
+            "overfull": list(healing.overfull),
+            "moved_bytes": healing.moved_bytes,
+            "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
+        },
+    }

@@ -1,0 +1,125 @@
+"""What Ceph's CRUSH says about a change or a loss. `module_utils/placement` works it out."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from orchestrator.model.formats.wording import format_duration
+from orchestrator.model.names import OsdId
+
+Edit = Mapping[str, Any]
+"""A change of Ceph's maps, as the option `question` of the module ceph_host_info describes it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OsdFill:
+    """The shares of an OSD that are used now and afterwards; None if it is out or not there.
+
+    `place` has its buckets from the root down, such as `rack r1`.
+    """
+
+    id: OsdId
+    place: tuple[str, ...] = ()
+    device_class: str = ""
+    size: int = 0
+    now: float | None = None
+    after: float | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PoolForecast:
+    """`moved_bytes` counts each copy. `recovered_bytes` counts an object once, as Ceph does."""
+
+    name: str
+    pgs: int = 0
+    moved_pgs: int = 0
+    moved_bytes: int = 0
+    recovered_bytes: int = 0
+    room_before: int = 0
+    room_after: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Healing:
+    """The cluster after lost OSDs are out. `held_by` says why Ceph does not get there by itself."""
+
+    held_by: str = ""
+    short_pgs: Mapping[str, int] = field(default_factory=dict)
+    overfull: tuple[OsdId, ...] = ()
+    moved_bytes: int = 0
+    recovered_bytes: int = 0
+    fullest: OsdFill | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Damage:
+    """What the loss of an OSD or a bucket does to the PGs of each pool."""
+
+    name: str = ""
+    inactive_pgs: Mapping[str, int] = field(default_factory=dict)
+    lost_pgs: Mapping[str, int] = field(default_factory=dict)
+    lost_bytes: int = 0
+    recovering_pgs: int = 0
+    healing: Healing | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Forecast:
+    """The answer to one question.
+
+    - `harms`: why the edits with a key should not be made
+    - `no_upmaps`: why data cannot be moved gently
+    - `error`, `transient`: why there is no answer, and whether waiting helps
+    - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
+    """
+
+    pools: tuple[PoolForecast, ...] = ()
+    osds: tuple[OsdFill, ...] = ()
+    losses: tuple[Damage, ...] = ()
+    harms: Mapping[str, str] = field(default_factory=dict)
+    no_upmaps: str = ""
+    error: str = ""
+    transient: bool = False
+    asked: tuple[Edit, ...] = ()
+    pace: float = 0
+
+    def answers(self, edits: Sequence[Edit]) -> bool:
+        return all(edit in self.asked for edit in edits)
+
+    def objection(self, key: str) -> str:
+        if self.transient and any(edit["key"] == key for edit in self.asked):
+            return f"it is not known yet whether the data has room ({self.error})"
+        return self.harms.get(key, "")
+
+    @property
+    def fullest(self) -> OsdFill | None:
+        staying = (osd for osd in self.osds if osd.after is not None)
+        return max(staying, key=lambda osd: osd.after or 0, default=None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Move:
+    """How far a gentle move is.
+
+    - `osds`, `unborn`: those that come or go; new ones that have not started
+    - `waiting_pgs`: not sent yet. Of these, `stuck_pgs` need an OSD that is down.
+    - `due`: whether the module ceph_move has work, such as sending the `next_pgs`
+    """
+
+    osds: tuple[OsdId, ...] = ()
+    unborn: tuple[OsdId, ...] = ()
+    waiting_pgs: int = 0
+    stuck_pgs: int = 0
+    moving_pgs: int = 0
+    next_pgs: int = 0
+    bytes_left: int = 0
+    most_bytes: int = 0
+    recovered_bytes: int = 0
+    is_time: bool = True
+    due: bool = False
+    error: str = ""
+    transient: bool = False
+
+
+def time_text(recovered_bytes: int, pace: float) -> str:
+    return f"about {format_duration(recovered_bytes / pace)}" if pace else "not known yet"

@@ -1,0 +1,112 @@
+"""How fast data may move by the manifest, how fast it does move, and how far it is."""
+
+import difflib
+import re
+import zoneinfo
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model.disks.forecast import Move, time_text
+from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import value_at
+from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
+
+SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
+RECORD, WISH = "move/current", "move/wish"
+STATUS_FIELD = "recoveryBytesPerSecond"
+_USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
+_PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
+_CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
+_SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
+_DAY = 24 * 60
+_WEIGHT_OF_NEWS = 0.2
+
+
+@dataclass(frozen=True, slots=True)
+class Pace:
+    """The share of objects that may be misplaced, and the hours in which PGs are sent."""
+
+    share: float = 1.0
+    hours: str = ""
+
+    @property
+    def part_of_day(self) -> float:
+        if not (span := _SPAN.fullmatch(self.hours)):
+            return 1.0
+        minutes = (int(span[3]) - int(span[1])) * 60 + int(span[4]) - int(span[2])
+        return minutes % _DAY / _DAY or 1.0
+
+    def __str__(self) -> str:
+        return f"{self.share * 100:g}% of the objects at a time{self.hours and ', '}{self.hours}"
+
+
+def wanted(annotations: Mapping[str, str]) -> Pace | None:
+    if not annotations.keys() & {SHARE, HOURS}:
+        return None
+    hours = annotations.get(HOURS, "").removesuffix(" UTC")
+    return Pace(_share(annotations.get(SHARE, _USUAL_SHARE)), hours)
+
+
+def _share(text: str) -> float:
+    return float(found[1]) / 100 if (found := _PERCENT.fullmatch(text)) else 0.0
+
+
+def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
+    """Yield the name of each wrong annotation, what is wrong, and the remedy."""
+    for name, value in annotations.items():
+        if name == SHARE and not _share(value):
+            yield name, "must be above 0% and at most 100%", 'write it as "5%"'
+        elif name == HOURS:
+            span = _SPAN.fullmatch(value.removesuffix(" UTC"))
+            if not span:
+                yield name, "must be two times of day", 'write it as "22:00-06:00 Europe/Berlin"'
+            elif span[5] and span[5] not in zoneinfo.available_timezones():
+                yield name, "names no time zone", "write one such as Europe/Berlin, or none for UTC"
+        elif name != SHARE:
+            for alike in difflib.get_close_matches(name, (SHARE, HOURS), n=1, cutoff=0.9):
+                yield name, "is not known", f"write {alike}"
+
+
+def record(cluster: Cluster) -> Mapping[str, Any]:
+    return (cluster.intents or {}).get(RECORD, {})
+
+
+def stored(cluster: Cluster) -> Pace:
+    return Pace(record(cluster).get("share", 1.0), record(cluster).get("hours", ""))
+
+
+def wish(cluster: Cluster) -> str:
+    return str((cluster.intents or {}).get(WISH, {}).get("wish", ""))
+
+
+def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
+    """Return the bytes per second that Ceph has recovered lately, or 0 if it was never seen to."""
+    now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
+    before = value_at(status, "overview", STATUS_FIELD)
+    seen = [rate for rate in (before, now) if isinstance(rate, int) and 0 < rate < 1 << 60]
+    return round(seen[0] + (seen[-1] - seen[0]) * _WEIGHT_OF_NEWS) if seen else 0
+
+
+def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
+    if move.error:
+        return f"it cannot go on: {move.error}"
+    names = join_limited([f"osd.{osd}" for osd in move.osds]) or "earlier places"
+    if not (left := move.waiting_pgs + move.moving_pgs):
+        if wish(cluster) == "undo" and move.osds:
+            return f"taken back for {names}; `orchestrator move resume` begins again"
+        unborn = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
+        return "all PGs have arrived" if move.osds else f"it waits for {unborn} to start"
+    time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
+    done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
+    parts = (
+        f"for {names}: {'going back' if wish(cluster) == 'undo' else done}",
+        f"{pluralize(left, 'PG')} with {format_bytes(move.bytes_left)} left",
+        f"{move.moving_pgs} under way",
+        f"{move.stuck_pgs} wait for an OSD that is down" if move.stuck_pgs else "",
+        "paused until `orchestrator move resume`"
+        if wish(cluster) == "pause"
+        else f"time left {time}",
+        "" if move.is_time else f"resting until {stored(cluster).hours}",
+    )
+    return ", ".join(filter(None, parts))

@@ -1,0 +1,1 @@
+"""What a plan or a loss does to the data, and how data moves gently."""

@@ -1,0 +1,114 @@
+"""Hands new disks and drains to the module ceph_move, if the manifest sets a pace."""
+
+from dataclasses import replace
+from itertools import takewhile
+
+from orchestrator.model.disks import pace
+from orchestrator.model.disks.forecast import Move
+from orchestrator.model.disks.pace import Pace
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats.wording import pluralize
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, Step
+from orchestrator.model.spec import CephCluster, CephClusterSpec
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.moves import edits
+
+TOO_OLD = "ClientsTooOld"
+_LOOK_SECONDS = 30.0
+_BALANCER = "mgr/balancer/active"
+
+
+def hide_resting_balancer(facts: Facts) -> Facts:
+    """Show the value that the move will give back, so that no step turns the balancer on."""
+    cluster = facts.cluster
+    former = cluster and pace.record(cluster).get("options", {}).get(f"mgr/{_BALANCER}")
+    if not (cluster and former) or cluster.owned.settings.get("mgr", {}).get(_BALANCER) != former:
+        return facts
+    config = (replace(x, value=former) if x.name == _BALANCER else x for x in cluster.config)
+    return replace(facts, cluster=replace(cluster, config=tuple(config)))
+
+
+def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
+    cluster, asked = facts.cluster, pace.wanted(wanted.annotations)
+    if not (cluster and plan.admin_host and (cluster.move or (asked and edits.has_data(cluster)))):
+        return plan
+    found = [edit for step in plan.steps for edit in edits.of_step(step, facts)]
+    serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
+    drains = [edit for edit in found if edit["key"] == edits.OUT and edit["osd"] in serving]
+    new = [edit for edit in found if edit["key"] == edits.NEW and asked]
+    move, speed = cluster.move or Move(), asked or Pace()
+    if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
+        text = f"data cannot move gently: {why}. Or remove the annotations that set a pace"
+        plan = replace(plan, blocked=(*plan.blocked, Reason(code=TOO_OLD, message=text)))
+        return edits.dropped_from(plan, [*drains, *new], facts)
+    grown = [edit for edit in found if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
+    plan = edits.dropped_from(plan, [*drains, *grown], facts)
+    if plan.forecast:
+        plan = replace(plan, forecast=replace(plan.forecast, pace=facts.pace * speed.part_of_day))
+    expects = bool(new or (asked and _awaits_claims(wanted.spec, facts)))
+    if expects:
+        plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
+    is_new = any(edit["osd"] not in move.osds for edit in drains)
+    is_due = move.due or (cluster.move and pace.stored(cluster) != speed)
+    if not move.error and (is_new or (is_due and (move.osds or not expects))):
+        plan = replace(plan, steps=(*plan.steps, _advance(plan, move, speed, is_new=is_new)))
+    return _with_progress(plan, cluster, facts.pace)
+
+
+def _awaits_claims(spec: CephClusterSpec, facts: Facts) -> bool:
+    made = {claim.osd.uuid for claim in facts.claims or () if claim.osd}
+    wanted = sum(group.count for group in spec.storage.storage_class_device_sets)
+    return facts.claims is not None and len(made) < wanted
+
+
+def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
+    is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
+    if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).get("replaced", ())}:
+        return plan
+    why = f"new OSDs start empty, and then get {speed}"
+    change = Change(action=Action.SET, subject=Subject(Noun.PART, "hold on data"), reason=why)
+    hold = step(
+        plan, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
+    )
+    first = tuple(takewhile(lambda one: not makes_osds(one), plan.steps))
+    return replace(plan, steps=(*first, hold, *plan.steps[len(first) :]))
+
+
+def makes_osds(one: Step) -> bool:
+    return any(change.action is Action.PREPARE for change in one.changes)
+
+
+def _advance(plan: Plan, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
+    action, what, why = Action.UPDATE, "move of data", str(speed)
+    if is_new:
+        action, what = Action.START, "gentle drain"
+    elif move.next_pgs:
+        action, what = Action.RELEASE, f"{move.next_pgs} of {pluralize(move.waiting_pgs, 'PG')}"
+    elif not (move.waiting_pgs or move.moving_pgs):
+        action, what, why = Action.UNSET, "hold on data", "all PGs are in their places"
+    change = Change(action=action, subject=Subject(Noun.PART, what), reason=why)
+    return step(plan, change, action="advance", share=speed.share, hours=speed.hours)
+
+
+def step(plan: Plan, change: Change, **given: object) -> MoveStep:
+    return MoveStep(
+        changes=(change,),
+        fsid=plan.fsid,
+        mons=plan.mons,
+        admin_host=plan.admin_host or HostName(""),
+        roles={"move": {f"move_{name}": value for name, value in given.items()}},
+    )
+
+
+def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
+    """A run waits while data moves. It ends if the move rests."""
+    if (move := cluster.move) is None:
+        return plan
+    plan = replace(plan, again=min(plan.again or _LOOK_SECONDS, _LOOK_SECONDS))
+    text = pace.progress_text(move, cluster, rate)
+    rests = pace.wish(cluster) == "pause" or not move.is_time
+    if move.error or ((move.waiting_pgs or move.moving_pgs) and not rests):
+        reason = Reason(code="DataMoving", message=text, transient=move.transient or not move.error)
+        return replace(plan, blocked=(*plan.blocked, reason))
+    return replace(plan, notices=(*plan.notices, Reason(code="DataHeld", message=text)))

@@ -1,0 +1,182 @@
+"""Decides in which order hosts reboot, when the next may go, and when one is back.
+
+The mons store a request for each host that is not done. It gets the host's boot and daemons just
+before the reboot, so that a later call can tell how far the host is.
+"""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from orchestrator.model.daemons import roster, survival
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import retirement
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.formats.wording import format_duration, join_limited, pluralize
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.osds import stop_consent
+from orchestrator.planning.retirement import host_requests, work
+from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError, require_cluster
+from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.planning.upgrades import releases
+
+PREFIX, LAST = "reboot/", "reboots/last"
+_UNSETTLED = ("recover", "peering", "activating", "stale", "unknown")
+
+Group = tuple[HostName, ...]
+
+
+def requests(facts: Facts) -> dict[HostName, Mapping[str, Any]]:
+    stored = ((facts.cluster and facts.cluster.intents) or {}).items()
+    return {HostName(key[len(PREFIX) :]): one for key, one in stored if key.startswith(PREFIX)}
+
+
+def boot_of(host: Host) -> str:
+    return f"{host.boot_id} {host.boot_ticks}"
+
+
+def has_begun(facts: Facts, name: HostName) -> bool:
+    """Return whether the host has gone down for its request."""
+    boot, host = requests(facts).get(name, {}).get("boot"), facts.hosts[name]
+    return bool(boot) and (not host.reachable or boot != boot_of(host))
+
+
+def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> list[HostName]:
+    """Return what an earlier call has left, or else the named hosts, or else all with daemons."""
+    require_cluster(facts)
+    for name in (name for name in names if name not in facts.hosts):
+        raise NotFoundError(
+            f"the cluster has no host {name}; it has {join_limited([*facts.hosts])}"
+        )
+    if left := [name for name in facts.hosts if name in requests(facts)]:
+        if names and {*names} != {*left} and sorted(names) != requests(facts)[left[0]].get("names"):
+            raise RefusedError(
+                f"an earlier reboot has not ended for {join_limited(left)}; go on with --all, or "
+                "give it up with --cancel"
+            )
+        return left
+    used = (x.name for x in facts.hosts.values() if x.daemons or x.addons or not x.reachable)
+    chosen = [*dict.fromkeys(names)] or [x for x in used if not retirement.is_drained(facts, x)]
+    for host in (facts.hosts[name] for name in chosen):
+        if not host.reachable:
+            raise RefusedError(f"{host.name} does not answer; bring it back, or name the others")
+        if why := retirement.host_refusal(facts, host.name):
+            raise RefusedError(f"{host.name}: {why}; see `orchestrator host return`")
+    return [name for name in chosen if facts.hosts[name].wants_reboot or not only_asking]
+
+
+def groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
+    """Hosts of one failure domain go together, unless they have daemons of the same kind.
+
+    The active mgr and MDS come last, so that they move only once.
+    """
+    cluster, rows = require_cluster(facts), roster.rows(facts)
+    level = next((x for x in survival.levels(cluster) if x in cluster.failure_domains), "host")
+    kinds: dict[HostName, set[str]] = {name: set() for name in names}
+    for row in (*rows, *roster.addons(facts)):
+        if row.host and row.host in kinds and row.type in {*DaemonType, "keepalived"} - {"osd"}:
+            kinds[row.host].add(row.type)
+    begun = tuple(name for name in names if has_begun(facts, name))
+    others = (facts.hosts[name] for name in names if name not in begun)
+    found: list[Group] = []
+    for hosts in grouped(
+        others, lambda x: survival.location(x, cluster).get(level, x.name)
+    ).values():
+        parts: list[list[HostName]] = [[] for _ in hosts]
+        for host in hosts:
+            free = (part for part in parts if not any(kinds[x] & kinds[host.name] for x in part))
+            next(free).append(host.name)
+        found += map(tuple, filter(None, parts))
+    away = {request.host for request in retirement.maintenances(facts)}
+    found.sort(key=lambda group: (away.isdisjoint(group), len(in_charge(facts, group))))
+    return [begun, *found] if begun else found
+
+
+def in_charge(facts: Facts, group: Group) -> list[str]:
+    return [row.name for row in roster.rows(facts) if row.host in group and row.detail == "active"]
+
+
+def serving(facts: Facts, group: Group) -> list[str]:
+    return [
+        x.name for x in (*roster.rows(facts), *roster.addons(facts)) if x.host in group and x.serves
+    ]
+
+
+def lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
+    rows = [row for row in roster.rows(facts) if row.serves]
+    for number, group in enumerate(order, start=1):
+        names = ", ".join(group)
+        if has_begun(facts, group[0]):
+            yield f"{number}. {names}: has begun its reboot; wait until it is back"
+            continue
+        yield f"{number}. {names}: {join_limited(serving(facts, group)) or 'no daemons'}"
+        staying = {row.service for row in rows if row.host not in group}
+        for service in sorted({row.service for row in rows} - staying):
+            yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
+        for name in (x for host in group for x in facts.hosts[host].containers.unmanaged):
+            yield f"   warning: {name} of cephadm stops with the host"
+    seconds = (require_cluster(facts).intents or {}).get(LAST, {}).get("seconds")
+    time = f"about {format_duration(seconds * len(order))}" if seconds else "not known yet"
+    yield f"{pluralize(len(order), 'round')}; time by the last reboot in this cluster: {time}"
+
+
+def unrest(facts: Facts) -> Iterator[str]:
+    """Say what has not settled since the last reboot or hand-over."""
+    if not (cluster := facts.cluster) or cluster.intents is None or cluster.unanswered:
+        yield "Ceph does not answer"
+        return
+    if not cluster.mgr.available:
+        yield "no mgr is active"
+    for one in cluster.filesystems or ():
+        if len(one.active) < one.ranks:
+            yield f"the filesystem {one.name} lacks an active MDS"
+    for state in stop_consent.pgmap(cluster).get("pgs_by_state") or ():
+        if any(word in state["state_name"] for word in _UNSETTLED):
+            yield f"PGs are {state['state_name']}"
+
+
+def other_versions(host: Host) -> Iterator[str]:
+    installed = releases.parse_version(host.ceph_version)
+    for daemon in host.daemons:
+        if daemon.version and installed and releases.parse_version(daemon.version) != installed:
+            yield (
+                f"{daemon.name} runs Ceph {daemon.version}, and would come back with "
+                f"{host.ceph_version}; use --cancel, and let `orchestrator run` upgrade in order"
+            )
+
+
+def missing(facts: Facts, before: Mapping[HostName, Mapping[str, Any]]) -> Iterator[str]:
+    """Say why hosts are not back. `before` has their requests, as the mons may not answer."""
+    for name, request in before.items():
+        if not (host := facts.hosts.get(name)) or not host.reachable:
+            yield f"{name} does not answer"
+        elif boot_of(host) == request["boot"]:
+            yield f"{name} has not gone down yet"
+        elif gone := sorted({*request["daemons"]} - {*serving(facts, (name,))}):
+            yield f"{name} is up without {join_limited(gone)}"
+
+
+def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[RetirementChange]:
+    """Storing the request asks Ceph whether the daemons may stop."""
+    for name in group:
+        (request,) = host_requests.maintenance(facts, name, force=True).stored
+        yield _work(
+            Action.SET, name, "maintenance", work.store_order(replace(request, force=force))
+        )
+
+
+def hand_over(facts: Facts, group: Group) -> Iterator[RetirementChange]:
+    order = {"key": f"host/{group[0]}", "action": "hand_over", "users": serving(facts, group)}
+    yield _work(Action.RELEASE, group[0], "standbys take over", {"orders": order})
+
+
+def return_to_service(group: Collection[HostName]) -> Iterator[RetirementChange]:
+    for name in group:
+        order = {"key": f"host/{name}", "action": "return"}
+        yield _work(Action.RELEASE, name, "it returns to service", {"orders": order})
+
+
+def _work(action: Action, host: HostName, why: str, order: Mapping[str, Any]) -> RetirementChange:
+    return RetirementChange(action, Subject(Noun.HOST, host), host, why, order)

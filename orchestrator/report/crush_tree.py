@@ -1,0 +1,84 @@
+"""Lays out the CRUSH tree with the fill of each OSD."""
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.daemons import survival
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks.forecast import OsdFill
+from orchestrator.model.disks.rule_places import leaf
+from orchestrator.model.facts import Cluster, Osd
+
+MOST_WITH_NAMES = 60
+"""With more OSDs, each is a narrow column that tells its figures when it is pointed at."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Bucket:
+    """`now` and `after` are those of its fullest OSD."""
+
+    name: str
+    buckets: Sequence["Bucket"]
+    osds: Sequence[OsdFill]
+    now: float | None
+    after: float | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Tree:
+    """All that the template needs."""
+
+    roots: Sequence[Bucket]
+    is_dense: bool
+    nearfull: float
+    backfillfull: float
+
+    def mark(self, share: float) -> str:
+        return (
+            "over" if share >= self.backfillfull else "near" if share >= self.nearfull else "fine"
+        )
+
+
+def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
+    return Tree(
+        roots=_buckets(osds, 0),
+        is_dense=len(osds) > MOST_WITH_NAMES,
+        nearfull=ratios.get("nearfull", 0.85),
+        backfillfull=ratios.get("backfillfull", 0.9),
+    )
+
+
+def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
+    inside = grouped((osd for osd in osds if len(osd.place) > depth), lambda x: x.place[depth])
+    return [
+        Bucket(
+            name=name,
+            buckets=_buckets(inside[name], depth + 1),
+            osds=[osd for osd in inside[name] if len(osd.place) == depth + 1],
+            now=max((osd.now for osd in inside[name] if osd.now is not None), default=None),
+            after=max((osd.after for osd in inside[name] if osd.after is not None), default=None),
+        )
+        for name in sorted(inside, key=lambda name: re.sub(r"\d+", lambda n: n[0].zfill(9), name))
+    ]
+
+
+def at_rest(cluster: Cluster) -> tuple[OsdFill, ...]:
+    """Return the fills for a run that moves nothing. Nearly empty OSDs are not measured."""
+    if cluster.osd_usage == {}:
+        return ()
+    order = ["root", *survival.levels(cluster)[:0:-1]]
+    return tuple(_fill(osd, cluster, order) for osd in cluster.osds if osd.host)
+
+
+def _fill(osd: Osd, cluster: Cluster, order: Sequence[str]) -> OsdFill:
+    usage, location = (cluster.osd_usage or {}).get(osd.id), leaf(osd, cluster).location
+    share = (usage.used / usage.size if usage and usage.size else 0.0) if osd.in_ else None
+    return OsdFill(
+        id=osd.id,
+        place=tuple(f"{kind} {location[kind]}" for kind in order if kind in location),
+        device_class=osd.device_class,
+        size=int(usage.size) if usage else 0,
+        now=share,
+        after=share,
+    )
