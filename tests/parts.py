@@ -33,6 +33,8 @@ FILES = {
     "mons": _files("e2e", "messengers mons"),
     "networks": _files("e2e", "networks slow_hosts"),
     "stretch": _files("e2e", "stretch wide_restarts"),
+    "forecasts": _files("e2e", "wide_moves"),
+    "gentle": _files("e2e", "gentle"),
     "upgrades": _files("e2e", "packages upgrades"),
     "watch": _files("e2e", "watch without_quorum"),
     "recovery": _files("e2e", "recovery"),

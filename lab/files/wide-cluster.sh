@@ -53,13 +53,6 @@ systemctl start ceph-mgr@a
 ceph osd set noout
 
 for ((osd = 0; osd < hosts * osds_per_host; osd++)); do
-  host=$((osd / osds_per_host)) folder=/srv/wide/$osd
-  uuid=$(cat /proc/sys/kernel/random/uuid) key=$(ceph-authtool --gen-print-key)
-  mkdir -p $folder
-  printf '[osd.%s]\nkey = %s\n' $osd "$key" > $folder/keyring
-  printf '{"cephx_secret": "%s"}' "$key" | ceph osd new "$uuid" $osd -i -
-  daemon=(ceph-osd --id "$osd" --osd-data "$folder" --keyring "$folder/keyring")
-  "${daemon[@]}" --mkfs --osd-uuid "$uuid" --no-mon-config
-  systemd-run --quiet --unit wide-osd-$osd "${daemon[@]}" --foreground \
-    --crush-location "root=default zone=site-$((host % 2)) host=sim-$host"
+  host=$((osd / osds_per_host))
+  "$(dirname "$0")/wide-osd.sh" $osd "root=default zone=site-$((host % 2)) host=sim-$host"
 done

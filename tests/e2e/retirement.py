@@ -1,8 +1,15 @@
 """Shared code for the tests of `orchestrator osd` and `orchestrator host`."""
 
 import json
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from typing import Any
 
+import yaml
+
+from lab import hosts
+from lab.settings import Lab
 from tests.e2e.site import Done, Site, checked
 from tests.waiting import eventually
 
@@ -32,3 +39,40 @@ def wait_until_clean(site: Site) -> None:
         return {one["state_name"] for one in pgmap["pgs_by_state"]} == {"active+clean"}
 
     eventually(lambda: site.ceph("status")["pgmap"], 300, good=is_clean, pause=2)
+
+
+def set_pace(site, **pace):
+    cluster, *others = yaml.safe_load_all(site.manifest.read_text())
+    cluster["metadata"]["annotations"] = {f"ceph-orchestrator/move-{x}": pace[x] for x in pace}
+    site.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
+
+
+@contextmanager
+def sampled(ask_once, pause=1):
+    """Yield a list that grows by one answer after the other during the block."""
+    answers, ended = [], threading.Event()
+
+    def repeat():
+        while not ended.wait(pause):
+            answers.append(ask_once())
+
+    with ThreadPoolExecutor(1) as pool:
+        work = pool.submit(repeat)
+        try:
+            yield answers
+        finally:
+            ended.set()
+        work.result()
+
+
+def firmware(site, *names):
+    """A container ends when it reboots. Start these again, and list which were down together."""
+
+    def start():
+        states = hosts.states(Lab.at(site.folder))
+        down = [name for name in names if states[name] == "exited"]
+        for name in down:
+            site.lab("start", name)
+        return down
+
+    return sampled(start, 2)

@@ -10,7 +10,16 @@ import pytest
 import yaml
 
 from tests.applications import use, witness
-from tests.e2e.retirement import DISK, ask, osd_on, osds, verdict, wait_until_clean
+from tests.e2e.retirement import (
+    DISK,
+    ask,
+    firmware,
+    osd_on,
+    osds,
+    set_pace,
+    verdict,
+    wait_until_clean,
+)
 from tests.e2e.site import Site, checked, thrown_away
 from tests.waiting import eventually
 
@@ -78,7 +87,29 @@ def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
         refused = ask(site, f"osd drain {osd_on(site, 'ceph-2')} --check")
     finally:
         site.ssh("ceph-1", "ceph osd set-backfillfull-ratio 0.9; rados -p witness cleanup")
-    assert (refused.code, "the other OSDs in host ceph-" in refused.err) == (3, True), refused.text
+    assert (refused.code, "Ceph stops moving data at 2%" in refused.err) == (3, True), refused.text
+
+
+def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: Site) -> None:
+    osd = osd_on(site, "ceph-3")
+    set_pace(site, share="30%")
+    said = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
+    set_pace(site)
+    assert re.search(r"moves .* in [1-9] of \d+ PGs", said)
+    assert "gentle drain" in said
+    assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
+    assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
+    assert "intents/move" not in site.ssh("ceph-1", "ceph config-key ls")
+    checked(ask(site, f"osd cancel {osd} --yes"))
+
+
+def test_a_host_whose_loss_is_survived_reboots(site: Site) -> None:
+    wait_until_clean(site)
+    assert "clients are served" in checked(ask(site, "what-if --lose host/ceph-3"))
+    with firmware(site, "ceph-3") as down:
+        checked(ask(site, "host reboot ceph-3 --yes"))
+    assert [names for names in down if names] == [["ceph-3"]]
+    assert (noout(site), osds(site)[osd_on(site, "ceph-3")]["up"]) == ([], 1)
 
 
 @pytest.mark.long

@@ -54,6 +54,10 @@ class WideCluster:
         assert arrow, done.text
         return yaml.safe_load(result)
 
+    def add(self, osd: int, location: str) -> None:
+        self.run(f"{INSIDE}/wide-osd.sh {osd} '{location}'")
+        self.wait_until_up([osd])
+
     def pgs(self) -> list[dict[str, Any]]:
         return list(self.site.ceph("pg", "dump", "pgs_brief").get("pg_stats", ()))
 
@@ -113,6 +117,6 @@ def made(name: str, *, hosts: int, osds_per_host: int) -> Iterator[WideCluster]:
     """Make a wide cluster in a lab of its own. Each OSD takes about 64 MiB."""
     with thrown_away(name, "--hosts", "1") as site:
         cluster = WideCluster(site, hosts, osds_per_host)
-        cluster.run(f"{INSIDE}/wide-cluster.sh {hosts} {osds_per_host}")
+        cluster.run(f"test -d /srv/wide || {INSIDE}/wide-cluster.sh {hosts} {osds_per_host}")
         cluster.wait_until_up(cluster.osds)
         yield cluster

@@ -1,0 +1,168 @@
+"""A host is added gently, hosts are lost, and all reboot. The tests follow each other."""
+
+import json
+import re
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from functools import partial
+
+import pytest
+import yaml
+
+from tests.applications import witness
+from tests.e2e import cuts
+from tests.e2e.retirement import ask, firmware, osds, sampled, set_pace, wait_until_clean
+from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.e2e.test_keys import POOL, resource
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+HOSTS = ("ceph-1", "ceph-2", "ceph-3", "ceph-4")
+CLIENT, SHARE, PGS = "ceph-4", 0.04, 32
+RESOURCES = (
+    resource(
+        "CephFilesystem",
+        "files",
+        metadataPool=POOL,
+        dataPools=[POOL],
+        metadataServer={"activeCount": 1, "activeStandby": True},
+    ),
+    resource(
+        "CephObjectStore", "objects", metadataPool=POOL, dataPool=POOL, gateway={"port": 8000}
+    ),
+)
+
+
+@pytest.fixture(scope="module")
+def site():
+    with thrown_away("gentle", "--hosts", "3", "--disks", "1") as lab:
+        config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
+        config["global"]["osd_pool_default_pg_autoscale_mode"] = "off"
+        config["osd"] |= {"osd_mclock_profile": "high_recovery_ops", "osd_pg_log_trim_min": "1"}
+        config["osd"] |= {"osd_min_pg_log_entries": "3", "osd_max_pg_log_entries": "3"}
+        path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
+        path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), *RESOURCES]))
+        found = replace(lab, manifest=path)
+        if not found.home.exists():
+            checked(found.orchestrator("run"))
+            found.ssh(
+                "ceph-1",
+                f"ceph osd pool create witness {PGS}; ceph osd pool application enable witness a;",
+                "rados -p witness bench 300 write -b 64K --max-objects 3000 --no-cleanup",
+            )
+            found.lab("up", "--hosts", "4")
+        yield found
+
+
+def places(site):
+    return {pg["pgid"]: set(pg["up"]) for pg in site.ceph("pg ls")["pg_stats"]}
+
+
+def test_a_host_is_added_gently_although_runs_are_killed(site):
+    wait_until_clean(site)
+    before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
+    set_pace(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
+    told = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
+    with (
+        witness.writing(partial(site.ssh, "ceph-1")),
+        sampled(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
+    ):
+        assert "DataHeld" in checked(site.orchestrator("run"))
+        assert (len(osds(site)), places(site)) == (4, before)
+        set_pace(site, share=f"{SHARE:.0%}")
+        for _ in range(2):
+            kill_at_next_upmap(site)
+        checked(ask(site, "move pause"))
+        assert "paused" in checked(site.orchestrator("run"))
+        assert re.search(r"move +for osd.3: \d+% done", checked(site.orchestrator("status")))
+        checked(ask(site, "move resume"))
+        checked(site.orchestrator("run"))
+        wait_until_clean(site)
+    assert 0 < max(misplaced) <= SHARE + 1 / PGS
+    assert sum(now != before[pg] for pg, now in places(site).items()) == told["moved_pgs"]
+    assert site.ceph("osd dump")["pg_upmap"] == []
+    left = site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
+    assert not re.search("intents/move|initial_weight|balancer/active", left)
+
+
+def kill_at_next_upmap(site):
+    before = site.ceph("osd dump")["pg_upmap"]
+    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+        eventually(lambda: site.ceph("osd dump")["pg_upmap"] != before, 300)
+        process.kill()
+        cuts.end_all(cuts.processes(site))
+
+
+@pytest.fixture(scope="module")
+def client(site):
+    keyring = "/etc/ceph/ceph.client.admin.keyring"
+    site.ssh(CLIENT, f"echo '{site.ssh('ceph-1', 'cat', keyring)}' > {keyring}")
+    return partial(site.ssh, CLIENT)
+
+
+def host_of(site, kind):
+    rows = json.loads(site.orchestrator("daemons", "-o", "json").out)["daemons"]
+    return [row["host"] for row in rows if row["type"] == kind]
+
+
+def served(client, gateway):
+    """Ask as a client of each kind would."""
+    asks = {
+        "pools": "rados -p witness ls",
+        "filesystems": "python3 -c 'import cephfs; cephfs.LibCephFS(conffile=\"\").mount()'",
+        "gateways": f"python3 -c 'import urllib.request as u; u.urlopen(\"http://{gateway}:8000\")'",
+    }
+    script = (
+        f"(timeout -s KILL 20 {x} >/dev/null 2>&1 && echo {kind}) &" for kind, x in asks.items()
+    )
+    return set(client(*script, "wait").split())
+
+
+def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
+    wait_until_clean(site)
+    assert "the loss of any one host" in checked(site.orchestrator("status"))
+    (gateway,) = host_of(site, "rgw")
+    worst = json.loads(ask(site, "what-if -o json").out)
+    assert [one["survives"] for one in worst["losses"]] == [True, False]
+    assert worst["losses"][1]["lost"] == [f"host/{gateway}"]
+    lost = []
+    for host in (gateway, min({*HOSTS} - {gateway})):
+        lost.append(host)
+        done = ask(site, f"what-if --lose host/{host} -o json")
+        (told,) = json.loads(done.out)["losses"]
+        assert (done.code, told["quorum"]) == (BLOCKED, len(lost) == 1)
+        site.lab("kill", host)
+        staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
+        eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
+        if len(lost) == 1:
+            eventually(lambda: "WARNING: the loss" in site.orchestrator("status").out, 120)
+            eventually(lambda: ask(site, "what-if --level osd").code == BLOCKED, 120)
+    for host in lost:
+        site.lab("start", host)
+    eventually(lambda: len(served(client, gateway)) == 3, 300)
+
+
+def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client, tmp_path):
+    wait_until_clean(site)
+    for hook in ("before", "after"):
+        task = {"ansible.builtin.shell": f"echo {hook} >> /root/hooks"}
+        play = {"hosts": "all", "gather_facts": False, "tasks": [task]}
+        (tmp_path / f"{hook}.yml").write_text(yaml.safe_dump([play]))
+    assert "no host asks" in checked(ask(site, "host reboot --all --if-needed"))
+    for host in HOSTS[:3]:
+        site.ssh(host, "touch /run/reboot-required")
+    hooks = f"--before {tmp_path}/before.yml --after {tmp_path}/after.yml"
+    command = f"host reboot --all --if-needed --yes {hooks}"
+    states = "timeout 10 ceph pg stat || true"
+    with witness.writing(client), sampled(lambda: client(states), 3) as seen:
+        stopped = ask(site, f"{command} --timeout 60")
+        assert (stopped.code, stopped.out.count("rebooting")) == (BLOCKED, 1), stopped.text
+        with firmware(site, *HOSTS) as down:
+            said = stopped.out + checked(ask(site, command))
+    assert sorted(names for names in down if names) == [[host] for host in HOSTS[:3]]
+    assert "handing over" in said
+    assert not re.search("peered|down|incomplete", "".join(seen))
+    assert {site.ssh(host, "cat /root/hooks") for host in HOSTS} == {"before\nafter\n"}
+    assert site.ceph("osd dump")["crush_node_flags"] == {}
+    assert "about" in ask(site, "host reboot --all --check").out

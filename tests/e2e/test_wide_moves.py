@@ -1,0 +1,235 @@
+"""Forecasts and gentle moves are compared with what Ceph then does. The tests follow each other."""
+
+import json
+import shlex
+from collections import Counter
+
+import pytest
+
+from lab import podman
+from lab.settings import Lab
+from tests.e2e import wide_cluster
+from tests.e2e.site import ROOT
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+NEW = {"size": 6 << 30, "weight": 0.0059, "device_class": "hdd"}
+PREDICT = """
+import json, sys
+from module_utils.ceph.ceph_client import CephClient
+from module_utils.placement import forecast, maps
+with CephClient() as client:
+    told = forecast.Forecast(maps.read(client), json.loads(sys.argv[1]))
+places = {maps.pg_name(p, n): osds for p in told.places for n, osds in enumerate(told.places[p])}
+print(json.dumps([places, told.figures()]))
+"""
+
+
+@pytest.fixture(scope="module")
+def wide():
+    with wide_cluster.made("wide-moves", hosts=7, osds_per_host=2) as cluster:
+        host = Lab.at(cluster.site.folder).container(wide_cluster.HOST)
+        podman.run("cp", str(ROOT / "plugins/module_utils"), f"{host}:/root/")
+        if "copies" not in cluster.site.ceph("osd pool ls"):
+            fill(cluster)
+        yield cluster
+
+
+def fill(wide):
+    wide.run(
+        "ceph osd crush rm-device-class all",
+        "ceph osd crush set-device-class hdd all",
+        "ceph osd pool create copies 48",
+        "ceph osd erasure-code-profile set wide k=2 m=2 crush-device-class=hdd",
+        "ceph osd pool create shards 16 16 erasure wide",
+        # Short logs make Ceph backfill, as it does with PGs of a real size.
+        *(f"ceph config set osd osd_{end}_pg_log_entries 3" for end in ("min", "max")),
+        "ceph config set osd osd_pg_log_trim_min 1",
+        "ceph config set osd osd_max_scrubs 0",
+    )
+    wide.wait_until_clean()
+    wide.run(
+        "ceph osd getmap -o map",
+        "osdmaptool map --upmap upmaps --upmap-deviation 1 --upmap-max 12",
+        "sh upmaps",
+        "rados -p copies bench 300 write -b 32K --max-objects 1000 --no-cleanup",
+        "rados -p shards bench 300 write -b 32K --max-objects 300 --no-cleanup",
+    )
+    assert wide.site.ceph("osd dump")["pg_upmap_items"]
+
+
+def settled(wide):
+    """Return the report of each PG, once all are clean in the places of the present map."""
+    lines = wide.run("ceph osd getmap -o map", "osdmaptool map --clear-temp --test-map-pgs-dump")
+    rows = (line.split("\t") for line in lines.splitlines() if "\t[" in line)
+    wanted = {name: (json.loads(osds), "active+clean") for name, osds, _ in rows}
+    return eventually(
+        lambda: {pg["pgid"]: pg for pg in wide.site.ceph("pg ls")["pg_stats"]},
+        400,
+        good=lambda pgs: {name: (pg["up"], pg["state"]) for name, pg in pgs.items()} == wanted,
+        tell=lambda pgs: Counter(pg["state"] for pg in pgs.values()),
+        pause=2,
+    )
+
+
+def predict(wide, edits):
+    return json.loads(wide.run(shlex.join(["python3", "-c", PREDICT, json.dumps(edits)])))
+
+
+def ask(wide, **question):
+    return wide.module("ceph_host_info", question=question)["cluster"]["forecast"]
+
+
+def up(pgs):
+    return {name: pg["up"] for name, pg in pgs.items()}
+
+
+def copied_bytes(wide, before, after):
+    shards = f"{wide.site.ceph('osd pool get shards size')['pool_id']}."
+    return sum(
+        pg["stat_sum"]["num_bytes"]
+        * (
+            len({*enumerate(pg["up"])} - {*enumerate(before[name]["up"])}) / 2
+            if name.startswith(shards)
+            else len({*pg["up"]} - {*before[name]["up"]})
+        )
+        for name, pg in after.items()
+    )
+
+
+def at(host):
+    return {"root": "default", "zone": f"site-{host % 2}", "host": f"sim-{host}"}
+
+
+def add(wide, osd, host):
+    wide.add(osd, " ".join(map("=".join, at(host).items())))
+
+
+HDD = ["take default class hdd", "chooseleaf firstn 0 type host", "emit"]
+CHANGES = {
+    "class": (
+        [{"osd": 0, "device_class": "ssd"}],
+        "ceph osd crush rm-device-class 0 && ceph osd crush set-device-class ssd 0",
+    ),
+    "disk": ([{**NEW, "location": at(1)}], (14, 1)),
+    "host": ([{**NEW, "location": at(7)}], (15, 7)),
+    "drain": ([{"osd": osd, "reweight": 0} for osd in (3, 4)], "ceph osd out 3 4"),
+    "return": ([{"osd": osd, "reweight": 1} for osd in (3, 4)], "ceph osd in 3 4"),
+    "removal": (
+        [{"osd": 5, "weight": 0, "reweight": 0}],
+        "ceph osd crush reweight osd.5 0 && ceph osd out 5",
+    ),
+    "weight": ([{"osd": 4, "weight": 0.0118}], "ceph osd crush reweight osd.4 0.0118"),
+    "place-of-osd": ([{"osd": 14, "location": at(7)}], "ceph osd crush move osd.14 host=sim-7"),
+    "place-of-host": (
+        [{"bucket": "sim-6", "location": {"root": "default", "zone": "site-2"}}],
+        "ceph osd crush move sim-6 root=default zone=site-2",
+    ),
+    "rule": (
+        [{"pool": "copies", "rule": "hdd", "steps": HDD}],
+        (
+            "ceph osd crush rule create-replicated hdd default host hdd"
+            " && ceph osd pool set copies crush_rule hdd"
+        ),
+    ),
+    "more-copies": ([{"pool": "copies", "copies": 4}], "ceph osd pool set copies size 4"),
+    "fewer-copies": ([{"pool": "copies", "copies": 3}], "ceph osd pool set copies size 3"),
+}
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_each_pg_goes_where_it_was_predicted(wide, change):
+    (edits, command), before = CHANGES[change], settled(wide)
+    places, figures = predict(wide, edits)
+    wide.run(command) if isinstance(command, str) else add(wide, *command)
+    after = settled(wide)
+    assert places == up(after) != up(before)
+    moved = sum(pool["moved_bytes"] for pool in figures["pools"])
+    assert moved == pytest.approx(copied_bytes(wide, before, after), rel=0.05)
+
+
+def test_only_the_edits_that_do_harm_are_named(wide):
+    told = ask(
+        wide,
+        edits=[
+            {"key": "disk", **NEW, "location": at(1)},
+            {"key": "tiny", **NEW, "size": 1 << 20, "location": at(2)},
+            {"key": "size", "pool": "copies", "copies": 9},
+        ],
+    )
+    assert told["harms"].keys() == {"tiny", "size"}, told
+    assert "Ceph stops moving data at 90%" in told["harms"]["tiny"]
+    assert told["harms"]["size"] == "48 of the 48 PGs of pool copies would find too few OSDs"
+
+
+@pytest.mark.parametrize("lost", [["osd.2"], ["sim-3"], ["sim-3", "sim-4"]], ids="+".join)
+def test_the_pgs_that_stop_are_those_that_were_predicted(wide, lost):
+    settled(wide)
+    (told,) = ask(wide, lose=lost)["losses"]
+    osds = [osd for name in lost for osd in wide.site.ceph("osd ls-tree", name)]
+    names = {str(one["poolnum"]): one["poolname"] for one in wide.site.ceph("osd lspools")}
+    with wide.stopped(osds) as inactive:
+        assert told["inactive_pgs"] == Counter(names[pg.partition(".")[0]] for pg in inactive)
+    assert bool(inactive) == (len(lost) > 1)
+    assert (told["lost_pgs"], told["healing"]["held_by"]) == ({}, "noout is set")
+
+
+def move(wide, action="advance", **given):
+    result = wide.module("ceph_move", action=action, **given)
+    assert "commands" in result, result
+    return result["commands"]
+
+
+def traces(wide):
+    dump, keys = wide.site.ceph("osd dump"), wide.site.ceph("config-key ls")
+    options = {one["name"]: one["value"] for one in wide.site.ceph("config dump")}
+    return dump["pg_upmap"], dump["flags"], options, [key for key in keys if "intents/move" in key]
+
+
+def sets(places):
+    return {name: set(osds) for name, osds in places.items()}
+
+
+def finish(wide):
+    eventually(lambda: move(wide, share=0.1), 600, good=lambda done: "rm ceph-orch" in str(done))
+
+
+def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
+    wide.run(
+        "ceph osd getmap -o map", "osdmaptool map --upmap upmaps --upmap-deviation 1", "sh upmaps"
+    )
+    before, clean = up(settled(wide)), traces(wide)
+    move(wide, "hold")
+    add(wide, 16, 8)
+    add(wide, 17, 8)
+    assert up(settled(wide)) == before
+    eventually(lambda: all(x["kb"] for x in wide.site.ceph("osd df")["nodes"] if x["id"] > 15))
+    assert "pg-upmap" in str(move(wide, share=0.03))
+    move(wide, "pause")
+    assert sets(up(settled(wide))) != sets(before)
+    assert move(wide, share=0.03) == []
+    move(wide, "undo")
+    eventually(lambda: "weight=0.0" in str(move(wide, share=0.1)), 300)
+    assert not any({16, 17} & {*osds} for osds in up(settled(wide)).values())
+    goal, _ = predict(wide, [{"osd": osd, "weight": NEW["weight"]} for osd in (16, 17)])
+    move(wide, "resume")
+    finish(wide)
+    assert sets(up(settled(wide))) == sets(goal)
+    assert traces(wide) == clean
+    assert wide.site.ceph("osd dump")["pg_upmap_items"]
+
+
+def test_a_replaced_disk_is_emptied_and_filled_gently(wide):
+    clean, uuid = traces(wide), wide.site.ceph("osd info 9")["uuid"]
+    request = {"id": 9, "uuid": uuid, "goal": "replace", "force": False}
+    wide.module("ceph_intent", intents={f"osd/9/{uuid}": request})
+    finish(wide)
+    assert not any(9 in pg["acting"] for pg in wide.pgs())
+    wide.run("systemctl stop wide-osd-9", "ceph osd down 9", "ceph osd destroy 9 --force")
+    move(wide, "hold", replaced=[9])
+    add(wide, 9, 4)
+    assert not any(9 in osds for osds in up(settled(wide)).values())
+    finish(wide)
+    assert any(9 in pg["acting"] for pg in wide.pgs())
+    assert (traces(wide), wide.site.ceph("osd info 9")["weight"]) == (clean, 1)
