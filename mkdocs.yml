@@ -84,6 +84,9 @@ nav:
       - Watching as a service: watch.md
       - Edits and changes by hand: laws.md
       - Replace disks and hosts: disks-and-hosts.md
+      - Moving data: moving-data.md
+      - What if a part fails: what-if.md
+      - Reboot hosts: reboots.md
       - Upgrades: upgrades.md
       - Rotating keys: keys.md
       - Adoption: adoption.md
