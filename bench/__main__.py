@@ -16,6 +16,7 @@ from bench import (
     discovery,
     fleet,
     floor,
+    forecasts,
     mon_failover,
     nodes,
     objects,
@@ -71,6 +72,9 @@ class Bench:
     def podman(self) -> Numbers:
         yield pairs.medians([containers.measure(self.folder) for _ in range(self.rounds)])
 
+    def forecasts(self) -> Numbers:
+        yield forecasts.measure()
+
     def operator(self) -> Numbers:
         yield operators.measure()
         with nodes.ready_cluster() as kubeconfig:
@@ -97,6 +101,7 @@ PARTS = (
     "fleet",
     "upgrade",
     "podman",
+    "forecasts",
     "operator",
     "planning",
     "cluster",

@@ -4,6 +4,10 @@ from bench import report
 from bench.report import Round
 
 OTHERS = {
+    "forecast_ratio": 1.0,
+    "forecast_growth_ratio": 9.0,
+    "what_if_hosts_seconds": 9.0,
+    "what_if_hosts_mb": 200.0,
     **{f"podman_{name}_ratio": 0.4 for name in ("create", "gateway", "osd", "noop")},
     "disk_replacement_seconds": 30.0,
     "plan_1000_hosts_seconds": 0.51234,
