@@ -68,7 +68,8 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
             original = container_unit.file(place, "run", container_unit.without_hook(script))
             files += managed_file.outdated_files([original])
             remove.append(place.folder / "unit.more")
-    if layout.containers() and record and not layout.text_of(as_found.conf_path()):
+    had_no_conf = as_found.conf_path().exists() and not layout.text_of(as_found.conf_path())
+    if layout.containers() and record and had_no_conf:
         keeps_key = (
             Path(cluster.ADMIN_KEYRING).exists() and Path(cluster.ADMIN_KEYRING) not in remove
         )
