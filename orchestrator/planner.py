@@ -107,6 +107,8 @@ def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason
     needed = (CephadmStep, ImageStep) if demands.is_new(facts) else (CephadmStep,)
     yield from _failures(memory, *needed)
     if isinstance(memory.errand, Release):
+        if facts.cluster and facts.cluster.move:
+            yield gentle.UNFINISHED
         return
     avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
     if (memory.errand or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):

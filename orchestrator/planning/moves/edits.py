@@ -69,7 +69,9 @@ def _of_device(
         (one for one in host.devices if device.path in {one.path, one.by_id, *one.links}), None
     )
     kind = device.device_class or ("hdd" if disk and disk.rotational else "ssd")
-    size = device.size // device.osds_per_device + (device.database_size_mb << 20)
+    size = (disk.size if disk else device.size) // device.osds_per_device + (
+        device.database_size_mb << 20
+    )
     given = (device.initial_weight, *_initial_weights(cluster))
     weight = next((float(one) for one in given if one and float(one) >= 0), round(size / _TIB, 4))
     new = {"key": NEW, "size": size}

@@ -15,6 +15,9 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import edits
 
 TOO_OLD = "ClientsTooOld"
+UNFINISHED = Reason(
+    code="DataHeld", message="no other tool would end the gentle move; let a run end it first"
+)
 _LOOK_SECONDS = 30.0
 _BALANCER = "mgr/balancer/active"
 

@@ -71,9 +71,7 @@ class Move:
             record.weights[str(osd)] = round(self.maps.sizes[osd] / 2**40, 4)
         record.known = packed(known)
         record.weights = {
-            osd: weight
-            for osd, weight in record.weights.items()
-            if weights.get(int(osd), ONE) <= 1 and int(osd) not in removed
+            osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
         record.replaced = [x for x in record.replaced if x in osds and self._is_held(osds[x])]
         return (new - known) | {osd for osd in record.replaced if not osds[osd]["up"]}
@@ -86,16 +84,28 @@ class Move:
     @property
     def edits(self) -> list[Json]:
         """What the maps get at the end."""
-        osds = self.maps.osds
+        osds, new = self.maps.osds, {int(osd): x for osd, x in self.record.weights.items()}
         leaving = (
             {"osd": osd, "reweight": 0, **({"weight": 0} if one["goal"] == "remove" else {})}
             for osd, one in self._requests.items()
             if osds[osd]["up"] and osds[osd]["in"] and not one["force"]
         )
         return [
-            *({"osd": int(osd), "weight": weight} for osd, weight in self.record.weights.items()),
+            *(
+                {"osd": osd, "weight": new[osd]}
+                for osd in sorted(new.keys() - self._requests.keys())
+            ),
             *({"osd": osd, "reweight": 1} for osd in self.record.replaced if osds[osd]["up"]),
             *leaving,
+        ]
+
+    @property
+    def due_edits(self) -> list[Json]:
+        """After `undo`, only new OSDs may still leave."""
+        if self.wish != "undo":
+            return self.edits
+        return [
+            x for x in self.edits if x.get("reweight") == 0 and str(x["osd"]) in self.record.weights
         ]
 
     @property
@@ -117,7 +127,7 @@ class Move:
     def advance(self) -> dict[str, Any]:
         """Do what is due, and return the progress."""
         self._require_upmaps()
-        edits = [] if self.wish == "undo" else self.edits
+        edits = self.due_edits
         present = Future(self.maps)
         end = Future(self.maps, edits) if edits else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
@@ -164,7 +174,7 @@ class Move:
             self._save()
 
     def _weigh_new_osds(self, weight: float) -> None:
-        for osd in self.record.weights:
+        for osd in self.record.weights.keys() - map(str, self._requests):
             if bool(self.maps.crush.weights[int(osd)]) != bool(weight):
                 self._send("osd crush reweight", name=f"osd.{osd}", weight=weight)
 

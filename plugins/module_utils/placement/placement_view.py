@@ -40,8 +40,7 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
     if is_moving:
         move = gentle_move.Move(client, check=True)
-        begun = [] if move.wish == "undo" else move.edits
-        return forecast.answer(move.maps, question["edits"], begun, move.sent)
+        return forecast.answer(move.maps, question["edits"], move.due_edits, move.sent)
     seen = maps.read(client)
     return {
         **forecast.answer(seen, question["edits"]),
