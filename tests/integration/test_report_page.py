@@ -9,12 +9,14 @@ import json
 import re
 import shutil
 import subprocess
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from orchestrator.model.disks.forecast import OsdFill
 from orchestrator.report import tasks
 from orchestrator.report.page import page
 from tests.fakes import reports
@@ -73,6 +75,8 @@ MEASURES = """\
     bars: [...page.querySelectorAll(".lanes svg rect")].filter(
       one => one.getBoundingClientRect().width < 0.4).length,
     barred: page.querySelectorAll(".lanes svg rect").length,
+    fills: [...page.querySelectorAll(".gauge")].map(one => one.lastChild.offsetWidth
+      * one.lastChild.offsetHeight / (one.offsetWidth * one.offsetHeight) * 3 / 2),
     scripts: page.scripts.length,
     images: page.images.length,
     title: page.title,
@@ -110,7 +114,9 @@ def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str
     written(home, "plain", NAMES, "plain")
     hostile = [f"{NAMES[0]}{reports.HOSTILE}", NAMES[1]]
     written(home, "hostile", hostile, reports.HOSTILE)
+    written(home, "large", NAMES, "store")
     frames = {
+        "1000 OSDs": ["large.html", 1280],
         "desk": ["plain.html", 1280],
         "phone": ["plain.html", 360],
         "small phone, hostile": ["hostile.html", 320],
@@ -122,8 +128,23 @@ def measured(browser: Any, tmp_path_factory: pytest.TempPathFactory) -> dict[str
     return {**light, "dark": dark["desk"]}
 
 
+def fills(count, word):
+    each = 10 if count > 10 else 2
+    return tuple(
+        OsdFill(
+            id=osd,
+            place=("root default", f"rack r{osd // 100}", f"host {word}-{osd // each}"),
+            device_class="hdd",
+            size=1 << 42,
+            now=0.6 + osd * 7 % 20 / 100,
+            after=None if osd // each == 1 else 0.66 + osd * 7 % 20 / 100 + 0.1 * (osd % 97 == 5),
+        )
+        for osd in range(count)
+    )
+
+
 def written(home: Path, file: str, names: list[str], word: str) -> None:
-    record = reports.full(names, word)
+    record = replace(reports.full(names, word), fills=fills(1000 if file == "large" else 6, word))
     artifacts = home / f"{file}-runs"
     for run in record.runs:
         reports.write_events(artifacts, run.run, reports.events(names, word))
@@ -140,7 +161,7 @@ def look(browser: Any, path: Path, *options: str) -> dict[str, Any]:
     return measures
 
 
-@pytest.mark.parametrize("place", ["desk", "phone", "small phone, hostile"])
+@pytest.mark.parametrize("place", ["desk", "1000 OSDs", "phone", "small phone, hostile"])
 def test_everything_fits_and_can_be_read(measured: dict[str, Any], place: str) -> None:
     found = measured[place]
     assert (found["overflow"], found["outside"], found["squeezed"]) == (0, [], [])
@@ -176,3 +197,9 @@ def test_it_prints(browser: Any, tmp_path: Path) -> None:
     written(tmp_path, "plain", NAMES, "plain")
     browser(tmp_path / "plain.html", f"--print-to-pdf={tmp_path / 'report.pdf'}")
     assert (tmp_path / "report.pdf").read_bytes().startswith(b"%PDF-")
+
+
+@pytest.mark.parametrize(("place", "count"), [("desk", 6), ("1000 OSDs", 1000)])
+def test_each_osd_has_a_bar_as_long_as_its_fill(measured, place, count):
+    wanted = [osd.after or 0 for osd in fills(count, "")]
+    assert measured[place]["fills"] == pytest.approx(wanted, abs=0.03)

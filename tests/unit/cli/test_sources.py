@@ -89,7 +89,7 @@ def test_every_command_names_the_file_and_line_of_a_mistake(orchestrator, words,
     write("other/inner/bad.yaml", pool("bad", "many"))
     needs_argument = any(isinstance(one, click.Argument) and one.required for one in command.params)
     special = {"credentials": ["CephClient/app"], "verify": ["I", "--identity", "I"]}
-    special |= {"restart": ["osd.1"], "monitoring": ["targets"]}
+    special |= {"restart": ["osd.1"], "reboot": ["--all"], "monitoring": ["targets"]}
     argument = special.get(words[-1], ["1"] if needs_argument else [])
     hosts = [] if words == ("report",) else ["-i", "I"]
 

@@ -87,11 +87,11 @@ def test_a_pool_as_described_needs_nothing():
     [
         (
             {"replicated": {"size": 2}},
-            "set size of pool images: 2 copies instead of 3; about 10.0 GiB become free",
+            "set size of pool images: 2 copies instead of 3",
         ),
         (
             {"failureDomain": "osd", "enableCrushUpdates": True},
-            "set CRUSH rule of pool images: images_osd instead of images; up to 30.0 GiB move",
+            "set CRUSH rule of pool images: images_osd instead of images",
         ),
         (
             {"parameters": {"pg_num": "64"}},
@@ -221,9 +221,7 @@ def test_an_existing_pool_gets_such_a_rule_when_its_data_may_move():
     found = room(IMAGES, classes=("ssd", "hdd"))
     assert [one.code for one in planned({"replicated": HYBRID}, found).notices] == ["PoolDiffers"]
     plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, found)
-    assert lines(plan) == [
-        "set CRUSH rule of pool images: images_host_ssd-hdd instead of images; up to 30.0 GiB move"
-    ]
+    assert lines(plan) == ["set CRUSH rule of pool images: images_host_ssd-hdd instead of images"]
     rule = replace(RULE, device_class="ssd", steps=HYBRID_STEPS)
     as_wanted = room(IMAGES, classes=("ssd", "hdd"), crush_rules=(rule,))
     plan = planned({"replicated": HYBRID, "enableCrushUpdates": True}, as_wanted)

@@ -70,7 +70,7 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     planned = changes({"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,))
     (change,) = (change for change in planned if change.needs_consent)
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
-    assert change.reason == "1 copy instead of 3; about 2.0 KiB become free"
+    assert change.reason == "1 copy instead of 3"
 
 
 @pytest.mark.parametrize(

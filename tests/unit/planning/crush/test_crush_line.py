@@ -119,11 +119,12 @@ def leaving(places, **conf):
     return [(one.code, one.message) for one in crush_line.notices(Buckets(facts=found))]
 
 
-def test_osds_that_will_move_at_their_start_are_named_with_the_amount_of_data():
+def test_osds_that_will_move_at_their_start_are_named():
     places = {0: "ceph-1", 1: "ssd-1", 2: "ssd-1"}
     text = (
         "osd.1, osd.2: now in host ssd-1 of the CRUSH map, and in host ceph-1 after the next "
-        "start, with about 4.0 GiB of data; `crush_location` in a section [osd.N] of this host's "
+        "start, which moves data (`orchestrator what-if --move 'osd.1 host=ceph-1'`); "
+        "`crush_location` in a section [osd.N] of this host's "
         "ceph.conf keeps an OSD where it is"
     )
 
@@ -144,7 +145,7 @@ def test_the_data_of_a_disk_moves_with_it_to_another_host():
     (reason,) = (one.reason for one in step.changes if one.subject == "osd.2")
     assert reason == (
         "its disk is here and no unit starts it; in the CRUSH map it goes from host store-a to "
-        "store-b, with about 1.0 GiB of data"
+        "store-b"
     )
 
 

@@ -46,7 +46,9 @@ def test_a_known_host_keeps_its_place_and_the_command_to_move_it_is_named():
     assert (notice.code, notice.host) == ("TopologyDiffers", "store-a")
     assert notice.message == (
         "its labels say zone=x rack=r1, but its OSDs are elsewhere in the CRUSH map; they stay "
-        "there. `ceph osd crush move store-a root=default zone=x rack=r1` moves them, and data"
+        "there. `ceph osd crush move store-a root=default zone=x rack=r1` moves them, and "
+        "`orchestrator what-if --move 'store-a root=default zone=x rack=r1'` says what that does "
+        "to the data"
     )
 
 

@@ -2,10 +2,12 @@
 
 from dataclasses import replace
 
+from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import DaemonType, Taint
 from tests.fakes import facts
 from tests.fakes.retirement import (
+    KEY,
     changes,
     cluster,
     in_ceph,
@@ -76,7 +78,7 @@ def test_osds_are_removed_only_if_the_node_is_deleted_and_their_data_is_safe():
 
 def test_the_annotation_waits_for_room_and_for_a_node_that_may_get_the_new_osd():
     found = annotated(nodes(), replace_request="yes-really-replace-osd-2")
-    full = in_ceph(found, df={"total_bytes": 300, "total_used_raw_bytes": 190})
+    full = in_ceph(found, forecast=Forecast(harms={KEY: "osd.1 would be 95% full"}))
     tainted = with_host(found, taints=(Taint(key="other", effect="NoSchedule"),))
     for waiting, why in ((full, "would be 95% full"), (tainted, "store-c gets no new OSDs")):
         assert changes(waiting) == []

@@ -28,22 +28,6 @@ def test_too_few_hosts_need_force():
     assert changes(asked("replace", cluster(copies=3), force=True)) == ["set osd.2 out"]
 
 
-def test_the_other_osds_must_have_room():
-    with pytest.raises(RefusedError, match="would be 95% full"):
-        asked("drain", in_ceph(cluster(), df={"total_bytes": 300, "total_used_raw_bytes": 190}))
-
-
-def test_force_says_which_osds_fill_up():
-    found = in_ceph(cluster(), df={"total_bytes": 300, "total_used_raw_bytes": 190})
-    proposal = osd_requests.retire(found, [2], osd_requests.OsdGoal.REPLACE, force=True)
-    assert "would be 95% full" in proposal.lines[-1]
-
-
-def test_unknown_room_is_not_enough_room():
-    with pytest.raises(RefusedError, match="no mgr has said how full"):
-        asked("drain", in_ceph(cluster(), osd_usage={}))
-
-
 def test_for_a_dead_disk_force_is_the_normal_way():
     with pytest.raises(RefusedError, match="For a dead disk, --force is the normal way"):
         asked("replace", with_osd(cluster(copies=3), up=False))

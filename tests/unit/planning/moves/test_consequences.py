@@ -1,0 +1,157 @@
+"""A plan lists its edits, obeys the forecast, and hands them to a gentle move."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planner
+from orchestrator.console import documents, forecasts
+from orchestrator.model.disks import pace
+from orchestrator.model.disks.forecast import Forecast, Move, OsdFill, PoolForecast
+from orchestrator.model.facts import Setting
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import MoveStep
+from orchestrator.planning.moves import consequences, edits
+from orchestrator.planning.retirement import osd_requests
+from tests.fakes import clusters, facts
+from tests.fakes.retirement import SPEC, asked, cluster, in_ceph, with_host, with_osd
+from tests.unit.kinds.pools import test_pool_planning as pools
+
+GENTLE = {pace.SHARE: "2%"}
+PREPARE, OUT = "prepare osd on /dev/disk/by-id/wwn-sdx", "set osd.2 out"
+
+
+def filled():
+    return in_ceph(cluster(), pools=(replace(cluster().cluster.pools[0], stored=1 << 30),))
+
+
+def with_disk(found):
+    return with_host(found, devices=(*found.hosts["store-c"].devices, facts.disk("sdx")))
+
+
+def plan(found, annotations=None, memory=None, **answer):
+    wanted = Objects(cluster=replace(clusters.cluster(**SPEC), annotations=annotations or {}))
+    memory = memory or planner.Memory()
+    questions = planner.plan(wanted, found, memory).edits
+    told = facts.view(forecast=Forecast(**answer))
+    return planner.plan(wanted, consequences.with_answer(found, questions, told), memory)
+
+
+def lines(planned):
+    every = [f"{one.action} {one.subject}" for one in planned.changes]
+    own = {change.subject for x in planned.steps if isinstance(x, MoveStep) for change in x.changes}
+    return [x for x in every if x in {PREPARE, OUT} or x.partition(" ")[2] in own]
+
+
+def codes(reasons):
+    return {one.code: one.transient for one in reasons}
+
+
+def moving(found, wish="", **progress):
+    stored = {pace.RECORD: {"share": 0.02, "hours": ""}, pace.WISH: {"wish": wish}}
+    return in_ceph(found, move=Move(**progress), intents=found.cluster.intents | stored)
+
+
+def test_ceph_is_not_asked_if_nothing_moves_or_the_pools_are_empty():
+    assert plan(filled()).edits == plan(with_disk(cluster())).edits == ()
+
+
+def test_a_new_disk_comes_first_with_the_weight_that_it_will_get():
+    new, out = plan(asked("remove", with_disk(filled()))).edits
+    assert (new["weight"], new["location"]) == (0.0098, {"root": "default", "host": "store-c"})
+    assert out == {"key": edits.OUT, "osd": 2, "weight": 0, "reweight": 0}
+
+
+@pytest.mark.parametrize(
+    ("answer", "left", "blocked"),
+    [
+        ({}, [OUT, PREPARE], {}),
+        ({"harms": {edits.OUT: "full"}}, [PREPARE], {"OsdDataCannotMove": False}),
+        ({"harms": {edits.NEW: "full"}}, [OUT], {"DataHasNoRoom": False}),
+        ({"error": "no mgr", "transient": True}, [PREPARE], {"ConsequencesUnknown": True}),
+        ({"error": "a weight set"}, [OUT, PREPARE], {}),
+    ],
+)
+def test_only_what_may_do_harm_is_held_back(answer, left, blocked):
+    planned = plan(asked("drain", with_disk(filled())), **answer)
+    assert (lines(planned), codes(planned.blocked)) == (left, blocked)
+    proposal = osd_requests.retire(filled(), [2], osd_requests.OsdGoal.DRAIN)
+    assert bool(proposal.objection(planned)) == (OUT not in left)
+
+
+def test_force_only_warns():
+    planned = plan(asked("replace", filled(), force=True), harms={"what is forced": "full"})
+    assert (lines(planned), "DataHasNoRoom" in codes(planned.notices)) == ([OUT], True)
+
+
+def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
+    found, spec = pools.room(pools.IMAGES), {"replicated": {"size": 4}}
+    (edit,) = edits.of_pools(pools.planned(spec, found).roles, found)
+    assert edit == {"key": "pool images", "pool": "images", "copies": 4}
+    planned = pools.planned(spec, in_ceph(found, forecast=Forecast(harms={edit["key"]: "few"})))
+    assert (planned.changes, codes(planned.blocked)) == ((), {"DataHasNoRoom": False})
+
+
+def test_the_time_follows_the_pace_and_the_hours():
+    figures = {
+        "pools": (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),),
+        "osds": (OsdFill(id=1, place=("host b",), now=0.2, after=0.3),),
+    }
+    found = asked("drain", filled())
+    assert "not known yet" in str([*forecasts.lines(plan(found, **figures).forecast)])
+    planned = plan(replace(found, pace=1), {pace.HOURS: "22:00-04:00"}, **figures)
+    assert documents.plan_document(planned)["data"]["seconds"] == 4 * 3600
+
+
+def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
+    planned = plan(asked("drain", with_disk(filled())), GENTLE)
+    assert lines(planned) == ["set hold on data", PREPARE, "start gentle drain"]
+
+
+def test_the_hold_stays_until_the_disk_has_come():
+    option = Setting(section="osd", name="osd_crush_initial_weight", value="0")
+    found = in_ceph(moving(with_disk(filled()), due=True), config=(option,))
+    assert lines(plan(found, GENTLE)) == [PREPARE]
+
+
+def test_no_disk_comes_if_the_hold_has_failed():
+    memory = planner.Memory(given_up={(MoveStep, "hold on data", None): "no mgr"})
+    assert lines(plan(with_disk(filled()), GENTLE, memory)) == []
+
+
+def test_a_dead_osd_goes_out_at_once():
+    assert lines(plan(asked("replace", with_osd(filled(), up=False)), GENTLE)) == [OUT]
+
+
+def test_old_clients_block_only_a_gentle_move():
+    found = asked("drain", with_disk(filled()))
+    planned = plan(found, GENTLE, no_upmaps="jewel")
+    assert (lines(planned), codes(planned.blocked)) == ([], {"ClientsTooOld": False})
+    assert lines(plan(found, no_upmaps="jewel")) == [OUT, PREPARE]
+
+
+def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
+    assert codes(plan(moving(filled(), moving_pgs=1), GENTLE).blocked) == {"DataMoving": True}
+    paused = plan(moving(filled(), "pause", waiting_pgs=1), GENTLE)
+    assert (paused.blocked, lines(paused), "DataHeld" in codes(paused.notices)) == ((), [], True)
+
+
+def test_without_the_annotations_the_rest_is_sent():
+    assert plan(moving(filled(), waiting_pgs=5)).steps[-1].roles["move"]["move_share"] == 1
+
+
+def test_a_cluster_is_not_released_during_a_move():
+    planned = plan(moving(filled()), memory=planner.Memory(errand=planner.Release()))
+    assert codes(planned.blocked) == {"DataHeld": False}
+
+
+@pytest.mark.parametrize(
+    "wrong",
+    [
+        *({pace.SHARE: text} for text in ("0%", "101%", "5", "0.05", "")),
+        *({pace.HOURS: text} for text in ("22-6", "25:00-06:00", "22:00-06:00 Mars")),
+        {"ceph-orchestrator/move_share": "5%"},
+    ],
+)
+def test_a_wrong_pace_is_named(wrong):
+    assert [name for name, _, _ in pace.mistakes({**GENTLE, **wrong})] == [*wrong]

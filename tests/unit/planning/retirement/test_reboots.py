@@ -1,0 +1,51 @@
+"""The order of reboots, and how a later call goes on."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.planning.retirement import reboots
+from orchestrator.planning.retirement.proposal import RefusedError
+from tests.fakes import facts
+from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
+
+BEGUN = {"boot": "old 1", "daemons": ["mon.c", "osd.2"]}
+
+
+def test_a_rack_goes_together_but_no_two_mons_and_the_active_mgr_last():
+    found = facts.changed(cluster(), facts.host("store-d"))
+    racks = {name: {"rack": rack} for name, rack in zip(found.hosts, "1222", strict=True)}
+    found = in_ceph(found, crush_hosts=racks, failure_domains=("rack",))
+    assert reboots.groups(found, found.hosts) == [
+        ("store-b", "store-d"),
+        ("store-c",),
+        ("store-a",),
+    ]
+    assert len(reboots.groups(in_ceph(found, failure_domains=("host", "rack")), found.hosts)) == 4
+
+
+def test_a_later_call_begins_with_the_host_that_is_down():
+    found = in_ceph(cluster(), intents={"reboot/store-b": {}, "reboot/store-c": BEGUN})
+    found = facts.changed(found, facts.silent("store-c"))
+    left = reboots.choose(found, (), only_asking=True)
+    assert reboots.groups(found, left) == [("store-c",), ("store-b",)]
+    with pytest.raises(RefusedError, match="has not ended for store-b, store-c"):
+        reboots.choose(found, ["store-a"], only_asking=False)
+
+
+@pytest.mark.parametrize(
+    ("found", "why"),
+    [
+        (with_host(cluster(), boot_id="old", boot_ticks="1"), ["store-c has not gone down yet"]),
+        (with_osd(cluster(), up=False), ["store-c is up without osd.2"]),
+        (cluster(), []),
+    ],
+)
+def test_a_host_is_back_with_another_boot_and_all_daemons(found, why):
+    assert list(reboots.missing(found, {"store-c": BEGUN})) == why
+
+
+def test_a_reboot_does_not_upgrade():
+    host = facts.host("store-a", ceph_version="20.2.4", daemons=(facts.mon("a", version="19.2.3"),))
+    assert "would come back with 20.2.4" in next(reboots.other_versions(host))
+    assert not any(reboots.other_versions(replace(host, ceph_version="19.2.3")))
