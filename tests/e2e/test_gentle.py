@@ -68,13 +68,13 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
         witness.writing(partial(site.ssh, "ceph-1")),
         sampled(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
     ):
-        assert "DataHeld" in checked(site.orchestrator("run"))
+        assert "note: DataHeld" in site.orchestrator("run").err
         assert (len(osds(site)), places(site)) == (4, before)
         set_pace(site, share=f"{SHARE:.0%}")
         for _ in range(2):
             kill_at_next_upmap(site)
         checked(ask(site, "move pause"))
-        assert "paused" in checked(site.orchestrator("run"))
+        assert "paused" in site.orchestrator("run").err
         assert re.search(r"move +for osd.3: \d+% done", checked(site.orchestrator("status")))
         checked(ask(site, "move resume"))
         checked(site.orchestrator("run"))

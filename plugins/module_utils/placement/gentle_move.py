@@ -247,7 +247,7 @@ class Move:
         """A PG may have merged meanwhile, or lack the OSDs for an upmap."""
         if orders:
             self._save()
-        self.done += [commands.Command(*order).shown for order in orders]
+        self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in orders]
         for answer in () if self._check else self._client.together(orders):
             if isinstance(answer, CephError) and answer.errno not in (errno.ENOENT, errno.EINVAL):
                 raise answer

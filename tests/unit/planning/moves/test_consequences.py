@@ -132,6 +132,7 @@ def test_old_clients_block_only_a_gentle_move():
 
 def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
     assert codes(plan(moving(filled(), moving_pgs=1), GENTLE).blocked) == {"DataMoving": True}
+    assert codes(plan(moving(filled(), unborn=(2,)), GENTLE).blocked) == {"DataMoving": True}
     paused = plan(moving(filled(), "pause", waiting_pgs=1), GENTLE)
     assert (paused.blocked, lines(paused), "DataHeld" in codes(paused.notices)) == ((), [], True)
 
