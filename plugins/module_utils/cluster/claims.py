@@ -69,7 +69,7 @@ def parse_claim(text: str) -> Claim | None:
             expires=float(found["expires"]),
             held=bool(found["held"]),
         )
-    except (ValueError, TypeError, KeyError):
+    except (ArithmeticError, ValueError, TypeError, KeyError):
         return None
 
 
