@@ -8,6 +8,8 @@
   gather_facts: false
   become: true
   tasks:
-    - name: Reboot once this connection has ended
-      ansible.builtin.command: systemd-run --on-active=2 --timer-property=AccuracySec=1s systemctl reboot
-      changed_when: true
+    - name: Ask the supervisor for a reboot
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.daemon
+        tasks_from: reboot
+        rolespec_validate: false

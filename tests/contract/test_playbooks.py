@@ -14,6 +14,7 @@ WITHOUT_A_STEP = {
     "backup",
     "connect",
     "request",
+    "reboot",
     "snapshot",
     "recover",
     "credentials",

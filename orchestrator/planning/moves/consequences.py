@@ -12,7 +12,6 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import MoveStep, Plan, Reason
 from orchestrator.planning.moves import edits
 
-NO_ROOM_FOR_DRAIN = "OsdDataCannotMove"
 _SILENCE = Forecast(error="the cluster did not answer", transient=True)
 
 
@@ -61,7 +60,7 @@ def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:
         names = join_limited([f"osd.{x['osd']}" for x in forecast.asked if x["key"] == key])
         remedy = "Add disks, or accept fewer copies with `osd remove --force`"
         text = f"the data of {names} has no place to go: {why}. {remedy}"
-        yield Reason(code=NO_ROOM_FOR_DRAIN, message=text)
+        yield Reason(code="OsdDataCannotMove", message=text)
     else:
         text = f"{key}: after this change {why}. Add disks first, or take the change back"
         yield Reason(code="DataHasNoRoom", message=text)

@@ -14,7 +14,6 @@ from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import edits
 
-TOO_OLD = "ClientsTooOld"
 UNFINISHED = Reason(
     code="DataHeld", message="no other tool would end the gentle move; let a run end it first"
 )
@@ -43,7 +42,7 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     move, speed = cluster.move or Move(), asked or Pace()
     if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
         text = f"data cannot move gently: {why}. Or remove the annotations that set a pace"
-        plan = replace(plan, blocked=(*plan.blocked, Reason(code=TOO_OLD, message=text)))
+        plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
         return edits.dropped_from(plan, [*drains, *new], facts)
     grown = [edit for edit in found if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
     plan = edits.dropped_from(plan, [*drains, *grown], facts)

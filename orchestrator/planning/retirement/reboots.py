@@ -4,6 +4,7 @@ The mons store a request for each host that is not done. It gets the host's boot
 before the reboot, so that a later call can tell how far the host is.
 """
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
@@ -23,7 +24,7 @@ from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.planning.upgrades import releases
 
 PREFIX, LAST = "reboot/", "reboots/last"
-_UNSETTLED = ("recover", "peering", "activating", "stale", "unknown")
+_UNSETTLED = re.compile("recover|peering|activating|stale|unknown")
 
 Group = tuple[HostName, ...]
 
@@ -133,7 +134,7 @@ def unrest(facts: Facts) -> Iterator[str]:
         if len(one.active) < one.ranks:
             yield f"the filesystem {one.name} lacks an active MDS"
     for state in stop_consent.pgmap(cluster).get("pgs_by_state") or ():
-        if any(word in state["state_name"] for word in _UNSETTLED):
+        if _UNSETTLED.search(state["state_name"]):
             yield f"PGs are {state['state_name']}"
 
 

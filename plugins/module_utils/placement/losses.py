@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 OPTIONS = ("mon_osd_down_out_interval", "mon_osd_down_out_subtree_limit", "mon_osd_min_in_ratio")
 """They decide whether the mons mark a dead OSD out."""
 
-_PGS_FOR_EACH_LEVEL = 400_000
+_PGS_FOR_EACH_LEVEL = 300_000
 _PGS_LIKE_ONE_START = 3_000
 """Each healing needs the places of all PGs, and a start of crushtool for each pool."""
 

@@ -152,6 +152,9 @@ argument_specs:
         description: Mgrs that are started at once if this ends them, each with name and host.
         type: list
         elements: dict
+  reboot:
+    short_description: On a host, begin a reboot
+    options: {}
   replaced:
     short_description: In Kubernetes, mark OSDs that are replaced
     options:

@@ -90,7 +90,7 @@ def test_the_result_has_every_documented_field(machine: dict[str, monmap.MonView
 def test_the_sample_of_the_cluster_has_every_section() -> None:
     sample = yaml.safe_load(ceph_host_info.RETURN)["cluster"]["sample"]
     sections = {*cluster_view._SECTIONS, *cluster_view.from_mon(LEADER), "ok_to_stop", "errors"}
-    assert set(sample) == sections
+    assert set(sample) == sections | {"forecast", "move"}
 
 
 @pytest.mark.parametrize(("view", "asks"), [(LEADER, True), (PEON, False), (None, False)])
@@ -153,6 +153,7 @@ def test_options_and_their_documentation_agree() -> None:
         "restarting_at_once": 20,
         "grown_osds": False,
         "thorough": False,
+        "question": {},
         "package_query": {},
         "package_repository": None,
         "speaks": False,
