@@ -43,7 +43,7 @@ def site():
         config["osd"] |= {"osd_min_pg_log_entries": "3", "osd_max_pg_log_entries": "3"}
         path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
         path.write_text(yaml.safe_dump_all([yaml.safe_load(path.read_text()), *RESOURCES]))
-        found = replace(lab, manifest=path)
+        found = replace(lab, manifest=path, longest_command=1500)
         if not found.home.exists():
             checked(found.orchestrator("run"))
             found.ssh(
