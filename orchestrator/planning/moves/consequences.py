@@ -62,7 +62,12 @@ def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:
         text = f"the data of {names} has no place to go: {why}. {remedy}"
         yield Reason(code="OsdDataCannotMove", message=text)
     else:
-        text = f"{key}: after this change {why}. Add disks first, or take the change back"
+        remedy = (
+            "Add more disks at once, or give them a lower initialWeight"
+            if key == edits.NEW
+            else "Add disks first, or take the change back"
+        )
+        text = f"{key}: after this change {why}. {remedy}"
         yield Reason(code="DataHasNoRoom", message=text)
 
 
