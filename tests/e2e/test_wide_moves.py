@@ -26,9 +26,9 @@ print(json.dumps([places, told.figures()]))
 """
 
 
-@pytest.fixture(scope="module")
-def wide():
-    with wide_cluster.made("wide-moves", hosts=7, osds_per_host=2) as cluster:
+@pytest.fixture(scope="module", params=("20", "16"), ids="release{}".format)
+def wide(request):
+    with wide_cluster.made("wide-moves", hosts=7, osds_per_host=2, ceph=request.param) as cluster:
         host = Lab.at(cluster.site.folder).container(wide_cluster.HOST)
         podman.run("cp", str(ROOT / "plugins/module_utils"), f"{host}:/root/")
         if "copies" not in cluster.site.ceph("osd pool ls"):
@@ -173,6 +173,29 @@ def test_the_pgs_that_stop_are_those_that_were_predicted(wide, lost):
         assert told["inactive_pgs"] == Counter(names[pg.partition(".")[0]] for pg in inactive)
     assert bool(inactive) == (len(lost) > 1)
     assert (told["lost_pgs"], told["healing"]["held_by"]) == ({}, "noout is set")
+
+
+def test_the_pgs_without_a_copy_are_those_that_nobody_reports(wide):
+    osds = next(pg["up"] for pg in reversed(settled(wide).values()) if len(pg["up"]) == 3)
+    (told,) = ask(wide, lose=[f"osd.{osd}" for osd in osds])["losses"]
+    with wide.stopped(osds):
+        stale = wide.site.ceph("pg ls-by-pool copies stale")["pg_stats"]
+    assert told["lost_pgs"]["copies"] == len(stale)
+
+
+def test_ceph_heals_by_itself_as_predicted(wide):
+    before, osds = settled(wide), wide.site.ceph("osd ls-tree sim-3")
+    interval = "mon mon_osd_down_out_interval"
+    wide.run("ceph config set mon mon_osd_adjust_down_out_interval false")
+    wide.run(f"ceph config set {interval} 5", "ceph osd unset noout")
+    told = {one["name"]: one["healing"] for one in ask(wide, each=["host", "zone"])["losses"]}
+    with wide.stopped(osds):
+        eventually(lambda: not any(wide.site.ceph(f"osd info {osd}")["in"] for osd in osds))
+        moved = copied_bytes(wide, before, settled(wide))
+    wide.run(f"ceph config rm {interval}", "ceph osd set noout")
+    assert (told["sim-3"]["held_by"], told["sim-3"]["short_pgs"]) == ("", {})
+    assert told["sim-3"]["moved_bytes"] == pytest.approx(moved, rel=0.05)
+    assert "no whole zone" in told["site-1"]["held_by"]
 
 
 def move(wide, action="advance", **given):

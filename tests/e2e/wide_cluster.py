@@ -108,14 +108,15 @@ def _unsettled(pgs: list[dict[str, Any]], down: Collection[int]) -> list[dict[st
     return [
         pg
         for pg in pgs
+        if not ("stale" in pg["state"] and set(down) >= set(pg["acting"]))
         if set(down) & set(pg["acting"]) or peered.isdisjoint(pg["state"].split("+"))
     ]
 
 
 @contextmanager
-def made(name: str, *, hosts: int, osds_per_host: int) -> Iterator[WideCluster]:
+def made(name: str, *, hosts: int, osds_per_host: int, ceph: str = "20") -> Iterator[WideCluster]:
     """Make a wide cluster in a lab of its own. Each OSD takes about 64 MiB."""
-    with thrown_away(name, "--hosts", "1") as site:
+    with thrown_away(name, "--hosts", "1", ceph=ceph) as site:
         cluster = WideCluster(site, hosts, osds_per_host)
         cluster.run(f"test -d /srv/wide || {INSIDE}/wide-cluster.sh {hosts} {osds_per_host}")
         cluster.wait_until_up(cluster.osds)
