@@ -121,6 +121,18 @@ def test_a_second_pass_changes_nothing(built: Site) -> None:
     assert written() == before
 
 
+def test_a_pool_with_data_gets_no_size_that_has_no_places(built: Site) -> None:
+    size = '{"spec": {"replicated": {"size": %d}}}'
+    built.kubectl("patch", POOL, "--type", "merge", "--patch", size % 4)
+    try:
+        eventually(lambda: str(built.get(POOL)["status"]), 120, good=lambda x: "too few OSDs" in x)
+        assert built.ceph("osd", "pool", "get", "images", "size")["size"] == 3
+    finally:
+        built.kubectl("patch", POOL, "--type", "merge", "--patch", size % 3)
+    until_ready(built)
+    assert "a quorum" in built.orchestrator("what-if", "--lose", "osd.0")
+
+
 def test_nothing_is_lost_when_the_mds_and_the_gateway_are_killed(
     built: Site, shell: use.Shell, s3: use.S3
 ) -> None:

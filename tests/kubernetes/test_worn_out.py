@@ -68,10 +68,14 @@ def test_rooks_annotation_replaces_an_osd_and_keeps_its_id(built: Site, lab: Clu
     assert annotations(built) == []
 
 
-def test_the_command_replaces_an_osd_while_the_operator_runs(built: Site) -> None:
+def test_the_command_replaces_an_osd_gently_while_the_operator_runs(built: Site) -> None:
     before = osds(built)
-    built.orchestrator("osd", "replace", "1", "--zap", "--yes")
+    built.kubectl("annotate", "cephcluster", "--all", "ceph-orchestrator/move-share=30%")
+    until(lambda: built.ceph("df")["pools"][-1]["stats"]["stored"], 60, "the pool has data")
+    assert "gentle drain" in built.orchestrator("osd", "replace", "1", "--zap", "--yes")
     until_replaced(built, before, 1)
+    until(lambda: osds(built)[1]["weight"] == 1, 300, "the new OSD has its data", pause=5)
+    built.kubectl("annotate", "cephcluster", "--all", "ceph-orchestrator/move-share-")
 
 
 def test_the_osds_of_a_deleted_node_are_purged(built: Site) -> None:
