@@ -179,7 +179,7 @@ def compute_plan(
     if plan.asks and (all_steps or not plan.first):
         facts, plan = _with_stop_answers(cluster, world, facts, plan)
     if consequences.is_question_due(plan, facts, all_steps=all_steps):
-        told = ask(world, {"edits": list(plan.edits)})
+        told = ask(world, consequences.question(plan))
         facts = world.cache.facts[cluster.key] = consequences.with_answer(facts, plan.edits, told)
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # what stood before the restarts is blocked
@@ -218,7 +218,7 @@ def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -
     """Compute the plan for facts that are expected after a change, as a preview."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if consequences.is_question_due(plan, facts, all_steps=True):
-        facts = consequences.with_answer(facts, plan.edits, ask(world, {"edits": list(plan.edits)}))
+        facts = consequences.with_answer(facts, plan.edits, ask(world, consequences.question(plan)))
         plan = planner.plan(_objects(cluster, world), facts, world.memory)
     return world.review(plan)
 

@@ -42,7 +42,6 @@ def undo(target: options.Target) -> NoReturn:
 
 def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
     from orchestrator.cli import mon_errands, reading, stations
-    from orchestrator.model.disks import pace
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
     from orchestrator.planning.moves import gentle
@@ -52,7 +51,7 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
     if not (cluster and plan.admin_host) or cluster.intents is None:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
-        ending.print_to_stderr(f"no gentle move is under way; {pace.SHARE} asks for such moves")
+        ending.print_to_stderr("no gentle move is under way, so nothing was changed")
         sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "move of data"), reason=wish)
     mon_errands.exit_unless_ok(station, station.request(gentle.step(plan, change, action=wish)))

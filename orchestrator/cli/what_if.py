@@ -139,7 +139,11 @@ def _show_moves(
     from orchestrator.console import documents, forecasts
 
     told = ask(station, edits=edits)
-    harms = list(told.harms.values())
+    cluster = daemons.look(station).cluster
+    places = cluster.crush_hosts.values() if cluster else ()
+    known = {" ".join(pair) for above in places for pair in above.items()}
+    tops = sorted({osd.place[0] for osd in told.osds} - known)
+    harms = [*told.harms.values(), *(f"{top} would be outside all roots in use" for top in tops)]
     if output == "text":
         click.echo("\n".join((*forecasts.lines(told), *(f"warning: {x}" for x in harms))).strip())
     else:

@@ -71,7 +71,8 @@ options:
       - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names types, such as
         C(host), of which any one fails.
       - C(edits) lists changes of the maps. Those with the same C(key) are judged together. If they
-        are C(forced), the figures include them even if they do harm.
+        are C(forced), the figures include them even if they do harm. Beside it, C(ratios) may
+        replace C(backfillfull_ratio) and C(full_ratio).
       - An edit of an C(osd) has C(weight), C(reweight), C(device_class) or C(location). A new OSD
         has a C(size) in bytes, and needs no id. An edit of a C(bucket) has C(location). An edit of
         a C(pool) has C(copies) or C(rule), and C(steps) if the rule is new.

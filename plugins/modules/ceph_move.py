@@ -30,7 +30,7 @@ options:
     type: str
     default: ""
   replaced:
-    description: For V(hold), the destroyed OSDs whose ids the new ones get.
+    description: For V(hold), destroyed OSDs whose ids new ones get, and drained OSDs that return.
     type: list
     elements: int
     default: []
@@ -54,13 +54,18 @@ commands:
 """
 
 
+import errno
+import time
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, commands, intents
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.placement import gentle_move, move_record
+
+_TRIES = 20
 
 
 def _wish(module: AnsibleModule) -> dict[str, Any]:
@@ -74,11 +79,23 @@ def _wish(module: AnsibleModule) -> dict[str, Any]:
     return commands.result([f"config-key set {intents.PREFIX}{move_record.WISH}"])
 
 
+def _read(client: CephClient, *, check: bool) -> gentle_move.Move:
+    """PGs that peer, and a mgr that starts, need a moment to report."""
+    for __ in range(_TRIES):
+        try:
+            return gentle_move.Move(client, check=check)
+        except CephError as error:  # noqa: PERF203 - it sleeps anyway
+            if error.errno != errno.EAGAIN:
+                raise
+            time.sleep(2)
+    return gentle_move.Move(client, check=check)
+
+
 def _move(module: AnsibleModule) -> dict[str, Any]:
     given = module.params
     with cluster.connect(given) as client:
         try:
-            move = gentle_move.Move(client, check=module.check_mode)
+            move = _read(client, check=module.check_mode)
             move.record.share, move.record.hours = given["share"], given["hours"]
             if given["action"] == "hold":
                 move.hold(given["replaced"])

@@ -99,6 +99,7 @@ def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: S
     assert "gentle drain" in said
     assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
     assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
+    eventually(lambda: site.ceph("balancer status")["active"], 120, pause=2)
     assert "intents/move" not in site.ssh("ceph-1", "ceph config-key ls")
     checked(ask(site, f"osd cancel {osd} --yes"))
 

@@ -243,6 +243,14 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     assert wide.site.ceph("osd dump")["pg_upmap_items"]
 
 
+def test_a_drained_osd_returns_gently(wide):
+    wide.run("ceph osd out 8")
+    move(wide, "hold", replaced=[8])
+    assert not any(8 in osds for osds in up(settled(wide)).values())
+    finish(wide)
+    assert wide.site.ceph("osd info 8")["weight"] == 1
+
+
 def test_a_replaced_disk_is_emptied_and_filled_gently(wide):
     clean, uuid = traces(wide), wide.site.ceph("osd info 9")["uuid"]
     request = {"id": 9, "uuid": uuid, "goal": "replace", "force": False}

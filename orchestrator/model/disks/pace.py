@@ -56,7 +56,11 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
     """Yield the name of each wrong annotation, what is wrong, and the remedy."""
     for name, value in annotations.items():
         if name == SHARE and not _share(value):
-            yield name, "must be above 0% and at most 100%", 'write it as "5%"'
+            yield (
+                name,
+                "must be a share above 0 and at most 100, with the sign %",
+                'write it as "5%"',
+            )
         elif name == HOURS:
             span = _SPAN.fullmatch(value.removesuffix(" UTC"))
             if not span:
@@ -90,7 +94,7 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
 
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     if move.error:
-        return f"it cannot go on: {move.error}"
+        return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"
     names = join_limited([f"osd.{osd}" for osd in move.osds]) or "earlier places"
     if not (left := move.waiting_pgs + move.moving_pgs):
         if wish(cluster) == "undo" and move.osds:

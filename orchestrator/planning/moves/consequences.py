@@ -9,7 +9,7 @@ from dataclasses import replace
 from orchestrator.model.disks.forecast import Edit, Forecast
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.model.plan import MoveStep, Plan, Reason
+from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
 from orchestrator.planning.moves import edits
 
 _SILENCE = Forecast(error="the cluster did not answer", transient=True)
@@ -41,6 +41,13 @@ def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
         return False
     first = plan.first
     return all_steps or not first or isinstance(first, MoveStep) or any(edits.of_step(first, facts))
+
+
+def question(plan: Plan) -> dict[str, object]:
+    """The edits are judged by the full ratios that the same plan sets."""
+    steps = (step for step in plan.steps if isinstance(step, ConfigStep))
+    ratios = {f"{name}_ratio": one.full_ratios[name] for one in steps for name in one.full_ratios}
+    return {"edits": list(plan.edits), "ratios": ratios}
 
 
 def with_answer(facts: Facts, asked: Sequence[Edit], told: Cluster | None) -> Facts:

@@ -48,6 +48,11 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     plan = edits.dropped_from(plan, [*drains, *grown], facts)
     if plan.forecast:
         plan = replace(plan, forecast=replace(plan.forecast, pace=facts.pace * speed.part_of_day))
+    up = {osd.id for osd in cluster.osds if osd.up}
+    back = [x for x in found if x.get("reweight") and "weight" not in x and x["osd"] in up]
+    if asked and back and not (plan.forecast and plan.forecast.no_upmaps):
+        plan = edits.dropped_from(plan, back, facts)
+        return replace(plan, steps=(_hold(plan, speed, [x["osd"] for x in back]), *plan.steps))
     expects = bool(new or (asked and _awaits_claims(wanted.spec, facts)))
     if expects:
         plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
@@ -68,13 +73,16 @@ def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).get("replaced", ())}:
         return plan
-    why = f"new OSDs start empty, and then get {speed}"
+    first = tuple(takewhile(lambda one: not makes_osds(one), plan.steps))
+    return replace(plan, steps=(*first, _hold(plan, speed, replaced), *plan.steps[len(first) :]))
+
+
+def _hold(plan: Plan, speed: Pace, replaced: list[int]) -> MoveStep:
+    why = f"OSDs that come in start empty, and then get {speed}"
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "hold on data"), reason=why)
-    hold = step(
+    return step(
         plan, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
     )
-    first = tuple(takewhile(lambda one: not makes_osds(one), plan.steps))
-    return replace(plan, steps=(*first, hold, *plan.steps[len(first) :]))
 
 
 def makes_osds(one: Step) -> bool:

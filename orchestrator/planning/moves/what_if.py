@@ -131,7 +131,7 @@ class Judge:
         what = (
             {"osd": int(part.item[len("osd.") :])} if part.level == "osd" else {"bucket": part.item}
         )
-        return {"key": "move", "forced": True, **what, "location": {"root": "default", **place}}
+        return {"key": "move", "forced": True, **what, "location": place}
 
     def worst(self, level: str, damages: Sequence[Damage]) -> Verdict:
         known = {damage.name: damage for damage in damages}

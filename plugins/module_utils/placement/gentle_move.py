@@ -78,7 +78,7 @@ class Move:
 
     def _is_held(self, osd: Json) -> bool:
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
-            osd["weight"] < _LEAST and osd["osd"] not in self._requests
+            0 < osd["weight"] < _LEAST and osd["osd"] not in self._requests
         )
 
     @property
@@ -117,10 +117,12 @@ class Move:
         self._require_upmaps()
         if not any(name.endswith("/osd_crush_initial_weight") for name in self._options):
             self._borrow(_FIRST_WEIGHT)
-        for osd in replaced:  # a new OSD comes in with the reweight that its id went out with
-            if "destroyed" in self.maps.osds[osd]["state"]:
+        for osd in replaced:
+            is_destroyed = "destroyed" in self.maps.osds[osd]["state"]
+            if is_destroyed or not self.maps.osds[osd]["in"]:
                 self.record.replaced = sorted({*self.record.replaced, osd})
                 self._send("osd reweight", id=osd, weight=_LEAST)
+            if is_destroyed:  # a new OSD comes in with the reweight that its id went out with
                 self._send("osd out", ids=[str(osd)])
         self._save()
 
@@ -213,6 +215,8 @@ class Move:
 
     def _give_back(self, option: str) -> None:
         if option in self.record.options and self._options.get(option) == _OUR_VALUES[option]:
+            if option == _BALANCER:  # a running mgr does not notice that an option is removed
+                self._send("balancer on", target="mgr")
             self._set(option, self.record.options[option])
         self.record.options.pop(option, None)
 

@@ -21,7 +21,7 @@ class Record:
 
     - `share`, `hours`: the pace
     - `known`: the OSDs that are not new, or whose weights are noted
-    - `weights`, `replaced`: the CRUSH weights that OSDs get at the end; old ids with new disks
+    - `weights`, `replaced`: the CRUSH weights that OSDs get at the end; ids that come in again
     - `sent`, `refused`: by pool, the PGs that have our upmap; those whose upmap the mons refused
     - `options`: the former value of each option that the move has set, or None
     - `most_bytes`: the most that was left to move

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
@@ -38,14 +39,12 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
-    if is_moving:
-        move = gentle_move.Move(client, check=True)
-        return forecast.answer(move.maps, question["edits"], move.due_edits, move.sent)
-    seen = maps.read(client)
-    return {
-        **forecast.answer(seen, question["edits"]),
-        "no_upmaps": gentle_move.old_clients(seen.dump),
-    }
+    move = gentle_move.Move(client, check=True) if is_moving else None
+    seen = move.maps if move else maps.read(client)
+    seen = replace(seen, dump={**seen.dump, **question.get("ratios", {})})
+    begun, sent = (move.due_edits, move.sent) if move else ([], {})
+    told = forecast.answer(seen, question["edits"], begun, sent)
+    return {**told, "no_upmaps": gentle_move.old_clients(seen.dump)}
 
 
 def _tried(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:

@@ -119,6 +119,20 @@ def test_no_disk_comes_if_the_hold_has_failed():
     assert lines(plan(with_disk(filled()), GENTLE, memory)) == []
 
 
+def test_a_drained_osd_returns_gently():
+    found = with_osd(asked("drain", filled()), in_=False)
+    planned = plan(osd_requests.cancel(found, [2]).predict_facts(found), GENTLE)
+    assert planned.first.roles["move"]["move_replaced"] == [2]
+    assert "osd.2 as before" not in {change.subject for change in planned.changes}
+
+
+def test_the_question_has_the_ratios_of_the_plan():
+    found = in_ceph(filled(), full_ratios={"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95})
+    wanted = Objects(cluster=clusters.cluster(storage={"backfillFullRatio": 0.92}))
+    question = consequences.question(planner.plan(wanted, found, planner.Memory()))
+    assert question["ratios"]["backfillfull_ratio"] == 0.92
+
+
 def test_a_dead_osd_goes_out_at_once():
     assert lines(plan(asked("replace", with_osd(filled(), up=False)), GENTLE)) == [OUT]
 

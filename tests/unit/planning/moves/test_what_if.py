@@ -40,6 +40,10 @@ def test_a_wrong_name_gets_examples():
         verdict(racked(), "rack/r9")
 
 
+def test_a_move_gets_no_root_that_ceph_would_not_give_it():
+    assert Judge(racked(), racked().cluster).move("store-a rack=r9")["location"] == {"rack": "r9"}
+
+
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     files = Filesystem(name="files", metadata_pool="data", ranks=1, active=("files-a",))
     mds = facts.daemon(DaemonType.MDS, "files-a", running_seconds=9)
