@@ -59,7 +59,7 @@ class Move:
         self._unborn = self._note_new_osds()
 
     def _note_new_osds(self) -> set[int]:
-        """Return those that have not started yet."""
+        """Return those that cannot take data yet."""
         record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
         removed = {osd for osd, one in self._requests.items() if one["goal"] == "remove"}
         known = unpacked(record.known) & osds.keys()
@@ -74,11 +74,13 @@ class Move:
             osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
         record.replaced = [x for x in record.replaced if x in osds and self._is_held(osds[x])]
-        return (new - known) | {osd for osd in record.replaced if not osds[osd]["up"]}
+        return (new - known) | {
+            osd for osd in record.replaced if not (osds[osd]["up"] and osds[osd]["in"])
+        }
 
     def _is_held(self, osd: Json) -> bool:
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
-            0 < osd["weight"] < _LEAST and osd["osd"] not in self._requests
+            osd["weight"] < _LEAST and osd["osd"] not in self._requests
         )
 
     @property
@@ -95,7 +97,11 @@ class Move:
                 {"osd": osd, "weight": new[osd]}
                 for osd in sorted(new.keys() - self._requests.keys())
             ),
-            *({"osd": osd, "reweight": 1} for osd in self.record.replaced if osds[osd]["up"]),
+            *(
+                {"osd": osd, "reweight": 1}
+                for osd in self.record.replaced
+                if osd not in self._unborn
+            ),
             *leaving,
         ]
 
