@@ -12,6 +12,7 @@ import yaml
 
 from orchestrator import planner
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results.events import NO_RESULT
 from orchestrator.cli import ending, mon_errands, options, reading, retirement, stations
 from orchestrator.cli.daily import daemons
 from orchestrator.model.facts import Facts
@@ -203,7 +204,10 @@ class Reboot:
     def _run(self, playbook: str, group: Group) -> None:
         found = Variables(playbook=playbook, targets=group, hosts={x: {} for x in group}, extra={})
         with self._station.interruption.noticed():
-            self._must(self._station.world.ansible.apply(found))
+            outcome = self._station.world.ansible.apply(found)
+        for failure in (x for x in outcome.failures if x.message == NO_RESULT and not x.task):
+            _stop(ending.FAILED, f"{playbook} has no task for {failure.host}; write `hosts: all`")
+        self._must(outcome)
 
     def _must(self, outcome: Outcome | None) -> None:
         if outcome and not outcome.ok:

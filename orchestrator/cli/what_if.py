@@ -73,6 +73,10 @@ def what_if(  # noqa: PLR0913 - one for each option
     facts = daemons.look(station)
     if not (facts.cluster and facts.cluster.osds) or facts.cluster.filesystems is None:
         raise click.ClickException("Ceph does not answer, or has no OSD; see `orchestrator plan`")
+    for host in (host for host in facts.hosts.values() if not host.reachable):
+        ending.print_to_stderr(
+            f"Warning: {host.name} does not answer; if it is off, add `--lose host/{host.name}`"
+        )
     judge = Judge(facts, facts.cluster)
     try:
         parts = [judge.find(name) for text in lose for name in text.split(",")]

@@ -237,6 +237,9 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     assert not any({16, 17} & {*osds} for osds in up(settled(wide)).values())
     goal, _ = predict(wide, [{"osd": osd, "weight": NEW["weight"]} for osd in (16, 17)])
     move(wide, "resume")
+    wide.run("ceph osd out 16 17")
+    assert "setcrushmap" not in str(move(wide))
+    wide.run("ceph osd in 16 17")
     finish(wide)
     assert sets(up(settled(wide))) == sets(goal)
     assert traces(wide) == clean

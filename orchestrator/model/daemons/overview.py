@@ -162,6 +162,9 @@ def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
     for request in retirement.host_requests(facts):
         if not request.done or request.host in facts.hosts:
             yield {"goal": str(request.goal), "host": request.host}
+    for key in (facts.cluster and facts.cluster.intents) or ():
+        if key.startswith("reboot/"):
+            yield {"goal": "reboot", "host": key.removeprefix("reboot/")}
     for osd in retirement.osd_requests(facts):
         if not (osd.done and osd.goal is retirement.OsdGoal.REMOVE) and not _has_heir(osd, facts):
             yield {"goal": str(osd.goal), "host": osd.host, "osd": osd.id}

@@ -101,7 +101,7 @@ class Forecast:
 class Move:
     """How far a gentle move is.
 
-    - `osds`, `unborn`: those that come or go; new ones that have not started
+    - `osds`, `unborn`: those that come or go; new ones that are out, or have not started
     - `waiting_pgs`: not sent yet. Of these, `stuck_pgs` need an OSD that is down.
     - `due`: whether the module ceph_move has work, such as sending the `next_pgs`
     """

@@ -100,7 +100,7 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
         if wish(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
         unborn = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
-        return "all PGs have arrived" if move.osds else f"it waits for {unborn} to start"
+        return "all PGs have arrived" if move.osds else f"it waits for {unborn} to be up and in"
     time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
     parts = (

@@ -90,7 +90,7 @@ def makes_osds(one: Step) -> bool:
 
 
 def _advance(plan: Plan, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
-    action, what, why = Action.UPDATE, "move of data", str(speed)
+    action, what, why = Action.UPDATE, "move of data", f"{speed}; the balancer rests"
     if is_new:
         action, what = Action.START, "gentle drain"
     elif move.next_pgs:

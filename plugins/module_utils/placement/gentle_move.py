@@ -74,9 +74,9 @@ class Move:
             osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
         record.replaced = [x for x in record.replaced if x in osds and self._is_held(osds[x])]
-        return (new - known) | {
-            osd for osd in record.replaced if not (osds[osd]["up"] and osds[osd]["in"])
-        }
+        coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
+        out = {osd for osd in coming if not osds[osd]["in"]}
+        return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
 
     def _is_held(self, osd: Json) -> bool:
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
@@ -95,7 +95,7 @@ class Move:
         return [
             *(
                 {"osd": osd, "weight": new[osd]}
-                for osd in sorted(new.keys() - self._requests.keys())
+                for osd in sorted(new.keys() - self._requests.keys() - self._unborn)
             ),
             *(
                 {"osd": osd, "reweight": 1}
