@@ -35,4 +35,5 @@ def in_packages_terms(run, script):
     fsid = run("ls /var/lib/ceph | grep -m1 '^.\\{36\\}$' || true").strip()
     for old, new in _NAMES:
         script = re.sub(old, new.format(fsid=fsid), script)
-    return re.sub(rf"ceph-{fsid}@(mon|mgr|osd|mds|nfs)\.", r"ceph-\1@", run(script))
+    said = run(script).replace(f"ceph-{fsid}@rgw.", "ceph-radosgw@rgw.")
+    return re.sub(rf"ceph-{fsid}@(mon|mgr|osd|mds|nfs)\.", r"ceph-\1@", said)
