@@ -60,7 +60,8 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     is_due = move.due or (cluster.move and pace.stored(cluster) != speed)
     if not move.error and (is_new or (is_due and (move.osds or not expects))):
         plan = replace(plan, steps=(*plan.steps, _advance(plan, move, speed, is_new=is_new)))
-    return _with_progress(plan, cluster, facts.pace)
+    is_outdated = pace.stored(cluster) != speed and move.osds and not move.error
+    return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
 
 
 def _awaits_claims(spec: CephClusterSpec, facts: Facts) -> bool:

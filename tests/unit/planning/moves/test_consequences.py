@@ -152,7 +152,9 @@ def test_a_run_waits_while_data_moves_and_ends_while_it_rests():
 
 
 def test_without_the_annotations_the_rest_is_sent():
-    assert plan(moving(filled(), waiting_pgs=5)).steps[-1].roles["move"]["move_share"] == 1
+    planned = plan(moving(filled(), osds=(2,), waiting_pgs=5, is_time=False))
+    assert planned.steps[-1].roles["move"]["move_share"] == 1
+    assert "DataHeld" not in codes(planned.notices)
 
 
 def test_a_cluster_is_not_released_during_a_move():
