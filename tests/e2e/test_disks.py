@@ -205,7 +205,8 @@ def test_a_deleted_cluster_comes_back_with_its_data(store: Site) -> None:
     assert not (store.home / "status.json").exists()
     # The package had enabled the crash collector, so it keeps running. The orchestrator had written
     # its keyring, so the keyring is removed.
-    assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
+    if not runtime.PODMAN:  # a container has replaced it
+        assert store.ssh("ceph-1", "systemctl is-active ceph-crash") == "active\n"
     assert store.ssh("ceph-1", f"ls {CRASH} 2>/dev/null || true") == ""
     store.ssh("ceph-1", f"echo '# theirs' > {CRASH}")
     checked(store.orchestrator("run", manifest=deleted(store)))
