@@ -18,7 +18,7 @@ _NAMES = (
     (r"cephfs-mirror@", "ceph-{fsid}@cephfs-mirror."),
     (r"ceph-(mon|mgr|osd|mds)\.target", r"--all ceph-{fsid}@\1.*"),
     (
-        r"/var/lib/ceph/(mon|mgr|osd|mds|nfs|rbd-mirror|\*)/(?:ceph-(?!77)|(?=\*))",  # 77 is foreign
+        r"/var/lib/ceph/(mon|mgr|osd|mds|nfs|rbd-mirror|\*)/(?:ceph-(?!77)|(?=\*))",  # 77: foreign
         r"/var/lib/ceph/{fsid}/\1.",
     ),
     (r"/var/lib/ceph/radosgw/ceph-", "/var/lib/ceph/{fsid}/"),
