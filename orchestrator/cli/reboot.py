@@ -12,7 +12,6 @@ import yaml
 
 from orchestrator import planner
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.ansible.results.events import NO_RESULT
 from orchestrator.cli import ending, mon_errands, options, reading, retirement, stations
 from orchestrator.cli.daily import daemons
 from orchestrator.model.facts import Facts
@@ -205,7 +204,7 @@ class Reboot:
         found = Variables(playbook=playbook, targets=group, hosts={x: {} for x in group}, extra={})
         with self._station.interruption.noticed():
             outcome = self._station.world.ansible.apply(found)
-        for failure in (x for x in outcome.failures if x.message == NO_RESULT and not x.task):
+        for failure in (x for x in outcome.failures if x.host in group and not x.task):
             _stop(ending.FAILED, f"{playbook} has no task for {failure.host}; write `hosts: all`")
         self._must(outcome)
 
