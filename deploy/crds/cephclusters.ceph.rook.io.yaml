@@ -4433,10 +4433,12 @@ spec:
                     move:
                       type: string
                       nullable: true
+                      description: How far a gentle move of data is.
                     recoveryBytesPerSecond:
                       type: integer
                       format: int64
                       nullable: true
+                      description: How fast Ceph has recovered lately. Plans take their times from it.
                     requests:
                       type: array
                       items:
@@ -4468,15 +4470,19 @@ spec:
                         level:
                           type: string
                           nullable: true
+                          description: The widest type of which any one may fail, such as `host`.
                         noQuorum:
                           type: array
                           items:
                             type: string
                           nullable: true
+                          description: The types of which one can take the quorum with it.
                         warning:
                           type: string
                           nullable: true
+                          description: What the pools promise by their rules, and do not get today.
                       nullable: true
+                      description: Which single loss the pools and the mons are sure to survive.
                   nullable: true
                   description: Which daemons serve, which hosts do not answer, and which requests are
                     open.

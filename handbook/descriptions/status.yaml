@@ -131,6 +131,14 @@ model.crd.status.Overview:
   lastBackup: When `orchestrator backup` last saved the cluster.
   requests: The open requests to take OSDs or hosts out of service.
   silentHosts: The hosts that did not answer the last look.
+  move: How far a gentle move of data is.
+  recoveryBytesPerSecond: How fast Ceph has recovered lately. Plans take their times from it.
+  survives: Which single loss the pools and the mons are sure to survive.
+
+model.crd.status.Survival:
+  level: The widest type of which any one may fail, such as `host`.
+  noQuorum: The types of which one can take the quorum with it.
+  warning: What the pools promise by their rules, and do not get today.
 
 model.crd.status.DaemonCount:
   down: The ids of up to 50 daemons that exist and do not serve.
