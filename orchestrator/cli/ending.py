@@ -158,3 +158,12 @@ def failure_text(outcome: Outcome) -> str:
 def print_to_stderr(text: str) -> None:
     """Print to standard error, so that JSON on standard output stays valid."""
     click.echo(text, err=True)
+
+
+def refuse(why: str) -> NoReturn:
+    stop(BLOCKED, f"refused: {why}\nnothing was changed")
+
+
+def stop(code: int, text: str) -> NoReturn:
+    print_to_stderr(text)
+    sys.exit(code)

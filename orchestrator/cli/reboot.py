@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any
 
 import click
 import yaml
@@ -91,12 +91,10 @@ class Reboot:
         except NotFoundError as error:
             raise click.UsageError(str(error)) from None
         except RefusedError as error:
-            retirement.refuse(str(error))
+            ending.refuse(str(error))
         for request in reboots.requests(facts).values():
             for hook in {*request.get("hooks", ())} - {*wishes.record["hooks"]}:
-                retirement.refuse(
-                    f"this reboot began with --{hook}; give it again, or use --cancel"
-                )
+                ending.refuse(f"this reboot began with --{hook}; give it again, or use --cancel")
         return reboots.groups(facts, names)
 
     def _take_through(self, group: Group) -> None:
@@ -152,12 +150,12 @@ class Reboot:
         yield from reboots.unrest(facts)
         yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
         if not reboots.requests(facts).keys() >= {*group}:
-            _stop(ending.BLOCKED, "somebody has given this reboot up, or has done it")
+            ending.stop(ending.BLOCKED, "somebody has given this reboot up, or has done it")
         for host in (facts.hosts[name] for name in group):
             if not host.reachable:
                 yield f"{host.name} does not answer"
             for why in reboots.other_versions(host):
-                _stop(ending.BLOCKED, f"stopped: {why}")
+                ending.stop(ending.BLOCKED, f"stopped: {why}")
             for daemon in () if force else host.daemons:
                 if why := requested_restarts.obstacle(
                     self._station.cluster.spec, host, daemon, facts
@@ -172,7 +170,7 @@ class Reboot:
         self._station.world.cache.facts.clear()
         while why := next(obstacles(), ""):
             if time.monotonic() >= until:
-                _stop(ending.BLOCKED, f"stopped, because {failure}: {why}\n{_GO_ON}")
+                ending.stop(ending.BLOCKED, f"stopped, because {failure}: {why}\n{_GO_ON}")
             if why != said:
                 click.echo(f"  waiting: {(said := why)}")
             time.sleep(_PAUSE_SECONDS)
@@ -181,7 +179,9 @@ class Reboot:
     def _order(self, works: Iterable[RetirementChange]) -> Outcome | None:
         plan = self._station.plan()[0]
         if plan.admin_host is None:
-            _stop(ending.BLOCKED, "the cluster cannot be changed now; `orchestrator plan` says why")
+            ending.stop(
+                ending.BLOCKED, "the cluster cannot be changed now; `orchestrator plan` says why"
+            )
         step = next(work.steps(plan, works), None)
         return self._station.request(step) if step else None
 
@@ -205,7 +205,9 @@ class Reboot:
         with self._station.interruption.noticed():
             outcome = self._station.world.ansible.apply(found)
         for failure in (x for x in outcome.failures if x.host in group and not x.task):
-            _stop(ending.FAILED, f"{playbook} has no task for {failure.host}; write `hosts: all`")
+            ending.stop(
+                ending.FAILED, f"{playbook} has no task for {failure.host}; write `hosts: all`"
+            )
         self._must(outcome)
 
     def _must(self, outcome: Outcome | None) -> None:
@@ -222,8 +224,3 @@ def _require_playbook(path: Path) -> None:
     marks = {"hosts", "import_playbook", "ansible.builtin.import_playbook"}
     if not (isinstance(plays, list) and plays and all(marks & {*play} for play in plays)):
         raise click.UsageError(f"{path} is no playbook; it must begin like `- hosts: all`")
-
-
-def _stop(code: int, text: str) -> NoReturn:
-    ending.print_to_stderr(text)
-    sys.exit(code)

@@ -77,7 +77,7 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
         with suppress(StoreError):  # the request stands, also if the workstation's disk is full
             session.station.refresh(wait_seconds=0)
     session.print_result(Result(plan=warnings))
-    _exit(ending.CONVERGED, last_words)
+    ending.stop(ending.CONVERGED, last_words)
 
 
 class _Session:
@@ -91,16 +91,16 @@ class _Session:
         self._view = reading.progress_view(call.output)
         self.station: app.Workstation = stations.build_workstation(call.target, self._view)
         if self.station.cluster.deleting:
-            refuse("the cluster is being deleted")
+            ending.refuse("the cluster is being deleted")
         facts = self._look()[1]
         self._proposal = _proposal(propose, self.station.cluster.spec, facts)
         self.plan = reconcile.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
         if self.plan.admin_host is None:
-            refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
+            ending.refuse("; ".join(map(plans.reason_text, self.plan.blocked)))
         if why := self._proposal.objection(self.plan):
-            refuse(why)
+            ending.refuse(why)
         self.step = self._proposal.step(self.plan, facts)
         warnings = (f"note: {x.message}" for x in self.plan.notices if x.code == "DataHasNoRoom")
         call.say(
@@ -119,7 +119,7 @@ class _Session:
             outcome = self.station.request(self.step, check=self._call.check)
         for cause in causes_of(outcome.failures):
             if cause.code == REFUSED:
-                refuse(cause.message)
+                ending.refuse(cause.message)
         if not outcome.ok:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 
@@ -180,10 +180,10 @@ class _Session:
             ending.finish(self.station, result)
         _print_reasons(result.plan)
         if self._is_overruled(result):
-            _exit(ending.BLOCKED, "somebody has changed the request, or taken it back")
+            ending.stop(ending.BLOCKED, "somebody has changed the request, or taken it back")
         if self._is_carried_out(result):
-            _exit(ending.CONVERGED, "done")
-        _exit(
+            ending.stop(ending.CONVERGED, "done")
+        ending.stop(
             ending.BLOCKED if self._call.wait or _is_stuck(result.plan) else ending.CONVERGED,
             "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
             "operator continues it, and `orchestrator plan` shows the progress",
@@ -195,9 +195,9 @@ def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal
     try:
         return succession.checked(spec, facts, propose(facts))
     except NotFoundError as error:
-        _exit(ending.USAGE, f"Error: {error}")
+        ending.stop(ending.USAGE, f"Error: {error}")
     except RefusedError as error:
-        refuse(str(error))
+        ending.refuse(str(error))
 
 
 def _is_stuck(plan: Plan) -> bool:
@@ -219,13 +219,4 @@ def confirm(*, yes: bool) -> None:
     if not sys.stdin.isatty():
         raise click.UsageError("there is no terminal to ask at; use --yes to go on without asking")
     if click.prompt("Type yes to go on", default="", err=True).strip() != "yes":
-        _exit(ending.FAILED, "nothing was changed")
-
-
-def refuse(why: str) -> NoReturn:
-    _exit(ending.BLOCKED, f"refused: {why}\nnothing was changed")
-
-
-def _exit(code: int, text: str) -> NoReturn:
-    ending.print_to_stderr(text)
-    sys.exit(code)
+        ending.stop(ending.FAILED, "nothing was changed")

@@ -60,7 +60,7 @@ def restart(  # noqa: PLR0913 - one for each option
     station = stations.build_workstation(target, view)
     facts, plan = daemons.look(station), station.plan()[0]
     if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
-        _refuse("the cluster cannot be changed now; `orchestrator plan` says why")
+        ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
     chosen = (
         sorted(requested_restarts.requested(facts))
         if cancel
@@ -92,11 +92,6 @@ def restart(  # noqa: PLR0913 - one for each option
     sys.exit(ending.CONVERGED)
 
 
-def _refuse(why: str) -> NoReturn:
-    ending.print_to_stderr(f"refused: {why}\nnothing was changed")
-    sys.exit(ending.BLOCKED)
-
-
 def _choose(
     station: app.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
 ) -> list[str]:
@@ -112,10 +107,10 @@ def _choose(
     if not chosen:
         raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
     for row in (row for row in chosen if row.host is None):
-        _refuse(f"{row.name} is on no host that answers; name the others")
+        ending.refuse(f"{row.name} is on no host that answers; name the others")
     queue = requested_restarts.in_order({row.name for row in chosen}, facts)
     if why := requested_restarts.obstacle(station.cluster.spec, *queue[0], facts):
-        _refuse(f"{queue[0][1].name} does not restart while {why}")
+        ending.refuse(f"{queue[0][1].name} does not restart while {why}")
     if queue[0][1].type == "osd" and queue[0][1].running:
         _check_placement_groups(station, facts, int(queue[0][1].id))
     for row in chosen:
@@ -147,7 +142,7 @@ def _check_placement_groups(station: app.Workstation, facts: Facts, number: int)
     del cache.restarts[key]
     for answer in (cluster and cluster.ok_to_stop) or ():
         if not answer.ok:
-            _refuse(f"osd.{osd} may not restart: {answer.reason}")
+            ending.refuse(f"osd.{osd} may not restart: {answer.reason}")
 
 
 def _run(station: app.Workstation, patience: float, lock_seconds: float) -> Result | None:
