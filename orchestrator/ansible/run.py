@@ -36,7 +36,7 @@ from orchestrator.ansible.processes import TOKEN, Processes
 from orchestrator.ansible.results import artifacts, secret_pipe
 from orchestrator.ansible.results.artifacts import Artifacts
 from orchestrator.ansible.results.events import Fold, Progress
-from orchestrator.ansible.results.facts import Member, fallback_reporting_host
+from orchestrator.ansible.results.facts import Member, fallback_reporting_host, reporting_host
 from orchestrator.ansible.results.late_hosts import LateHosts
 from orchestrator.ansible.results.progress_queue import report_in_background
 from orchestrator.model import deltas
@@ -133,6 +133,7 @@ class Runner:
         self._neutral: dict[str, dict[str, Any]] = {}
         self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
         self._late = LateHosts()
+        self._speaker: HostName | None = None
         self._listed = threading.Event()
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
@@ -212,13 +213,17 @@ class Runner:
     def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
         """Gather facts from every host, and ask Ceph which pending OSD restarts are safe.
 
-        This changes nothing on the hosts.
+        This changes nothing on the hosts. A question about data needs only Ceph's state, so it
+        goes first to the one host that reported this state last.
         """
         asked = osd_query_variables(restarts)
         if restarts.thorough:
             asked["facts_thorough"] = True
         if restarts.question:
             asked["facts_question"] = restarts.question
+            told = self._speaker and self._ask_for_ceph_state(self._speaker, asked)
+            if told and (told.canceled or reporting_host(told)):
+                return told
         extra = asked | self._late.variables()
         order = Order(playbook=LOOK, extra=extra, forks=LOOKING_FORKS, slow_after=SLOW_SECONDS)
         outcome = self.run(order)
@@ -236,11 +241,16 @@ class Runner:
         another mon host.
         """
         host = fallback_reporting_host(outcome)
-        if host is None or outcome.canceled:
-            return outcome
+        if host and not outcome.canceled:
+            told = self._ask_for_ceph_state(host, extra)
+            outcome = replace(outcome, reports={**outcome.reports, **told.reports})
+        self._speaker = reporting_host(outcome)
+        return outcome
+
+    def _ask_for_ceph_state(self, host: HostName, extra: Mapping[str, Any]) -> Outcome:
         asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
         order = Order(playbook=LOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1)
-        return replace(outcome, reports={**outcome.reports, **self.run(order).reports})
+        return self.run(order)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step on its hosts.

@@ -23,6 +23,8 @@ from orchestrator.ansible.results.events import Progress
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.ansible.run import Order, Runner
 from orchestrator.model.names import HostName
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import Restarts
 from orchestrator.report import tasks
 
 HERE = """\
@@ -491,3 +493,17 @@ def test_a_worker_inherits_the_code_of_its_templates_and_our_filters(
     order = Order(playbook="ask.yml", extra={}, forks=1)
     (failure,) = runner(inventory, tmp_path, [], threading.Event()).run(order).failures
     assert failure.message.split("; ") == ["template True, filters True"] * 2
+
+
+def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_path, monkeypatch):
+    one, asked = runner(tmp_path / "hosts.yml", tmp_path, [], threading.Event()), []
+
+    def run(order):
+        asked.append("".join(order.limit or "ab"))
+        reports = {speaker: {"cluster": {"fsid": "x"}}} if speaker in asked[-1] else {}
+        return Outcome(playbook=order.playbook, reports=reports)
+
+    monkeypatch.setattr(one, "run", run)
+    for speaker in "aabb":
+        assert speaker in one.observe(Restarts(question={"each": ["host"]})).reports
+    assert asked == ["ab", "a", "a", "ab", "b"]

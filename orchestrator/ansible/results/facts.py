@@ -169,6 +169,10 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
         return Host(name=name, reachable=False, error=text)
 
 
+def reporting_host(outcome: Outcome) -> HostName | None:
+    return next((name for name, report in outcome.reports.items() if report.get("cluster")), None)
+
+
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """Choose another host to report Ceph's state, if no host has reported it yet.
 
@@ -180,7 +184,7 @@ def fallback_reporting_host(outcome: Outcome) -> HostName | None:
     """
     if not outcome.ok and not outcome.unreachable and outcome.playbook != "facts.yml":
         return None  # the facts after a failed step are not used
-    if any(report.get("cluster") for report in outcome.reports.values()):
+    if reporting_host(outcome):
         return None
     found = (name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host")))
     return next(found, None)
@@ -194,10 +198,8 @@ def _has_peon_mon(host: object) -> bool:
 
 def reported_cluster_state(outcome: Outcome) -> Cluster | None:
     """Return the state of the Ceph cluster from the host that reported it, or None."""
-    for report in outcome.reports.values():
-        if report.get("cluster"):
-            return parse_cluster(report["cluster"])
-    return None
+    host = reporting_host(outcome)
+    return parse_cluster(outcome.reports[host]["cluster"]) if host else None
 
 
 def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
