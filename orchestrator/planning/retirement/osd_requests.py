@@ -188,7 +188,7 @@ def _lines(request: OsdRequest, osd: RetiringOsd) -> Iterator[str]:
 
 
 def _emptying(request: OsdRequest) -> Iterator[str]:
-    yield "mark it out, so that its data moves to other OSDs"
+    yield "move its data to other OSDs, and mark it out"
     if request.force:
         yield "wait only until all data is available without it; COPIES WILL BE MISSING (--force)"
     else:
