@@ -69,12 +69,7 @@ def _is_map_unknown(facts: Facts) -> bool:
 
 
 def _host_in_location(line: str) -> str:
-    """Return the host in a `crush_location` such as `root=default host=a`.
-
-    The result is empty if there is none.
-    """
-    words = (word.partition("=") for word in line.replace(",", " ").split())
-    return next((name.strip("\"'") for level, _, name in words if level == "host"), "")
+    return topology.parse_location(line).get("host", "")
 
 
 def _is_place_set(buckets: Buckets, host: Host) -> bool:

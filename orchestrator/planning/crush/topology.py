@@ -6,6 +6,7 @@ A host that is already in the CRUSH map stays where it is, even if its labels ch
 would also move its data. So the plan only shows the command for the move, and an admin decides.
 """
 
+import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import Host
@@ -29,6 +30,12 @@ def location_from_labels(host: Host) -> dict[str, str]:
         for level, label in LEVELS.items()
         if host.labels.get(label)
     }
+
+
+def parse_location(line: str) -> dict[str, str]:
+    """Split a location such as `root=default host=a`. Ceph also takes commas and semicolons."""
+    words = (word.partition("=") for word in re.findall(r"[^\s,;]+", line.strip("\"'")))
+    return {level: name.strip("\"'") for level, _, name in words}
 
 
 def root(spec: CephClusterSpec) -> str:

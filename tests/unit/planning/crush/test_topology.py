@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
 from tests.fakes import facts
@@ -111,3 +113,8 @@ def test_the_message_names_the_two_levels_that_share_a_name():
     assert conflicts(host("a", zone="x"), host("b", zone="x", rack="x")) == {
         "store-b": "its labels call a zone x, and that is the name of a rack already"
     }
+
+
+@pytest.mark.parametrize("line", ["host=a root=b", "host=a;root=b", '"host=a,\troot=b"'])
+def test_a_location_is_split_as_ceph_splits_it(line):
+    assert topology.parse_location(line) == {"host": "a", "root": "b"}
