@@ -65,7 +65,8 @@ def what_if(  # noqa: PLR0913 - one for each option
     from orchestrator.cli import reading, stations
     from orchestrator.console import documents, verdicts
     from orchestrator.model.daemons import survival
-    from orchestrator.planning.moves.what_if import Judge, NotFoundError
+    from orchestrator.planning.moves.what_if import Judge
+    from orchestrator.planning.retirement.proposal import NotFoundError
 
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")

@@ -19,7 +19,7 @@ def add_to_plan(plan: Plan, facts: Facts) -> Plan:
     if (cluster := facts.cluster) is None:
         return plan
     moving = cluster.move.osds if cluster.move else ()
-    found = [edit for step in plan.steps for edit in edits.of_step(step, facts)]
+    found = edits.of_plan(plan, facts)
     found = [edit for edit in found if edit.get("osd") not in moving or edit.get("forced")]
     found.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their room
     plan, forecast = replace(plan, edits=tuple(found)), cluster.forecast

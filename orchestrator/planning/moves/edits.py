@@ -19,6 +19,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.crush import topology
 
 NEW, OUT, OF_OSDS = "the new OSDs", "the drain", "the weights and classes of OSDs"
 _UNAVOIDABLE = {"key": "what is forced", "forced": True}
@@ -27,6 +28,10 @@ _TIB = 1 << 40
 
 def has_data(cluster: Cluster) -> bool:
     return any(pool.stored and pool.name != ".mgr" for pool in cluster.pools or ())
+
+
+def of_plan(plan: Plan, facts: Facts) -> list[Edit]:
+    return [edit for step in plan.steps for edit in of_step(step, facts)]
 
 
 def of_step(step: Step, facts: Facts) -> Iterator[Edit]:
@@ -57,9 +62,8 @@ def _of_osd_step(step: OsdStep, facts: Facts, cluster: Cluster) -> Iterator[Edit
 
 def _location(work: OsdHost, host: Host) -> dict[str, str]:
     line = work.crush_location or host.conf.crush_location or work.first_place
-    words = (word.partition("=") for word in line.replace(",", " ").replace(";", " ").split())
-    usual = {"root": "default", "host": host.hostname.partition(".")[0]}
-    return {kind: name for kind, _, name in words} or usual
+    usual = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
+    return topology.parse_location(line) or usual
 
 
 def _of_device(

@@ -35,7 +35,7 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     cluster, asked = facts.cluster, pace.wanted(wanted.annotations)
     if not (cluster and plan.admin_host and (cluster.move or (asked and edits.has_data(cluster)))):
         return plan
-    found = [edit for step in plan.steps for edit in edits.of_step(step, facts)]
+    found = edits.of_plan(plan, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in found if edit["key"] == edits.OUT and edit["osd"] in serving]
     new = [edit for edit in found if edit["key"] == edits.NEW and asked]

@@ -10,10 +10,8 @@ from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
-
-
-class NotFoundError(Exception):
-    """The cluster has no such part. The message names those that it has."""
+from orchestrator.planning.crush import topology
+from orchestrator.planning.retirement.proposal import NotFoundError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -121,8 +119,8 @@ class Judge:
 
     def move(self, text: str) -> Edit:
         """Parse the arguments of `ceph osd crush move`."""
-        name, *words = text.split() or [""]
-        place = {kind: bucket for kind, _, bucket in (word.partition("=") for word in words)}
+        name, _, line = text.strip().partition(" ")
+        place = topology.parse_location(line)
         if not (place and all(place) and all(place.values())):
             raise NotFoundError(
                 f"{text!r} names no place; write it as 'ceph-2 root=default rack=r1'"

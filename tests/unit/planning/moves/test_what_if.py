@@ -8,7 +8,8 @@ from orchestrator.console import verdicts
 from orchestrator.model.daemons import survival
 from orchestrator.model.disks.forecast import Damage, Healing
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
-from orchestrator.planning.moves.what_if import Judge, NotFoundError
+from orchestrator.planning.moves.what_if import Judge
+from orchestrator.planning.retirement.proposal import NotFoundError
 from tests.fakes import facts
 from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
 
