@@ -132,6 +132,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         done = ask(site, f"what-if --lose host/{host} -o json")
         (told,) = json.loads(done.out)["losses"]
         assert (done.code, told["quorum"]) == (BLOCKED, len(lost) == 1)
+        assert (f"{gateway} does not answer" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
         staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
@@ -158,6 +159,7 @@ def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client
     with witness.writing(client), sampled(lambda: client(states), 3) as seen:
         stopped = ask(site, f"{command} --timeout 60")
         assert (stopped.code, stopped.out.count("rebooting")) == (BLOCKED, 1), stopped.text
+        assert "reboot" in site.orchestrator("status").out
         with firmware(site, *HOSTS) as down:
             said = stopped.out + checked(ask(site, command))
     assert sorted(names for names in down if names) == [[host] for host in HOSTS[:3]]
@@ -166,3 +168,32 @@ def test_hosts_reboot_in_turn_and_one_that_stays_off_stops_the_rest(site, client
     assert {site.ssh(host, "cat /root/hooks") for host in HOSTS} == {"before\nafter\n"}
     assert site.ceph("osd dump")["crush_node_flags"] == {}
     assert "about" in ask(site, "host reboot --all --check").out
+
+
+def test_a_playbook_for_other_hosts_stops_the_reboot(site, tmp_path):
+    (hook := tmp_path / "before.yml").write_text("- {hosts: web, tasks: [ping: {}]}")
+    done = ask(site, f"host reboot {CLIENT} --yes --before {hook}")
+    assert (done.code, "write `hosts: all`" in done.err) == (1, True), done.text
+    assert "rebooting" not in done.out
+    assert f"given up: {CLIENT}" in checked(ask(site, "host reboot --cancel"))
+    assert site.ceph("osd dump")["crush_node_flags"] == {}
+
+
+def test_the_hosts_of_a_rack_reboot_together(site):
+    rack = (max({*HOSTS[1:3]} - {*host_of(site, "rgw")}), CLIENT)
+    shell = partial(site.ssh, "ceph-1")
+    for host in HOSTS:
+        shell(f"ceph osd crush move {host} root=default rack=r{'' if host in rack else host}")
+    shell(
+        "ceph osd crush rule create-replicated racks default rack;",
+        "for pool in $(ceph osd pool ls); do ceph osd pool set $pool crush_rule racks; done",
+    )
+    wait_until_clean(site)
+    checked(ask(site, "what-if --lose rack/r"))
+    before = osds(site)
+    states = sampled(lambda: shell("timeout 10 ceph pg stat || true"), 3)
+    with witness.writing(shell), states as seen, firmware(site, *rack):
+        said = checked(ask(site, f"host reboot {' '.join(rack)} --yes"))
+    assert f"{', '.join(rack)}: rebooting" in said
+    assert sum(osd["up_from"] > before[x]["up_from"] for x, osd in osds(site).items()) == len(rack)
+    assert not re.search("peered|down|incomplete", "".join(seen))

@@ -74,10 +74,15 @@ def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
 
 def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:
     before = mon_zones(stretched)
+    wait_until_clean(stretched)
+    assert "the loss of any one zone" in checked(stretched.orchestrator("status"))
+    assert "3 of 5 are left" in checked(ask(stretched, "what-if --lose zone/c"))
+    assert ask(stretched, "what-if --lose zone/c --lose zone/a").code == 3
     with witness.writing(partial(stretched.ssh, "ceph-1"), "images") as client:
         with hosts.power_cut(stretched, "ceph-3", "ceph-4"):
             until_ceph_warns(stretched, "DEGRADED_STRETCH_MODE")
             client.wait_for_a_write()
+            assert ask(stretched, "what-if --lose host/ceph-5").code == 3  # the tiebreaker
             assert stretched.orchestrator("run", "--timeout", "5").code == 3  # two hosts are off
             assert mon_zones(stretched) == before
         checked(stretched.orchestrator("run", "--timeout", "300"))
