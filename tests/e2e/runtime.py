@@ -15,6 +15,7 @@ _NAMES = (
     ),
     (r"ceph-(mon|mgr|osd|mds|nfs)@", r"ceph-{fsid}@\1."),
     (r"ceph-(?:radosgw|rbd-mirror|\*)@", "ceph-{fsid}@"),
+    (r"(restart|-u) ceph-crash\b", r"\1 ceph-{fsid}@crash.$(hostname)"),
     (r"cephfs-mirror@", "ceph-{fsid}@cephfs-mirror."),
     (r"ceph-(mon|mgr|osd|mds)\.target", r"--all ceph-{fsid}@\1.*"),
     (

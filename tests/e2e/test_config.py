@@ -180,7 +180,7 @@ def test_no_secret_is_left_in_state_or_logs(site: Site) -> None:
             text = path.read_bytes().decode(errors="replace")
             assert not [secret for secret in HIDDEN if secret in text], path
     for host in ("ceph-1", "ceph-2", "ceph-3"):
-        logs = site.ssh(host, "cat /var/log/ceph/*.log; journalctl --no-pager")
+        logs = site.ssh(host, "find /var/log/ceph -name '*.log' | xargs cat; journalctl --no-pager")
         assert not [secret for secret in HIDDEN if secret in logs]
 
 

@@ -230,7 +230,8 @@ def test_a_confirmed_deletion_clears_only_the_clusters_own_disks(store: Site) ->
     left = [CRASH, f"{THEIRS}/ceph_fsid", f"{THEIRS}/fsid"]
     assert sorted(store.ssh("ceph-1", LEFT).split()) == left
     assert store.ssh("ceph-1", f"cat {CRASH}") == "# theirs\n"
-    assert f"{CRASH} were there before and stay" in done.text
+    verb = "was" if runtime.PODMAN else "were"  # with packages, their unit stays too
+    assert f"{CRASH} {verb} there before and stay" in done.text
     store.ssh("ceph-1", f"rm -r {THEIRS}")
     again = deleted(store)
     checked(store.orchestrator("run", manifest=again))

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.e2e import runtime
 from tests.e2e.mons import converged, hosts_of, manifest, mons, until_quorum
 from tests.e2e.site import Site, checked, thrown_away
 
@@ -32,6 +33,7 @@ def test_a_cluster_on_ipv6_binds_to_nothing_else(four: Site) -> None:
     assert "mon_host = [v2:[fd" in four.ssh("ceph-1", "cat", "/etc/ceph/ceph.conf")
 
 
+@pytest.mark.skipif(runtime.PODMAN, reason="containers log to the journal")
 def test_a_mon_can_write_its_log(four: Site) -> None:
     assert four.ssh("ceph-1", "stat --format %U /var/log/ceph/ceph-mon.a.log").strip() == "ceph"
 
@@ -64,7 +66,7 @@ def test_a_dead_mon_is_replaced_after_the_timeout_and_its_store_never_comes_back
     four.lab("start", "ceph-3")
     converged(four, manifest(four, 3))
     assert sorted(mons(four)) == ["a", "b", "d"]
-    assert "removed-ceph-c-" in four.ssh("ceph-3", "ls /var/lib/ceph/mon")
+    assert "removed-ceph-c-" in four.ssh("ceph-3", LEFT)
 
 
 def until_older(site: Site, seconds: int) -> None:
@@ -74,7 +76,8 @@ def until_older(site: Site, seconds: int) -> None:
 
 
 WORDS = {"confirmation": "yes-really-destroy-data"}
-LEFT = "cd /var/lib/ceph; ls -d mon/*ceph-* crash/2* /etc/ceph/*.keyring 2>/dev/null; true"
+DATA = "*/mon.* */removed/mon/* */crash/2*" if runtime.PODMAN else "mon/*ceph-* crash/2*"
+LEFT = f"cd /var/lib/ceph; ls -d {DATA} /etc/ceph/*.keyring 2>/dev/null; true"
 
 
 def test_a_confirmed_deletion_clears_hosts_that_hold_only_what_was_put_aside(four: Site) -> None:

@@ -41,7 +41,7 @@ def handed_in(site: Site, host: str, entity: str) -> list[Any]:
 def test_a_crash_is_handed_in_by_its_host(site: Site) -> None:
     site.healthy()
     host = site.ceph("osd", "find", "0")["crush_location"]["host"]
-    site.ssh(host, "systemctl", "kill", "--signal=SEGV", "ceph-osd@0")
+    site.ssh(host, "pkill -SEGV -f '^[/a-z]*ceph-osd .*(--id |osd[.])0 '")
 
     assert len(handed_in(site, host, "osd.0")) == 1
     assert site.ssh(host, "ls", "/var/lib/ceph/crash/posted").strip()
