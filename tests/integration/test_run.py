@@ -501,7 +501,7 @@ def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_pat
     def run(order):
         asked.append("".join(order.limit or "ab"))
         reports = {speaker: {"cluster": {"fsid": "x"}}} if speaker in asked[-1] else {}
-        return Outcome(playbook=order.playbook, reports=reports)
+        return Outcome(playbook=order.playbook, ok=True, run="", reports=reports)
 
     monkeypatch.setattr(one, "run", run)
     for speaker in "aabb":
