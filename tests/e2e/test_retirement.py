@@ -93,12 +93,15 @@ def test_a_drain_that_would_overfill_a_host_is_refused(site: Site) -> None:
 def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: Site) -> None:
     osd = osd_on(site, "ceph-3")
     set_pace(site, share="30%")
+    site.ssh("ceph-1", "ceph config set mgr mgr/balancer/sleep_interval 3600; ceph balancer on")
     said = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
     set_pace(site)
     assert re.search(r"moves .* in [1-9] of \d+ PGs", said)
     assert "gentle drain" in said
     assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
     assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
+    # The balancer has slept through the move. A running mgr remembers only values that were set.
+    assert "+ mgr/mgr/balancer/active = true" in site.ssh("ceph-1", "ceph config log 2")
     eventually(lambda: site.ceph("balancer status")["active"], 120, pause=2)
     assert "intents/move" not in site.ssh("ceph-1", "ceph config-key ls")
     checked(ask(site, f"osd cancel {osd} --yes"))

@@ -220,8 +220,13 @@ class Move:
             self._set(option, _OUR_VALUES[option])
 
     def _give_back(self, option: str) -> None:
-        if option in self.record.options and self._options.get(option) == _OUR_VALUES[option]:
-            if option == _BALANCER:  # a running mgr does not notice that an option is removed
+        # The balancer is on if a run was killed in here.
+        is_ours = self._options.get(option) in (_OUR_VALUES[option], "true")
+        if option in self.record.options and is_ours:
+            if option == _BALANCER:
+                # A running mgr does not notice that an option is removed. And `on` alone does
+                # nothing if the balancer has slept through the whole move.
+                self._send("balancer off", target="mgr")
                 self._send("balancer on", target="mgr")
             self._set(option, self.record.options[option])
         self.record.options.pop(option, None)
