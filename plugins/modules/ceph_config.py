@@ -99,7 +99,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph import config_dump, config_value, owned
+from ..module_utils.ceph import config_dump, config_removal, config_value, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
 from ..module_utils.common import redact
@@ -216,7 +216,7 @@ def _try_apply_setting(client: CephClient, setting: Setting, desired: Wanted) ->
 def _apply_setting(client: CephClient, setting: Setting, desired: Wanted) -> None:
     try:
         if desired.value is None:
-            client.command("config rm", who=setting.section, name=setting.name)
+            config_removal.remove(client, setting.section, setting.name)
         else:
             _set(client, setting, desired.value)
     except CephError as error:

@@ -209,3 +209,12 @@ def test_an_empty_workstation_removes_only_our_own_settings(
     served(site, "prometheus", r"http://.*:9283/")
     assert "dashboard" not in site.ceph("mgr", "services")
     site.ssh("ceph-1", "ceph", "config", "rm", "osd", "osd_scrub_sleep")
+
+
+def test_a_running_mgr_forgets_an_option_that_leaves_the_manifest(site: Site) -> None:
+    config = yaml.safe_load(site.manifest.read_text())["spec"]["cephConfig"]
+    config["mgr"] = {"mgr/balancer/pool_ids": "1"}
+    checked(site.orchestrator("run", manifest=site.changed_manifest("pools", cephConfig=config)))
+    eventually(lambda: site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)
+    checked(site.orchestrator("run"))
+    eventually(lambda: not site.ssh("ceph-1", "ceph balancer pool ls").strip(), 30)

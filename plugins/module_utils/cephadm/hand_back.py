@@ -8,7 +8,7 @@ import time
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from ..ceph import config_keys
+from ..ceph import config_keys, config_removal
 from ..ceph.ceph_client import CephError
 from ..cluster import intents
 from ..common import host_image
@@ -146,7 +146,7 @@ def _clear_strays(client: CephClient) -> None:
         with suppress(CephError):  # older releases lack the option, and look at each turn
             client.command("config set", who="mgr", name=name, value="1")
             readiness.wait_until_ready(look, 60)
-        client.command("config rm", who="mgr", name=name)
+        config_removal.remove(client, "mgr", name)
 
 
 def _add_host(

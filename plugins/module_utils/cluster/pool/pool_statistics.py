@@ -38,7 +38,7 @@ def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command
     if after == there:
         return
     place = {"who": "mgr", "name": _OPTION}
-    if after:
-        yield Command("config set", {**place, "value": ",".join(sorted(after))})
-    else:
+    # Also an empty list, because a running mgr does not notice that an option is removed.
+    yield Command("config set", {**place, "value": ",".join(sorted(after))})
+    if not after:
         yield Command("config rm", place)

@@ -1,5 +1,6 @@
 import errno
 
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
     CephError,
 )
@@ -89,3 +90,16 @@ def test_check_mode_hides_a_password_before_the_cluster_exists(run, monkeypatch)
 def test_the_name_of_a_mgr_keeps_its_dashes():
     name = ceph_config._option_name("mgr/dashboard/node-1/server-addr")
     assert name == "mgr/dashboard/node-1/server_addr"
+
+
+@pytest.mark.parametrize(
+    ("name", "default", "told"),
+    [("mgr/m/x", True, ["true"]), ("mgr/m/x", "", [""]), ("mgr/m/x", 0, []), ("mgr/m/a/x", 9, [])],
+)
+def test_a_running_mgr_is_told_the_default_of_a_removed_option(run, ceph, name, default, told):
+    option = {"section": "mgr", "name": name}
+    ceph.answers["config dump"] = [{**option, "value": "1"}]
+    ceph.answers |= {"config help": {"default": default}, "version": {}}
+    run(ceph_config, settings=[{**option, "state": "absent"}])
+    assert [given["value"] for verb, given in ceph.changes() if verb == "config set"] == told
+    assert ceph.changes()[-1][0] == "config rm"

@@ -28,6 +28,7 @@ class Store:
             ],
             "config set": self.set,
             "config rm": self.remove,
+            "config help": {"default": ""},
             "config-key get": self.get,
             "config-key set": self.put,
         }

@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.poo
         ("", {"images": True}, ["config set images"]),
         ("by-hand", {"images": True}, ["config set by-hand,images"]),
         ("by-hand; images", {"images": False}, ["config set by-hand"]),
-        ('"images"', {"images": False}, ["config rm "]),
+        ('"images"', {"images": False}, ["config set ", "config rm "]),
         ("images", {"images": True}, []),
         ("by-hand", {"images": False}, []),
     ],

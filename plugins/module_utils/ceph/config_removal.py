@@ -1,0 +1,25 @@
+"""Removes an option so that running mgrs notice.
+
+A mgr hears only of the modules' options that are set. It keeps a removed value until it restarts.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from contextlib import suppress
+
+from .ceph_client import CephClient, CephError
+
+# Not the option of a single mgr: its default would hide the value that is set for all.
+_OF_A_MODULE = re.compile(r"mgr/[^/]+/[^/]+")
+
+
+def remove(client: CephClient, who: str, name: str) -> None:
+    if _OF_A_MODULE.fullmatch(name):
+        with suppress(CephError):  # no module has such an option
+            default = client.command("config help", key=name)["default"]
+            value = default if isinstance(default, str) else json.dumps(default)
+            if value != "0":  # the mons also say so of a number that has no default
+                client.command("config set", who=who, name=name, value=value)
+    client.command("config rm", who=who, name=name)
