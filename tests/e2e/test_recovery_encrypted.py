@@ -46,3 +46,9 @@ def test_without_a_backup_an_encrypted_osd_keeps_running(guest):
     assert "PassphraseLost" in done.text
     assert (done.code, "PgsNotActive" in done.err) == (BLOCKED, True)
     assert guest.ssh("ceph-1", PROCESS) == before
+
+
+def test_a_rebuilt_mon_leaves_the_caps_of_new_users_alone(guest):
+    """A mon that knows no format of its users gives this one a profile, as for Ceph 0.67."""
+    guest.ssh("ceph-1", "ceph auth get-or-create osd.99 mon 'allow rwx'; sleep 5")
+    assert guest.ceph("auth get osd.99")[0]["caps"] == {"mon": "allow rwx"}

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
 
 _REQUESTS = (f"{intents.PREFIX}osd/", f"{intents.PREFIX}host/")
+_AUTH_FORMAT = "3"  # since Ceph 13
 _RECLAIM = "config/global/auth_allow_insecure_global_id_reclaim"
 
 
@@ -150,6 +151,8 @@ def _make_startable(
         file.write_text(users.render(listed))
     files = ("--keyring", str(keyring), "--monmap", str(monmap))
     program.run(["ceph-monstore-tool", str(folder), "rebuild", "--", *files], stores.SECONDS)
+    # The tool writes no format. A mon would "upgrade" the caps of later users, and can crash at it.
+    stores.edit(folder, "set", "auth", "format_version", "ver", _AUTH_FORMAT)
 
 
 def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
