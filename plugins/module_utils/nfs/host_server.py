@@ -76,6 +76,8 @@ _JOIN = (
 _CONTAINER = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
 [Service]
+# This folder tells keepalived that the server runs.
+RuntimeDirectory=ceph-nfs-{id}
 {choice}ExecStartPre=/bin/rm -f {pid}
 ExecStartPost=-/bin/sh -c 'until [ -s {pid} ]; do kill -0 $MAINPID || exit; sleep 0.2; done; \
 sleep 0.5; podman kill --signal=HUP {container}'
