@@ -65,8 +65,7 @@ def what_if(  # noqa: PLR0913 - one for each option
     from orchestrator.cli import reading, stations
     from orchestrator.console import documents, verdicts
     from orchestrator.model.daemons import survival
-    from orchestrator.planning.moves.what_if import Judge
-    from orchestrator.planning.retirement.proposal import NotFoundError
+    from orchestrator.planning.moves.what_if import Judge, UnknownPartError
 
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")
@@ -83,7 +82,7 @@ def what_if(  # noqa: PLR0913 - one for each option
         parts = [judge.find(name) for text in lose for name in text.split(",")]
         if moves:
             _show_moves(station, [judge.move(text) for text in moves], output, page)
-    except NotFoundError as error:
+    except UnknownPartError as error:
         raise click.UsageError(str(error)) from None
     if parts:
         found = [_lose(station, judge, parts)]

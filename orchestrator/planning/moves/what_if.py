@@ -11,7 +11,10 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.planning.crush import topology
-from orchestrator.planning.retirement.proposal import NotFoundError
+
+
+class UnknownPartError(Exception):
+    """The cluster has no such part. The message names those that it has."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,7 +108,7 @@ class Judge:
             return part
         known = alike if level and alike else {x.level: x for x in self.parts.values()}.values()
         names = join_limited(list(map(str, known)))
-        raise NotFoundError(f"the cluster has no {text}; name one such as {names}")
+        raise UnknownPartError(f"the cluster has no {text}; name one such as {names}")
 
     def items(self, part: Part) -> list[str]:
         """Name the part for CRUSH. OSDs that run on its hosts may be elsewhere in the map."""
@@ -122,7 +125,7 @@ class Judge:
         name, _, line = text.strip().partition(" ")
         place = topology.parse_location(line)
         if not (place and all(place) and all(place.values())):
-            raise NotFoundError(
+            raise UnknownPartError(
                 f"{text!r} names no place; write it as 'ceph-2 root=default rack=r1'"
             )
         part = self.find(name)

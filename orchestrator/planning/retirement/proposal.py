@@ -18,7 +18,7 @@ from orchestrator.planning.retirement.work import RetirementChange
 
 
 class NotFoundError(Exception):
-    """The OSD, host or bucket in the user's command does not exist in the cluster."""
+    """The OSD or host in the user's command does not exist in the cluster."""
 
 
 class RefusedError(Exception):

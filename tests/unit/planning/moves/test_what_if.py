@@ -8,8 +8,7 @@ from orchestrator.console import verdicts
 from orchestrator.model.daemons import survival
 from orchestrator.model.disks.forecast import Damage, Healing
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
-from orchestrator.planning.moves.what_if import Judge
-from orchestrator.planning.retirement.proposal import NotFoundError
+from orchestrator.planning.moves.what_if import Judge, UnknownPartError
 from tests.fakes import facts
 from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
 
@@ -37,7 +36,7 @@ def test_a_mon_on_a_silent_host_is_lost_with_it():
 
 
 def test_a_wrong_name_gets_examples():
-    with pytest.raises(NotFoundError, match="no rack/r9; name one such as rack/r1, rack/r2"):
+    with pytest.raises(UnknownPartError, match="no rack/r9; name one such as rack/r1, rack/r2"):
         verdict(racked(), "rack/r9")
 
 
