@@ -122,7 +122,7 @@ class Judge:
 
     def move(self, text: str) -> Edit:
         """Parse the arguments of `ceph osd crush move`."""
-        name, _, line = text.strip().partition(" ")
+        name, _, line = " ".join(text.split()).partition(" ")
         place = topology.parse_location(line)
         if not (place and all(place) and all(place.values())):
             raise UnknownPartError(

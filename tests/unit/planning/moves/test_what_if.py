@@ -41,7 +41,7 @@ def test_a_wrong_name_gets_examples():
 
 
 def test_a_move_gets_no_root_that_ceph_would_not_give_it():
-    assert Judge(racked(), racked().cluster).move("store-a rack=r9")["location"] == {"rack": "r9"}
+    assert Judge(racked(), racked().cluster).move("store-a\track=r9")["location"] == {"rack": "r9"}
 
 
 def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
