@@ -164,7 +164,8 @@ def _keyrings() -> list[str]:
 
 
 def _local_fsids() -> Iterator[str]:
-    """Yield the cluster fsid of each mon store and OSD on this host. An unknown fsid is ""."""
+    """Yield the fsid of each container, mon store and OSD on this host. An unknown one is ""."""
+    yield from (path.parents[1].name for path in layout.DATA.glob("*-*/*.*/unit.run"))
     yield from (store.fsid for store in mon_store.observe())
     for path in layout.DATA.glob("osd/*/ceph_fsid"):
         with contextlib.suppress(OSError):

@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from ..cluster import cluster
+from ..common import layout
 
 TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 """Folders with programs that the roles install."""
@@ -15,7 +16,6 @@ TOOLS = ("/usr/local/libexec/ceph-orchestrator",)
 RECORDS = "/var/lib/ceph-orchestrator"
 RECOVERY = Path(RECORDS, "recovery")
 CEPHADM_STATE = Path(RECORDS, "cephadm-state")
-CRASHES = Path("/var/lib/ceph/crash")
 POSTED = "posted"
 KEYRINGS = (cluster.ADMIN_KEYRING, cluster.MON_KEYRING)
 
@@ -25,5 +25,6 @@ def crash_dumps() -> list[str]:
 
     Posted dumps are in the folder `posted`. That folder belongs to Ceph and is not listed itself.
     """
-    found = [*CRASHES.glob("*"), *(CRASHES / POSTED).glob("*")]
-    return sorted(str(path) for path in found if path != CRASHES / POSTED)
+    folders = {layout.DATA / fsid / "crash" for fsid in ("", layout.fsid())}
+    found = (path for one in folders for path in (*one.glob("*"), *one.glob(f"{POSTED}/*")))
+    return sorted(str(path) for path in found if path.name != POSTED)

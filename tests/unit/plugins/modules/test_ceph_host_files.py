@@ -35,8 +35,8 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         "data/osd/ceph-0/ceph_fsid": FSID,
         "data/osd/ceph-7/ceph_fsid": OTHER,
         "tools/activate": "",
-        "crash/2030-01-02T03:04:05_x/meta": "",
-        "crash/posted/2030-01-02T03:04:06_y/meta": "",
+        "data/crash/2030-01-02T03:04:05_x/meta": "",
+        "data/crash/posted/2030-01-02T03:04:06_y/meta": "",
     }
     for name, text in texts.items():
         path = tmp_path / name
@@ -48,7 +48,6 @@ def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.setattr(file_paths, "KEYRINGS", keyrings)
     monkeypatch.setattr(client_keyrings, "RECORD", tmp_path / "records" / "keyrings.json")
     monkeypatch.setattr(file_paths, "TOOLS", (str(tmp_path / "tools"),))
-    monkeypatch.setattr(file_paths, "CRASHES", tmp_path / "crash")
     monkeypatch.setattr(file_paths, "RECORDS", str(tmp_path / "records"))
     monkeypatch.setattr(prepare_records, "FOLDER", tmp_path / "records" / "prepare")
     monkeypatch.setattr(layout, "DATA", tmp_path / "data")
@@ -66,8 +65,8 @@ def test_only_the_configuration_is_removed_by_default(run, root) -> None:
     result = run(ceph_host_files, fsid=FSID, daemons=DAEMONS)
     assert result["changed"]
     assert left(root) == [
-        "crash/2030-01-02T03:04:05_x/meta",
-        "crash/posted/2030-01-02T03:04:06_y/meta",
+        "data/crash/2030-01-02T03:04:05_x/meta",
+        "data/crash/posted/2030-01-02T03:04:06_y/meta",
         "data/mon/ceph-a/store.db/x",
         f"data/mon/removed-ceph-c-{FSID}-1/x",
         f"data/mon/removed-ceph-c-{OTHER}-1/x",
@@ -87,7 +86,7 @@ def test_data_and_keys_are_removed_on_request(run, root) -> None:
         f"data/mon/removed-ceph-c-{OTHER}-1/x",
         "data/osd/ceph-7/ceph_fsid",
     ]
-    assert (root / "crash" / "posted").is_dir()
+    assert (root / "data" / "crash" / "posted").is_dir()
 
 
 def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(run, root) -> None:
@@ -103,7 +102,11 @@ def test_keyrings_of_applications_go_with_the_keys_unless_they_have_others_too(r
 def test_without_conf_keys_and_crashes_stay_beside_data_of_another_cluster(run, root) -> None:
     (root / "etc" / "ceph.conf").unlink()
     run(ceph_host_files, fsid=FSID, data=True, daemons=DAEMONS)
-    kept = {"etc/admin.keyring", "crash/2030-01-02T03:04:05_x/meta", "data/osd/ceph-7/ceph_fsid"}
+    kept = {
+        "etc/admin.keyring",
+        "data/crash/2030-01-02T03:04:05_x/meta",
+        "data/osd/ceph-7/ceph_fsid",
+    }
     assert kept <= set(left(root))
     assert "data/mon/ceph-a/store.db/x" not in left(root)
 
@@ -162,3 +165,19 @@ def test_records_of_interrupted_preparations_stay_with_the_data(run, root) -> No
     assert len(prepare_records.all_records()) == 1
     run(ceph_host_files, fsid=FSID, data=True)
     assert not (root / "records").exists()
+
+
+@pytest.mark.parametrize("owner", [FSID, OTHER])
+def test_crashes_of_containers_go_only_with_their_own_cluster(run, root, monkeypatch, owner):
+    monkeypatch.setattr(layout, "fsid", lambda: owner)
+    (root / "etc/ceph.conf").unlink()
+    (root / "data/osd/ceph-7/ceph_fsid").unlink()
+    dump, daemon = root / "data" / owner / "crash/2030_z", root / "data" / owner / "mgr.x"
+    dump.mkdir(parents=True)
+    daemon.mkdir()
+    (daemon / "unit.run").touch()
+    assert str(dump) in file_paths.crash_dumps()
+
+    run(ceph_host_files, fsid=FSID, data=True)
+
+    assert dump.exists() == (root / "etc/admin.keyring").exists() == (owner == OTHER)
