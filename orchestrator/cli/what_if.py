@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import sys
+import time
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NoReturn
 
@@ -24,6 +25,8 @@ EXIT_CODES = """
 Exit codes: 0 clients would be served, 1 the cluster cannot tell now,
 2 wrong usage, 3 clients would stop, or data would have no room.
 """
+# Seconds before each try. After a split, or a change of the mgr, PGs take some seconds to report.
+_PAUSES = (0, 5, 10, 15)
 
 
 @click.command(name="what-if", epilog=EXIT_CODES)
@@ -106,8 +109,12 @@ def what_if(  # noqa: PLR0913 - one for each option
 def ask(station: app.Workstation, **question: Any) -> Forecast:  # noqa: ANN401 - JSON
     from orchestrator import reconcile
 
-    with station.interruption.noticed():
-        told = reconcile.ask(station.world, question)
+    for pause in _PAUSES:
+        time.sleep(pause)
+        with station.interruption.noticed():
+            told = reconcile.ask(station.world, question)
+        if not (told and told.forecast and told.forecast.transient):
+            break
     if not (told and told.forecast) or told.forecast.error:
         why = told.forecast.error if told and told.forecast else "it does not answer"
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")

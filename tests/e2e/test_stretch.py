@@ -23,7 +23,7 @@ ZONES = {"ceph-1": "b", "ceph-2": "b", "ceph-3": "c", "ceph-4": "c", "ceph-5": "
 def stretched() -> Iterator[Site]:
     with thrown_away("stretch", "--hosts", str(len(ZONES)), "--disks", "1") as lab:
         inventory = yaml.safe_load(lab.inventory.read_text())
-        del inventory["all"]["children"]
+        inventory["all"].pop("children", None)
         for name, zone in ZONES.items():
             inventory["all"]["hosts"][name]["ceph_labels"] = {"topology.kubernetes.io/zone": zone}
         lab.inventory.write_text(yaml.safe_dump(inventory))

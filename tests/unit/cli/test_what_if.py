@@ -1,0 +1,29 @@
+"""`what-if` is a check in CI, so a moment without an answer must not fail it."""
+
+from unittest.mock import MagicMock, Mock
+
+import click
+import pytest
+
+from orchestrator import reconcile
+from orchestrator.cli import what_if
+from orchestrator.model.disks.forecast import Forecast
+
+SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
+
+
+def ask(monkeypatch, *answers):
+    monkeypatch.setattr(reconcile, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
+    monkeypatch.setattr(what_if.daemons, "look", Mock())
+    monkeypatch.setattr(what_if, "time", Mock())
+    return what_if.ask(MagicMock(), lose=["osd.0"])
+
+
+def test_it_waits_for_new_pgs(monkeypatch):
+    assert not ask(monkeypatch, SPLITTING, SPLITTING, Forecast()).error
+
+
+@pytest.mark.parametrize("answers", [[SPLITTING] * 4, [Forecast(error="no crushtool")]])
+def test_it_gives_up_with_the_cause(monkeypatch, answers):
+    with pytest.raises(click.ClickException, match=answers[0].error):
+        ask(monkeypatch, *answers)
