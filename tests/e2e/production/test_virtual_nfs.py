@@ -97,5 +97,4 @@ def test_all_servers_serve_again_without_the_annotation(admin, address):
     for host in EDGE:
         assert address not in admin.site.ssh(host, "ip address")
         ask = f"timeout 30 nfs-ls 'nfs://{admin.address(host)}/files?version=4' || true"
-        # The MDS keeps the session of the server's old name for 300 s.
-        eventually(lambda ask=ask: "lines" in admin.site.ssh("ceph-1", ask), 400, pause=2)
+        eventually(lambda ask=ask: "lines" in admin.site.ssh("ceph-1", ask), 200, pause=2)
