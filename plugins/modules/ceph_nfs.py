@@ -49,6 +49,13 @@ options:
     type: list
     elements: str
     default: []
+  evict_dead_sessions:
+    description:
+      - The names of NFS clusters in which no stopped server will start again.
+      - The MDS evicts the sessions of their servers that are connected to no mon.
+    type: list
+    elements: str
+    default: []
 attributes:
   diff_mode:
     description: It shows what is written.
@@ -81,7 +88,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import config_keys
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
-from ..module_utils.cluster.cephfs import export_changes
+from ..module_utils.cluster.cephfs import dead_sessions, export_changes
 from ..module_utils.nfs import rados_objects
 from ..module_utils.nfs.ganesha_conf import POOL
 
@@ -157,6 +164,15 @@ def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> lis
     return done
 
 
+def _evict(client: CephClient, module: AnsibleModule) -> list[str]:
+    names = module.params["evict_dead_sessions"]
+    try:
+        return dead_sessions.evict(client, names, check=module.check_mode) if names else []
+    except CephError as error:  # no failure, because the MDS does it by itself in the end
+        module.warn(f"files of a former NFS server can hang for five minutes: {error.message}")
+        return []
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given, check = module.params, module.check_mode
     if check and cluster.lacks_connection_files():
@@ -164,7 +180,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(given) as client:
         try:
             done = _ensure_clusters(client, given, check=check) if given["clusters"] else []
-            return commands.result([*done, *_remove(client, given, check=check)])
+            done += _remove(client, given, check=check)
+            return commands.result([*done, *_evict(client, module)])
         except CephError as error:
             if error.errno != errno.ETIMEDOUT:
                 raise
@@ -179,6 +196,7 @@ def main() -> None:
             "clusters": {"type": "list", "elements": "dict", "default": [], "options": _CLUSTER},
             "former_servers": {"type": "list", "elements": "str", "default": []},
             "former_clusters": {"type": "list", "elements": "str", "default": []},
+            "evict_dead_sessions": {"type": "list", "elements": "str", "default": []},
         },
         supports_check_mode=True,
     )

@@ -88,6 +88,9 @@ def test_a_second_server_comes_and_goes(served: Site) -> None:
     assert objects(served, "shares-b") == []
     assert members(served) == ["shares.a"]
     assert not is_in_grace(served)
+    sessions = served.toolbox("ceph", "tell", "mds.files:0", "session", "ls")
+    assert "nfs-shares-a" in sessions
+    assert "nfs-shares-b" not in sessions
 
 
 def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:

@@ -62,6 +62,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         "nfs_clusters": [one.entry for one in due if one.changes],
         "nfs_exports": [dict(work.entry) for one in due for work in one.exports],
         "nfs_former_servers": [name for one in due for name in one.former],
+        "nfs_evict_dead_sessions": [one.key.name for one in due if one.may_evict_sessions],
     }
     return ObjectPlan(
         changes=changes,
@@ -158,6 +159,22 @@ class _Nfs:
         principal = self._child.spec.principal
         own = {"name": self._name, "servers": self._members, "principal": principal}
         return {**own, "record": config_hash(principal=principal)}
+
+    @property
+    def may_evict_sessions(self) -> bool:
+        """Whether a server goes or may get another name, and all that stay will then be running.
+
+        The session of a server that comes back protects the locks of its clients.
+        """
+        present = servers.existing(self._name, self._facts)
+        changed = {work.id for work in self.servers.work} & set(present)
+        down = {
+            name for name, (host, one) in present.items() if not (host.reachable and one.serves)
+        }
+        if self._facts.platform.places_daemons:
+            down |= changed  # a run does not wait for the new pod
+        awaited = {*down, *self.servers.unseen} - set(self.former)
+        return bool(changed or self.former) and not awaited
 
     @property
     def changes(self) -> tuple[Change, ...]:

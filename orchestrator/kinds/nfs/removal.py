@@ -41,6 +41,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         "nfs_exports": [dict(one.entry) for one in exported],
         "nfs_former_servers": [*present, *gone],
         "nfs_former_clusters": [name],
+        "nfs_evict_dead_sessions": [name],
     }
     return ObjectPlan(
         changes=tuple(changes),

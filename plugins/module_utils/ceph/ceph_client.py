@@ -127,8 +127,8 @@ class CephClient:
     ) -> Any:  # noqa: ANN401 - JSON
         """Send a command to the cluster and return its answer. Raise CephError if it fails.
 
-        `target` says who gets the command: "mon" (the default), "mgr", or an OSD such as
-        "osd.3". A JSON answer is parsed. Any other answer is returned as text.
+        `target` says who gets the command: "mon" (the default), "mgr", or one daemon such as
+        "osd.3" or "mon.a". A JSON answer is parsed. Any other answer is returned as text.
 
         A command that Ceph refuses because its work is done already is no failure.
         """
@@ -305,8 +305,10 @@ def _execute_one(
 ) -> bytes | CephError:
     kind, __, name = target.partition(".")
     send = getattr(cluster, f"{kind}_command")
+    if name:
+        send = partial(send, target=name) if kind == "mon" else partial(send, int(name))
     try:
-        code, output, message = send(int(name), text, inbuf) if name else send(text, inbuf)
+        code, output, message = send(text, inbuf)
     except Exception as error:  # noqa: BLE001 - rados' tree of errors is only known after its import
         return CephError(getattr(error, "errno", 0) or errno.EIO, str(error))
     if code == 0:

@@ -19,3 +19,6 @@ nfs_timeout: 120
 nfs_removed: []
 nfs_former_servers: []
 nfs_former_clusters: []
+
+# NFS clusters in which no stopped server will start again. The MDS evicts the sessions that former servers have left.
+nfs_evict_dead_sessions: []

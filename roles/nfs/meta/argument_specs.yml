@@ -117,3 +117,8 @@ argument_specs:
         type: list
         elements: str
         default: []
+      nfs_evict_dead_sessions:
+        description: The names of NFS clusters whose dead sessions the MDS evicts, as documented for the module ceph_nfs.
+        type: list
+        elements: str
+        default: []

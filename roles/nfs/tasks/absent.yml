@@ -10,13 +10,14 @@
     daemon_removed: "{{ nfs_removed | ceph_orchestrator.ceph.daemon_descriptions(_nfs_absent) }}"
 
 # A server that stops asks all others for a grace period. The period ends when its entry is removed.
-- name: Remove former servers from the grace database
+- name: Remove former servers from the grace database, and evict their sessions
   ceph_orchestrator.ceph.ceph_nfs:
     fsid: "{{ ceph_fsid | default('') }}"
     former_servers: "{{ nfs_former_servers }}"
+    evict_dead_sessions: "{{ nfs_evict_dead_sessions }}"
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
-  when: nfs_former_servers | length > 0
+  when: nfs_former_servers | length > 0 or nfs_evict_dead_sessions | length > 0
 
 - name: Remove the users of former servers
   when: nfs_former_servers | length > 0

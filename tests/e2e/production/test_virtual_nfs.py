@@ -25,10 +25,17 @@ for count in itertools.count(1):
 """
 
 
+def hosts_with_sessions(admin):
+    sessions = json.loads(admin.site.ssh("ceph-1", "ceph tell mds.files:0 session ls 2>/dev/null"))
+    clients = (session["client_metadata"] for session in sessions)
+    return sorted(one["hostname"] for one in clients if one["entity_id"].startswith("nfs."))
+
+
 @pytest.fixture(scope="module")
 def address(admin, shares):
     admin.ask("nfs", virtual_address=admin.free_address(101))
     admin("run")
+    assert hosts_with_sessions(admin) == [admin.holder(admin.free_address(101))]
     assert json.loads(admin("credentials CephNFS/files -o json"))["server"].endswith(".101")
     return admin.free_address(101)
 
@@ -94,7 +101,19 @@ def test_the_mount_works_after_both_hosts_had_the_address(admin, address, client
 def test_all_servers_serve_again_without_the_annotation(admin, address):
     admin.ask("nfs", virtual_address=None)
     admin("run")
+    assert hosts_with_sessions(admin) == list(EDGE)
     for host in EDGE:
         assert address not in admin.site.ssh(host, "ip address")
         ask = f"timeout 30 nfs-ls 'nfs://{admin.address(host)}/files?version=4' || true"
         eventually(lambda ask=ask: "lines" in admin.site.ssh("ceph-1", ask), 200, pause=2)
+
+
+def test_a_file_of_a_removed_server_is_read_at_once(admin, address):
+    stays, goes = (f"'nfs://{admin.address(host)}/files/last?version=4'" for host in EDGE)
+    write = f"echo hello >/tmp/last; nfs-cp /tmp/last {goes} && echo written || true"
+    eventually(lambda: "written" in admin.site.ssh("ceph-1", write), pause=2)  # the grace period
+    admin.change("nfs", server={"active": 1})
+    admin("run")
+    assert hosts_with_sessions(admin) == [EDGE[0]]
+    read = f"timeout 30 nfs-cat {stays} || true"
+    eventually(lambda: "hello" in admin.site.ssh("ceph-1", read), 60, pause=2)

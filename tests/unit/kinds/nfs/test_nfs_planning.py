@@ -264,3 +264,20 @@ def test_servers_stand_by_only_while_their_address_is_asked_for_and_set_up():
 
     assert planned(served(), asked).changes == planned(set_up, nfs()).changes == ()
     assert planned(set_up, asked).hosts["store-a"]["nfs_servers"][0]["mode"] == "failover"
+
+
+@pytest.mark.parametrize(
+    ("state", "server", "expected"),
+    [
+        ({}, {"active": 1}, ["shares"]),
+        ({}, {"active": 2, "logLevel": "NIV_WARN"}, ["shares"]),
+        ({}, {"active": 3}, None),
+        ({"running_seconds": -1.0}, {"active": 1, "logLevel": "NIV_WARN"}, None),
+        ({"pods": True}, {"active": 1}, ["shares"]),
+        ({"pods": True}, {"active": 2, "logLevel": "NIV_WARN"}, None),
+    ],
+)
+def test_sessions_are_evicted_only_if_no_server_comes_back_for_them(state, server, expected):
+    plan = planned(served(nfs(active=2), **state), nfs(**server))
+
+    assert plan.roles["nfs"].get("nfs_evict_dead_sessions") == expected

@@ -1,0 +1,89 @@
+"""Evicts the sessions with an MDS that former NFS servers have left.
+
+Ganesha keeps its sessions open when it stops, and ends them when it starts again with the same
+name. If no server gets that name, its files hang for five minutes. A session has only a hash of
+the name, so we ask the mons: each client that runs is connected to one of them.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import time
+from functools import partial
+from typing import TYPE_CHECKING, Any
+
+from ...ceph.ceph_client import CephError, decode_output
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from ...ceph.ceph_client import CephClient
+
+_HUNT_SECONDS = 3
+"""How long a client looks for another mon: `mon_client_hunt_interval`."""
+_CALM_SECONDS = 45
+"""After an outage of the mons, a client can pause for 30 seconds before it tries again."""
+
+
+def evict(client: CephClient, clusters: Collection[str], *, check: bool) -> list[str]:
+    """Evict the dead sessions of these NFS clusters, and return the commands."""
+    sessions = dict(_sessions(client, clusters))
+    done = []
+    for number in sorted(_dead(client, set(sessions))):
+        if not check:
+            _tell(client, sessions[number], "client evict", filters=[f"id={number}"])
+        done.append(f"tell {sessions[number]} client evict id={number}")
+    return done
+
+
+def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[int, str]]:
+    """Yield the id and the MDS of each session. An eviction at rank 0 holds for all ranks."""
+    users = tuple(f"nfs.{name}." for name in clusters)
+    for filesystem in client.command("fs dump")["filesystems"]:
+        ranks = {(mds["rank"], mds["state"]) for mds in filesystem["mdsmap"]["info"].values()}
+        mds = f"mds.{filesystem['mdsmap']['fs_name']}:0"
+        for session in _tell(client, mds, "session ls") if (0, "up:active") in ranks else ():
+            about = session.get("client_metadata", {})
+            is_ganesha = about.get("uuid", "").startswith("ganesha-")
+            if is_ganesha and about.get("entity_id", "").startswith(users):
+                yield session["id"], mds
+
+
+def _dead(client: CephClient, ids: set[int]) -> set[int]:
+    """Look twice, because a client that moves to another mon is connected to none."""
+    quorum = client.command("quorum_status")
+    mons = quorum["quorum_names"]
+    if not ids or not (missing := ids - _connected(client, mons)):
+        return set()
+    if len(mons) < len(quorum["monmap"]["mons"]):
+        raise CephError(errno.EAGAIN, "a mon is out of quorum")
+    time.sleep(max(_HUNT_SECONDS, _CALM_SECONDS - quorum["quorum_age"]))
+    missing -= _connected(client, mons)
+    if client.command("quorum_status")["election_epoch"] != quorum["election_epoch"]:
+        raise CephError(errno.EAGAIN, "the mons have just held an election")
+    return missing
+
+
+def _connected(client: CephClient, mons: Collection[str]) -> set[int]:
+    lists = (client.command("sessions", target=f"mon.{name}") for name in mons)
+    return {session["global_id"] for sessions in lists for session in sessions}
+
+
+def _tell(client: CephClient, mds: str, prefix: str, **arguments: object) -> Any:  # noqa: ANN401 - JSON
+    command = json.dumps({"prefix": prefix, "format": "json", **arguments})
+    return client.call(partial(_send, rank=mds.removeprefix("mds."), command=command))
+
+
+def _send(connection: Any, rank: str, command: str) -> Any:  # noqa: ANN401 - rados.Rados
+    import cephfs  # noqa: PLC0415 - only in the child process
+
+    files = cephfs.LibCephFS(rados_inst=connection)
+    files.init()  # a mount could wait for the dead session
+    try:
+        code, output, message = files.mds_command(rank, command, b"")
+    finally:
+        files.shutdown()
+    if code:
+        raise OSError(abs(code), message)
+    return decode_output(output)
