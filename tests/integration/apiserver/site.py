@@ -21,6 +21,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
     Object,
+    retry_on_conflict,
 )
 from tests.contract.paths import ROOT
 from tests.fakes.operators import Runners, Scripted
@@ -120,6 +121,16 @@ class Site:
     def label(self, name: str, **labels: str | None) -> None:
         meta = {"metadata": {"labels": labels}}
         self.connection.patch(CEPH_CLUSTER, self.namespace, name, meta)
+
+    def write_status(self, **fields: Any) -> None:
+        """Write again after a conflict, because the health check writes at any time."""
+
+        def write() -> Object:
+            found = self.get()
+            whole = found | {"status": found.get("status", {}) | fields}
+            return self.connection.replace(CEPH_CLUSTER, whole, subresource="status")
+
+        retry_on_conflict(write)
 
     def delete(self, name: str = "c1") -> None:
         self.connection.delete(CEPH_CLUSTER, self.namespace, name)

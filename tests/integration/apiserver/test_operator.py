@@ -63,9 +63,7 @@ def test_the_operators_own_writes_start_no_pass(site: Site) -> None:
         eventually(lambda: site.passes("converged"))
         before = site.passes()
         for number in range(20):
-            found = site.get()
-            found["status"]["message"] = f"by hand {number}"
-            site.connection.replace(CEPH_CLUSTER, found, subresource="status")
+            site.write_status(message=f"by hand {number}")
         site.apply(mgr={"count": 1})
         eventually(lambda: site.ready(generation=2))
         eventually(lambda: site.passes() > before)
@@ -190,7 +188,7 @@ def test_a_failed_run_is_tried_again_without_any_edit(site: Site) -> None:
 def test_a_field_without_effect_gives_an_event(site: Site) -> None:
     with site.managed():
         site.apply(security={"keyRotation": {"enabled": True}})
-        eventually(site.ready)
+        eventually(lambda: site.passes("converged"))
 
         (text,) = (text for _, reason, text in site.events() if reason == "FieldWithoutEffect")
         assert "spec.security.keyRotation: is only for device sets" in text
@@ -457,9 +455,8 @@ def test_a_status_that_somebody_else_writes_too_is_written_all_the_same(
 
     def crowded(self: Connection, kind, body, *, subresource=""):
         if subresource == "status" and left.acquire(blocking=False):
-            found = self.get(kind, body["metadata"]["namespace"], body["metadata"]["name"])
-            found["metadata"].setdefault("annotations", {})[f"n{id(body)}"] = "another writer"
-            replace(self, kind, found)
+            note = {"metadata": {"annotations": {f"n{id(body)}": "another writer"}}}
+            self.patch(kind, body["metadata"]["namespace"], body["metadata"]["name"], note)
         return replace(self, kind, body, subresource=subresource)
 
     monkeypatch.setattr(Connection, "replace", crowded)

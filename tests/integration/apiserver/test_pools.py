@@ -63,6 +63,7 @@ def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site
     assert "requireSafeReplicaSize is true" in condition["message"]
     assert "observedGeneration" not in status(built, "bad")
     assert built.ready()
+    eventually(lambda: built.events("bad") and built.events("good"))  # they follow the status
     assert [event[:2] for event in built.events("bad")] == [("Warning", "ReconcileFailed")]
     assert [event[:2] for event in built.events("good")] == [("Normal", "ReconcileSucceeded")]
 

@@ -205,13 +205,14 @@ def test_a_replica_that_slept_stops_its_run_and_touches_nothing_more(
 ) -> None:
     sleeper = start("pod-a", holding=True)
     eventually(lambda: holder(site) == "pod-a")
-    site.apply()
+    # The other replica's health check would write the status at any time.
+    site.apply(healthCheck={"daemonHealth": {"status": {"disabled": True}}})
     eventually(sleeper.busy.exists)
     other = start("pod-b")
     eventually(lambda: other.page("/readyz")[0] == 200)
     sleeper.send(signal.SIGSTOP)
     eventually(lambda: holder(site) == "pod-b")
-    eventually(site.ready)
+    eventually(lambda: site.ready() and other.logged("pass ended"))
     before = site.get()["metadata"]["resourceVersion"]
     sleeper.send(signal.SIGCONT)
     eventually(lambda: sleeper.logged("the manager stops"))

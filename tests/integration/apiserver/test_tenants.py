@@ -11,7 +11,7 @@ from orchestrator import status
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
+from orchestrator.stores.kubernetes.connection import Kind
 from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 from tests.integration.apiserver import test_pools as pools
 from tests.integration.apiserver.site import Site
@@ -60,7 +60,7 @@ def test_an_object_that_cannot_be_written_holds_up_no_other(frozen, built):
     pools.apply(built, "good", replicated={"size": 3})
     eventually(lambda: pools.is_in(built, "good", "Ready"))
     assert list(built.runner().machines.pools) == ["good"]
-    assert "cannot write CephBlockPool" in built.events("frozen")[0][2]
+    assert "cannot write CephBlockPool" in eventually(lambda: built.events("frozen"))[0][2]
 
 
 def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, tmp_path):
@@ -89,8 +89,7 @@ def test_a_status_write_keeps_what_another_wrote_meanwhile(site, monkeypatch):
 
     def overtaken(*arguments):
         if theirs:
-            whole = site.get() | {"status": site.status() | theirs.pop()}
-            site.connection.replace(CEPH_CLUSTER, whole, subresource="status")
+            site.write_status(**theirs.pop())
         return build(*arguments)
 
     monkeypatch.setattr(status, "build_status", overtaken)
