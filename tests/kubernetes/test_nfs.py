@@ -44,6 +44,11 @@ def members(site: Site) -> list[str]:
     return site.toolbox("rados", "-p", ".nfs", "-N", "shares", "listomapkeys", "grace").split()
 
 
+def sessions(site: Site) -> set[int]:
+    listed = site.ceph("tell", "mds.files:0", "session", "ls")
+    return {one["id"] for one in listed if one["client_metadata"]["entity_id"].startswith("nfs.")}
+
+
 def is_in_grace(site: Site) -> bool:
     epochs = site.toolbox("sh", "-c", "rados -p .nfs -N shares get grace - | od -A n -t u8")
     return epochs.split()[1] != "0"
@@ -78,19 +83,19 @@ def test_a_client_writes_and_reads_a_file_through_the_service(served: Site) -> N
 
 
 def test_a_second_server_comes_and_goes(served: Site) -> None:
+    of_the_first = sessions(served)
     scale(served, 2)
 
     until(lambda: not is_in_grace(served), 120, "the grace period has ended")
     assert served.toolbox("nfs-cat", url(served, "shares-b", "/by-hand/greeting")) == "hello"
+    assert set() < of_the_first < sessions(served)
 
     scale(served, 1)
 
     assert objects(served, "shares-b") == []
     assert members(served) == ["shares.a"]
     assert not is_in_grace(served)
-    sessions = served.toolbox("ceph", "tell", "mds.files:0", "session", "ls")
-    assert "nfs-shares-a" in sessions
-    assert "nfs-shares-b" not in sessions
+    assert sessions(served) == of_the_first
 
 
 def test_a_server_gets_the_files_for_kerberos(served: Site) -> None:
