@@ -416,7 +416,9 @@ def test_with_all_objects_lost_a_second_cluster_needs_consent_in_the_manifest(si
 
         assert "the data is still on the OSDs" in site.status()["message"]
         assert site.connection.get(SECRET, site.namespace, "rook-ceph-mon") is None
-        assert site.runner().machines.runs == [*CREATION, "facts.yml"]
+        # Each deletion and the label can start a pass of its own. All of them only look.
+        runs = list(site.runner().machines.runs)
+        assert (runs[: len(CREATION)], set(runs[len(CREATION) :])) == (CREATION, {"facts.yml"})
 
         words = {"metadata": {"annotations": {DESPITE: fsid}}}
         site.connection.patch(CEPH_CLUSTER, site.namespace, "c1", words)
