@@ -118,7 +118,7 @@ argument_specs:
         elements: str
         default: []
       nfs_evict_dead_sessions:
-        description: The names of NFS clusters whose dead sessions the MDS evicts, as documented for the module ceph_nfs.
+        description: The NFS clusters whose dead sessions the MDS evicts, as documented for the module ceph_nfs.
         type: list
         elements: str
         default: []
