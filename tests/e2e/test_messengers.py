@@ -42,7 +42,9 @@ def test_surplus_mons_leave_the_map_and_their_stores_are_put_aside(five: Site) -
     converged(five, path)
     assert sorted(mons(five)) == ["a", "b", "c"]
     for host, name in (("ceph-4", "d"), ("ceph-5", "e")):
-        left = five.ssh(host, "ls /var/lib/ceph/mon; systemctl is-active ceph-mon@* || true")
+        left = five.ssh(
+            host, "ls -d /var/lib/ceph/mon/removed-*; systemctl is-active ceph-mon@* || true"
+        )
         assert f"removed-ceph-{name}-" in left
         assert "\nactive" not in left
 
