@@ -96,16 +96,16 @@ def cut_off_from_its_peers(site: Site) -> str:
 # real peer stops answering.
 DEAF = """\
 cat > /run/deaf.py <<'END'
-import socket, subprocess
+import socket, subprocess, sys
 called = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 called.bind(("", 9999))
 called.recv(1)
 for peer in ("{a}", "{c}"):
-    rule = "ip -6 rule del uidrange $(id -u ceph)-$(id -u ceph) blackhole to "
+    rule = "ip -6 rule del uidrange " + sys.argv[1] + " blackhole to "
     subprocess.run(rule + peer + "/128", shell=True)
 END
-systemd-run --quiet python3 /run/deaf.py
-user=$(id -u ceph)
+user=$(ps -o uid= -C ceph-mon | tr -d ' ')  # in a container, it is not the host's user ceph
+systemd-run --quiet python3 /run/deaf.py $user-$user
 for peer in {a} {c}; do ip -6 rule add uidrange $user-$user to $peer/128 blackhole; done
 """
 CALL = """\
