@@ -45,7 +45,7 @@ def test_a_guest_that_does_not_answer_is_not_up_yet(lab, monkeypatch):
 
 @pytest.mark.usefixtures("lab")
 def test_a_new_disk_for_one_release_keeps_those_of_the_others(monkeypatch):
-    monkeypatch.setattr(guests.images, "ensure", lambda suite: suite)
+    monkeypatch.setattr(guests.images, "ensure_recipe", lambda recipe: recipe.image)
     monkeypatch.setattr(guests.podman, "run", lambda *_words, **_options: "")
     for suite in ("trixie", "bookworm"):
         guests.ensure(guests.images.recipe(suite))
