@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from orchestrator.controller import csi_drivers, object_changes
+from orchestrator.controller import csi_drivers, object_changes, wakes
 from orchestrator.controller.backups import Backups
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
@@ -267,13 +267,16 @@ class Manager:
             self._informer(nodes, self._on_node),
             self._informer(found, self._on_discovery),
             *(self._informer(one, self._on_owned) for one in owned),
-            *(self._informer(one, self._on_child) for one in children),
+            *(self._informer(one, partial(self._on_child, one.kind.name)) for one in children),
             *(
                 self._informer(replace(one, namespace=""), partial(self._on_child_anywhere, kind))
                 for kind, one in zip(CHILDREN, children, strict=True)
                 if kind.cluster_namespace
             ),
-            *(self._informer(one, self._wake_all_lanes) for one in _PARTS_OF_CLAIMS),
+            *(
+                self._informer(one, partial(self._wake_all_lanes, one.kind.name))
+                for one in _PARTS_OF_CLAIMS
+            ),
         ]
 
     def _informer(self, subject: Subject, on_change: Callable[[News, Raw], None]) -> Informer:
@@ -383,15 +386,17 @@ class Manager:
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
             self.queue.nudge(owner)
+        elif object_changes.is_owned_by(raw, wakes.APART_FROM_CLAIMS):
+            self._wake_child_reconcilers(key_of(raw).namespace, frozenset())
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):
             self._wake_child_reconcilers(key_of(raw).namespace)
 
-    def _wake_child_reconcilers(self, namespace: str) -> None:
+    def _wake_child_reconcilers(self, namespace: str, only: wakes.Claims = None) -> None:
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
-                lane.wake()
+                lane.wake(only)
 
-    def _on_child(self, change: News, raw: Raw) -> None:
+    def _on_child(self, kind: str, change: News, raw: Raw) -> None:
         """Handle a change of a child resource, such as a pool.
 
         All child resources in the same namespace are reconciled. If their CephCluster is being
@@ -401,7 +406,7 @@ class Manager:
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == key_of(raw).namespace and is_being_deleted(managed.source.latest):
                 self.queue.nudge(key)
-        self._wake_child_reconcilers(key_of(raw).namespace)
+        self._wake_child_reconcilers(key_of(raw).namespace, wakes.claims_concerned(kind, raw))
         if is_being_deleted(raw):
             self._release_orphans(key_of(raw).namespace)
 
@@ -411,16 +416,16 @@ class Manager:
         The watch returns only metadata, so we don't know the resource's CephCluster. Therefore
         every cluster reconciles its child resources.
         """
-        self._wake_all_lanes(change, raw)
+        self._wake_all_lanes(kind.name, change, raw)
         if change is not News.DELETED and is_being_deleted(raw):
             own = self.inputs.namespace
             for namespace in {own} if own else self.inputs.awaited_namespaces(kind):
                 self._release_orphans(namespace)
 
-    def _wake_all_lanes(self, change: News, raw: Raw) -> None:
-        del change, raw
+    def _wake_all_lanes(self, kind: str, change: News, raw: Raw) -> None:
+        del change
         for lane in tuple(self.lanes.values()):
-            lane.wake()
+            lane.wake(wakes.claims_concerned(kind, raw))
 
     def _release_orphans(self, namespace: str) -> None:
         """Let Kubernetes finish deleting resources, such as pools, whose CephCluster is gone."""

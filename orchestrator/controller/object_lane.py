@@ -1,11 +1,13 @@
 """Reconciles the child resources of one CephCluster, such as its pools, in a separate thread."""
 
 import threading
+import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
 import structlog
 
+from orchestrator.controller import wakes
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.tokens import CanceledError
@@ -13,7 +15,7 @@ from orchestrator.stores import StoreError
 
 FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
 
-ObjectPass = Callable[[ManagedCluster], float | None]
+ObjectPass = Callable[[ManagedCluster, wakes.Claims], float | None]
 """A function that reconciles the child resources once.
 
 It returns the seconds until the next reconcile pass, or None after a failure.
@@ -25,12 +27,15 @@ class ObjectLane:
     """A thread that reconciles the child resources of one CephCluster, such as its pools.
 
     The thread ends when the CephCluster is gone or the operator stops. Failed passes are retried
-    with exponential backoff. If a resource changes, the next pass starts immediately.
+    with exponential backoff. If a resource changes, the next pass starts immediately. That pass
+    may leave out bucket claims. Each pass that starts by the clock looks at all of them.
     """
 
     managed: ManagedCluster
     make_pass: ObjectPass
     _wanted: threading.Event = field(default_factory=threading.Event)
+    _lock: threading.Lock = field(default_factory=threading.Lock)
+    _claims: wakes.Claims = None
     _failures: int = 0
     _thread: threading.Thread | None = None
 
@@ -39,10 +44,11 @@ class ObjectLane:
         self._thread = threading.Thread(target=self._loop, name=name, daemon=True)
         self._thread.start()
 
-    def wake(self) -> None:
+    def wake(self, claims: wakes.Claims = None) -> None:
         """Start a reconcile pass now, or right after the running pass ends."""
-        self._failures = 0
-        self._wanted.set()
+        with self._lock:
+            self._failures, self._claims = 0, wakes.merged(self._claims, claims)
+            self._wanted.set()
 
     def ended(self, seconds: float) -> bool:
         """Wait for the running reconcile pass to end. Returns False if the timeout expires.
@@ -56,15 +62,22 @@ class ObjectLane:
 
     def _loop(self) -> None:
         with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
+            due = 0.0  # the time of the next pass over all claims
             while not self.managed.stopped.is_set():
-                self._wanted.clear()
-                self._wanted.wait(self.once())
+                with self._lock:
+                    is_early = self._wanted.is_set() and time.monotonic() < due
+                    claims = self._claims if is_early else None
+                    self._claims = frozenset()
+                    self._wanted.clear()
+                again = self.once(claims) + time.monotonic()
+                due = again if claims is None else min(due, again)
+                self._wanted.wait(due - time.monotonic())
 
-    def once(self) -> float:
+    def once(self, claims: wakes.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""
         again = None
         try:
-            again = self.make_pass(self.managed)
+            again = self.make_pass(self.managed, claims)
         except CanceledError as error:
             log.info("the pass over objects was cancelled", why=str(error))
         except (StoreError, OSError) as error:

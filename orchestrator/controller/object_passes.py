@@ -16,15 +16,17 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.verdict import RESYNC_SECONDS
+from orchestrator.controller.wakes import Claims
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds import planning as beside
+from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.states import Phase, State
 from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts, Restarts
+from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
@@ -100,18 +102,19 @@ class ObjectPasses:
     tell: Tell
     view: ProgressView | None = None  # of the command line
     unwritten: set[ObjectKey] = field(default_factory=set)
+    look: Restarts = NO_RESTARTS
 
-    def run(self, managed: ManagedCluster) -> float | None:
-        """Reconcile the child resources once.
+    def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
+        """Reconcile the child resources once. Ready claims that `claims` lacks may be left out.
 
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
         """
         this_pass = replace(self, unwritten=set())
-        again = this_pass._run(managed)  # noqa: SLF001 - a copy of itself
+        again = this_pass._run(managed, claims)  # noqa: SLF001 - a copy of itself
         return min(again, UNWRITTEN_SECONDS) if again and this_pass.unwritten else again
 
-    def _run(self, managed: ManagedCluster) -> float | None:
+    def _run(self, managed: ManagedCluster, claims: Claims) -> float | None:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
         if raw is None or uid_of(raw) != managed.uid:
             return RESYNC_SECONDS
@@ -124,12 +127,15 @@ class ObjectPasses:
             return WAITING_SECONDS
         if cluster.spec.external.enable:
             return self._reconcile_external(managed, cluster)
-        return self._reconcile_children(
-            managed,
-            cluster,
-            self.objects.found(cluster),
-            usable=is_ceph_usable(raw.get("status") or {}),
-        )
+        usable = is_ceph_usable(raw.get("status") or {})
+        some = None if claims is None else self.objects.found_with_claims(cluster, claims)
+        if not some:
+            return self._reconcile_children(
+                managed, cluster, self.objects.found(cluster), usable=usable
+            )
+        read = tuple(str(key_of(one.raw)) for one in some if one.kind is CLAIM)
+        narrow = replace(self, look=Restarts(only_claims=read))
+        return narrow._reconcile_children(managed, cluster, some, usable=usable)  # noqa: SLF001
 
     def _reconcile_external(self, managed: ManagedCluster, cluster: CephCluster) -> float | None:
         """Reconcile the child resources of an external cluster. Its mons are never changed.
@@ -224,7 +230,7 @@ class ObjectPasses:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
-        facts = upgrading.mark_daemons(wanted, managed.beside.facts())
+        facts = upgrading.mark_daemons(wanted, managed.beside.facts(self.look))
         _write_replication(managed, replicated.collect(wanted, facts))
         is_lost = facts.cluster is None or any(census.blank_quorum_reasons(facts))
         if is_lost or (valid and stretch.holds_resources(cluster.spec, facts)):
@@ -243,7 +249,7 @@ class ObjectPasses:
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
-            facts = upgrading.mark_daemons(wanted, managed.beside.facts())
+            facts = upgrading.mark_daemons(wanted, managed.beside.facts(self.look))
             changed = [*(one for one in valid if own[one.child.key].changes), *free]
             valid, free = self._with_fresh_context(cluster, changed, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
@@ -340,7 +346,7 @@ class ObjectPasses:
         """Return the plan of each kind and of each resource, and write their notes as Events."""
         plans = beside.plan_each_kind(wanted, facts)
         if asked := [edit for plan in plans for edit in edits.of_pools(plan.roles, facts)]:
-            told = managed.beside.facts(Restarts(question={"edits": asked})).cluster
+            told = managed.beside.facts(replace(self.look, question={"edits": asked})).cluster
             plans = beside.plan_each_kind(wanted, consequences.with_answer(facts, asked, told))
         own = beside.by_object(plans, wanted)
         stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)

@@ -905,6 +905,7 @@ class Restarts:
     - `sizes`: whether we also ask Ceph which OSDs are now larger than their CRUSH weight
     - `thorough`: whether the same look also reads all that is otherwise read in turns
     - `question`: what the same look asks about the places of data
+    - `only_claims`: in Kubernetes, the bucket claims whose buckets it reads; None for all
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -915,6 +916,7 @@ class Restarts:
     sizes: bool = False
     thorough: bool = False
     question: Mapping[str, Any] | None = field(default=None, hash=False)
+    only_claims: tuple[str, ...] | None = None
 
     @property
     def progress(self) -> str:

@@ -651,7 +651,7 @@ from ..module_utils.host import (
 from ..module_utils.osd import prepare_records
 from ..module_utils.packages import installation
 from ..module_utils.systemd.supervisor import Programs
-from ..module_utils.views import cluster_view
+from ..module_utils.views import questions
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -667,7 +667,7 @@ def observe(
     device_timeout: float,
     cluster_timeout: float,
     secret_digests: Mapping[str, Any] | None = None,
-    restart_queue: cluster_view.Waiting = cluster_view.NONE_WAITING,
+    restart_queue: questions.Waiting = questions.NONE_WAITING,
     *,
     speaks: bool = False,
 ) -> dict[str, Any]:
@@ -783,10 +783,12 @@ def _cluster(
     views: dict[str, monmap.MonView],
     timeout: float,
     secret_digests: Mapping[str, Any],
-    restart_queue: cluster_view.Waiting,
+    restart_queue: questions.Waiting,
 ) -> dict[str, Any] | None:
     if not views:
         return None
+    from ..module_utils.views import cluster_view  # noqa: PLC0415 - only one host pays for it
+
     mon_id, view = next(iter(views.items()))
     secrets = {digest for keys in secret_digests.values() for digest in keys.values()}
     return cluster_view.collect(view, timeout, _keyrings(mon_id), secrets, restart_queue)
@@ -826,7 +828,7 @@ def main() -> None:
     )
     given = module.params
     layout.CALLER.runtime = given["runtime"] or ""
-    waiting = cluster_view.Waiting(
+    waiting = questions.Waiting(
         given["restarting_osds"],
         given["restarting_at_once"],
         grown=given["grown_osds"],

@@ -1,6 +1,6 @@
 """Reads a CephCluster's child resources, such as pools, and writes their finalizers and status."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -8,7 +8,9 @@ from typing import Any
 
 from orchestrator import condition_times
 from orchestrator.kinds import immutable, states
+from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.buckets import names as bucket_names
+from orchestrator.kinds.notifications import NOTIFICATION
 from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
@@ -111,10 +113,55 @@ class Objects:
 
         All are read each time, but only what differs from the last call is validated again.
         """
-        namespace = cluster.key.namespace
-        finder = self._finder(namespace)
-        last_cluster, last = self._last.get(namespace, (None, {}))
-        known = last if last_cluster == cluster else {}
+        finder = self._finder(cluster.key.namespace)
+        found = self._parsed(cluster, (one for kind in CHILDREN for one in finder.resources(kind)))
+        self._remember(cluster, found)
+        return found
+
+    def found_with_claims(
+        self, cluster: CephCluster, changed: Collection[str]
+    ) -> tuple[Found, ...] | None:
+        """Like `found`, but of the bucket claims only the `changed` ones and those not ready.
+
+        Return None if the work needs all claims: a deletion asks for dependents, and a
+        notification concerns many claims. Else the notifications are left out too.
+        """
+        last = self._known(cluster)
+        if last is None or cluster.deleting:
+            return None
+        earlier = {str(key_of(one.raw)): one for one in last.values() if one.kind is CLAIM}
+        named = _claims_to_read(earlier, changed)
+        notified = [one for one in last.values() if one.kind is NOTIFICATION]
+        if named is None or len(named) > MOST_SINGLE_READS or (named and notified):
+            return None
+        try:
+            found = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
+        except ForbiddenError:
+            return None
+        if any(one.deleting for one in found):
+            return None
+        others = (one for name, one in earlier.items() if name not in named)
+        self._remember(cluster, (*found, *others, *notified))
+        return found
+
+    def _read_with_claims(
+        self, namespace: str, named: Collection[str]
+    ) -> Iterator[tuple[Object, children.Object]]:
+        finder = replace(self._finder(namespace), singly=True)
+        for kind in CHILDREN:
+            if kind is CLAIM:
+                asked = Kind(kind.api_version, kind.name)
+                for name in sorted(named):
+                    raw = self.connection.get(asked, *name.split("/"))
+                    if raw and finder.cluster_namespace(kind, raw) == namespace:
+                        yield raw, finder.prepared(kind, raw)
+            elif kind is not NOTIFICATION:
+                yield from finder.resources(kind)
+
+    def _parsed(
+        self, cluster: CephCluster, read: Iterable[tuple[Object, children.Object]]
+    ) -> tuple[Found, ...]:
+        known = self._known(cluster) or {}
 
         def parsed(raw: Object, prepared: children.Object) -> Found:
             old = known.get(uid_of(raw))
@@ -122,9 +169,14 @@ class Objects:
                 return old
             return _parse_resource(raw, prepared, cluster)
 
-        found = tuple(parsed(*pair) for kind in CHILDREN for pair in finder.resources(kind))
-        self._last[namespace] = cluster, {uid_of(resource.raw): resource for resource in found}
-        return found
+        return tuple(parsed(*pair) for pair in read)
+
+    def _known(self, cluster: CephCluster) -> Mapping[str, Found] | None:
+        last_cluster, last = self._last.get(cluster.key.namespace, (None, {}))
+        return last if last_cluster == cluster else None
+
+    def _remember(self, cluster: CephCluster, found: Iterable[Found]) -> None:
+        self._last[cluster.key.namespace] = cluster, {uid_of(one.raw): one for one in found}
 
     def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
         """Return at least these resources as they are now, unless they are gone."""
@@ -315,6 +367,18 @@ class Objects:
         key = key_of(raw)
         current = self.connection.get(kind, key.namespace, key.name)
         return current if current and uid_of(current) == uid_of(raw) else None
+
+
+def _claims_to_read(earlier: Mapping[str, Found], changed: Collection[str]) -> set[str] | None:
+    """Return the claims that have changed or are not ready. None if an ObjectBucket is unknown."""
+    claims_of_buckets = {
+        f"/{bucket_names.object_bucket_name(*name.split('/'))}": name
+        for name in (*earlier, *changed)
+    }
+    named = {claims_of_buckets.get(name, name) for name in changed}
+    if any(name.startswith("/") for name in named):
+        return None
+    return named | {name for name, one in earlier.items() if not one.ready}
 
 
 def _with_cluster_namespace(raw: Object, found: Found) -> Object:

@@ -69,6 +69,15 @@ def query(
         return {"error": error.message}
 
 
+def without_other_claims(made: object, only: Iterable[str] | None) -> object:
+    """Return the mons' records without those of the claims that `only` lacks. None keeps all."""
+    if only is None or not isinstance(made, dict):
+        return made
+    prefix = f"{made_objects.PREFIX}ObjectBucketClaim/"
+    kept = {f"{prefix}{claim}" for claim in only}
+    return {key: text for key, text in made.items() if key in kept or not key.startswith(prefix)}
+
+
 def _by_store(
     records: Mapping[str, str], claimed: Iterable[tuple[str, str, str]]
 ) -> dict[str, _Recorded]:

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import errno
 import time
-from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -34,6 +33,7 @@ from ..cluster.rgw import gateway_options, zone_peers
 from ..mon import own_mon
 from ..s3 import store_view
 from ..sites import realm_view
+from .questions import NONE_WAITING, Waiting
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -73,29 +73,6 @@ _REFUSED = (errno.EACCES, errno.EPERM, errno.ENOENT)
 _LOST = (errno.ETIMEDOUT, errno.EPIPE, errno.ENOTCONN)
 
 
-@dataclass(frozen=True)
-class Waiting:
-    """The OSDs that wait for a restart, and options for the queries about OSDs.
-
-    - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
-    - `most`: how many OSDs may restart at the same time
-    - `grown`: whether to also find OSDs that are larger than their CRUSH weight
-    - `thorough`: whether to read all that is otherwise read in turns
-    - `claimed`: store, bucket and user of the bucket claims that Kubernetes knows
-    - `question`: about the places of data, as the module ceph_host_info describes it
-    """
-
-    osds: Sequence[int] = ()
-    most: int = 1
-    grown: bool = False
-    thorough: bool = False
-    claimed: Sequence[tuple[str, str, str]] = ()
-    question: Mapping[str, Any] | None = None
-
-
-NONE_WAITING = Waiting()
-
-
 def collect(
     mon_view: MonView,
     timeout: float,
@@ -128,6 +105,7 @@ def collect(
                     grown=restart_queue.grown,
                     thorough=restart_queue.thorough,
                     claimed=restart_queue.claimed,
+                    only_claims=restart_queue.only_claims,
                 )
                 stops = stoppable.check_until_ok(
                     client, restart_queue.osds, restart_queue.most, timeout
@@ -167,6 +145,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     grown: bool = False,
     thorough: bool = False,
     claimed: Sequence[tuple[str, str, str]] = (),
+    only_claims: Sequence[str] | None = None,
 ) -> dict[str, Any]:
     """Run the Ceph queries that planning needs, and map each query to its answer.
 
@@ -216,9 +195,8 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     if MADE in answers:  # this needs no mgr, and has its own time
-        answers[STORES] = store_view.query(
-            client, answers, answers[MADE], claimed, thorough=thorough
-        )
+        records = store_view.without_other_claims(answers[MADE], only_claims)
+        answers[STORES] = store_view.query(client, answers, records, claimed, thorough=thorough)
         seconds = max(timeout, until - time.monotonic())
         answers[REALMS] = realm_view.query(client, answers[MADE], answers.get("osd dump"), seconds)
     return answers

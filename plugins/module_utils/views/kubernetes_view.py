@@ -39,7 +39,7 @@ from ..kubernetes.pods import services as kubernetes_services
 from ..kubernetes.volumes import claim_report as kubernetes_claim_report
 from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
 from ..mon import monmap
-from . import cluster_view, in_pod
+from . import cluster_view, in_pod, questions
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -217,7 +217,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
         return {"hosts": {}, **vars(_query_cluster(stored, parameters)[2])}
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    claimed = bucket_claims.claimed(api, cluster.namespace)
+    claimed = bucket_claims.claimed(api, cluster.namespace, parameters.get("only_claims"))
     identity, found, asked = _query_cluster(api, {**parameters, "claimed": claimed})
     seen = asked.cluster
     if seen and cluster.section("external").get("enable"):
@@ -303,13 +303,14 @@ def _query_cluster(
         }
         answer = in_pod.call(parameters["pod"], "views.kubernetes_view", given)
         return identity, found, Asked(answer["cluster"], answer["monmap_age"])
-    waiting = cluster_view.Waiting(
+    waiting = questions.Waiting(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
         grown=bool(parameters.get("grown_osds")),
         question=parameters.get("question"),
         thorough=bool(parameters.get("thorough")),
         claimed=[tuple(names) for names in parameters.get("claimed") or ()],
+        only_claims=parameters.get("only_claims"),
     )
     digests = (parameters.get("digests") or {}).values()
     hidden = [one for keys in digests for one in keys.values()]
@@ -402,7 +403,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str)
 
 
 def query_ceph(
-    user: str, timeout: float, waiting: cluster_view.Waiting, hidden: Sequence[str] = ()
+    user: str, timeout: float, waiting: questions.Waiting, hidden: Sequence[str] = ()
 ) -> Asked:
     """Query Ceph for the cluster state. The result is empty if there is no quorum or no answer.
 

@@ -114,16 +114,16 @@ def test_disks_are_reported_in_the_operators_namespace(given, clusters, disks):
 @pytest.mark.parametrize("news", [News.ADDED, News.CHANGED, News.DELETED])
 def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_deleted(manager, news):
     managed, woken = manager.managed_clusters[KEY], []
-    manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
-    manager._on_child(news, {"metadata": {"namespace": "other", "name": "images"}})
+    manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
+    manager._on_child("CephBlockPool", news, {"metadata": {"namespace": "other", "name": "images"}})
     assert woken == []
 
     images = {"metadata": {"namespace": "ns", "name": "images"}}
-    manager._on_child(news, images)
+    manager._on_child("CephBlockPool", news, images)
     assert (woken, due(manager, NUDGE_SECONDS)) == ([1], None)
 
     managed.source.latest = {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}}
-    manager._on_child(news, images)
+    manager._on_child("CephBlockPool", news, images)
     assert due(manager, NUDGE_SECONDS) == KEY
 
 
@@ -132,7 +132,7 @@ def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, c
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
     found = verdict.from_result(Result(plan=Plan(upgrade=upgrade)))
     manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: found)
-    manager.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(1))
+    manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
     assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found
     assert woken == expected
 
@@ -198,7 +198,7 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     given = inputs(namespace=own, awaited_namespaces=lambda _kind: frozenset({"ns", "lost"}))
     made = Manager(replace(given, release_orphans=released.append))
     made.managed_clusters[KEY] = SimpleNamespace()
-    made.lanes["1"] = SimpleNamespace(wake=lambda: woken.append(KEY))
+    made.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(KEY))
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     made._on_child_anywhere(CLAIM, News.CHANGED, raw)
     assert (woken, released) == ([KEY], expected)

@@ -11,6 +11,42 @@ from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, 
 from tests.unit.kinds.test_states import NOON
 
 
+def ready_claim():
+    given = bound_by_rook()
+    given["ObjectBucketClaim"]["status"] = {"phase": "Bound"}
+    store = store_of(given)
+    (found,) = store.found(cluster())
+    store.connection.forbidden = ("ObjectBucketClaim", "ObjectBucket", "Secret", "ConfigMap")
+    return given, store, found
+
+
+def test_a_ready_claim_is_read_only_if_it_or_a_part_has_changed_and_then_without_lists():
+    given, store, found = ready_claim()
+    key, bucket = found.child.key, given["ObjectBucket"]["metadata"]["name"]
+    assert store.found_with_claims(cluster(), ()) == ()
+    assert store.found_with_claims(cluster(), {f"{key.namespace}/{key.name}"}) == (found,)
+    assert store.found_with_claims(cluster(), {f"/{bucket}"}) == (found,)
+    assert store.found_with_claims(cluster(), {"elsewhere/gone"}) == ()
+
+
+def test_a_claim_that_is_not_ready_is_read_at_each_change_of_another_object():
+    store = store_of({"ObjectBucketClaim": new_claim(), "StorageClass": storage_class()})
+    found = store.found(cluster())
+    assert len(found) == 1
+    assert store.found_with_claims(cluster(), ()) == found
+
+
+def test_all_claims_are_needed_at_first_for_strangers_for_many_and_for_a_deletion():
+    given, store, found = ready_claim()
+    assert store_of(given).found_with_claims(cluster(), ()) is None
+    assert store.found_with_claims(replace(cluster(), generation=2), ()) is None
+    assert store.found_with_claims(cluster(), {"/obc-of-a-stranger"}) is None
+    assert store.found_with_claims(cluster(), {f"shop/{number}" for number in range(11)}) is None
+    given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    key = found.child.key
+    assert store.found_with_claims(cluster(), {f"{key.namespace}/{key.name}"}) is None
+
+
 def store_of(given, forbidden=(), warn=print):
     return Objects(connection=Server(given, forbidden), now=lambda: NOON, profiles=None, warn=warn)
 

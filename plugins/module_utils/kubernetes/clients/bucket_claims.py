@@ -26,12 +26,15 @@ def object_bucket_name(claim: str) -> str:
     return f"obc-{claim.replace('/', '-')}"
 
 
-def claimed(api: Api, namespace: str) -> list[tuple[str, str, str]]:
+def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tuple[str, str, str]]:
     """Return store, bucket and user of each ObjectBucket of the cluster in this namespace.
 
-    The mons have no record of a claim that Rook has bound.
+    The mons have no record of a claim that Rook has bound. `only` names the claims to read.
     """
-    every = api.elsewhere("").custom(VERSION, "objectbuckets", LABEL) or ()
+    if only is None:
+        every = api.elsewhere("").custom(VERSION, "objectbuckets", LABEL) or []
+    else:
+        every = [api.get(OBJECT_BUCKET, object_bucket_name(claim)) or {} for claim in only]
     specs = (bucket.get("spec") or {} for bucket in every)
     parts = ((spec.get("additionalState") or {}, spec.get("endpoint") or {}) for spec in specs)
     names = (

@@ -107,3 +107,10 @@ def test_the_places_of_a_zone_are_read(places):
         "uploads of default-placement": "laws.rgw.buckets.non-ec",
         "class STANDARD of default-placement": "laws.rgw.buckets.data:",
     }
+
+
+def test_only_the_records_of_other_claims_are_left_out():
+    names = ("ObjectBucketClaim/a/one", "ObjectBucketClaim/a/two", "CephObjectStoreUser/s/alice")
+    made = {f"ceph-orchestrator/made/{name}": name for name in names}
+    assert store_view.without_other_claims(made, None) == made
+    assert list(store_view.without_other_claims(made, ["a/two"]).values()) == list(names[1:])

@@ -1,0 +1,34 @@
+"""What a look asks the cluster beside its usual queries."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+
+@dataclass(frozen=True)
+class Waiting:
+    """The OSDs that wait for a restart, and options for the queries about OSDs.
+
+    - `osds`: the ids of the waiting OSDs, to check with `ok-to-stop`
+    - `most`: how many OSDs may restart at the same time
+    - `grown`: whether to also find OSDs that are larger than their CRUSH weight
+    - `thorough`: whether to read all that is otherwise read in turns
+    - `claimed`: store, bucket and user of the bucket claims that Kubernetes knows
+    - `only_claims`: the claims whose users and buckets are read; None for all
+    - `question`: about the places of data, as the module ceph_host_info describes it
+    """
+
+    osds: Sequence[int] = ()
+    most: int = 1
+    grown: bool = False
+    thorough: bool = False
+    claimed: Sequence[tuple[str, str, str]] = ()
+    question: Mapping[str, Any] | None = None
+    only_claims: Sequence[str] | None = None
+
+
+NONE_WAITING = Waiting()

@@ -1,0 +1,27 @@
+import pytest
+
+from orchestrator.controller import wakes
+from orchestrator.kinds.table import CHILDREN
+
+
+@pytest.mark.parametrize(
+    ("kind", "namespace", "expected"),
+    [
+        ("ObjectBucketClaim", "shop", {"shop/x"}),
+        ("Secret", "shop", {"shop/x"}),
+        ("ConfigMap", "shop", {"shop/x"}),
+        ("ObjectBucket", "", {"/x"}),
+        ("CephClient", "rook-ceph", set()),
+        ("CephObjectStoreUser", "shop", set()),
+        ("CephObjectStore", "rook-ceph", None),
+        ("CephBucketNotification", "shop", None),
+        ("StorageClass", "", None),
+    ],
+)
+def test_a_change_concerns_one_claim_or_none_or_all(kind, namespace, expected):
+    meta = {"name": "x", "namespace": namespace} if namespace else {"name": "x"}
+    assert wakes.claims_concerned(kind, {"metadata": meta}) == expected
+
+
+def test_the_kinds_apart_from_claims_are_in_the_table():
+    assert {kind.name for kind in CHILDREN} > wakes.APART_FROM_CLAIMS
