@@ -16,6 +16,7 @@ from typing import Any
 from orchestrator import planning, reconcile, signals, status
 from orchestrator.addons import orch_backend
 from orchestrator.ansible.arguments import variables
+from orchestrator.ansible.launch import Launch
 from orchestrator.ansible.passwords import NONE, Passwords
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.run import Runner
@@ -277,7 +278,7 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     return status.mark_no_active_run(found, datetime.now(UTC))
 
 
-def build_workstation(  # noqa: PLR0913 - the last two are for Ansible
+def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
     manifest: Manifest,
     inventories: tuple[Path, ...],
     home: files.Home,
@@ -285,6 +286,7 @@ def build_workstation(  # noqa: PLR0913 - the last two are for Ansible
     passwords: Passwords = NONE,
     *,
     reads_secrets: bool = True,
+    head_start: Launch | None = None,
 ) -> Workstation:
     """Build the Workstation for one cluster.
 
@@ -303,6 +305,7 @@ def build_workstation(  # noqa: PLR0913 - the last two are for Ansible
         on_trouble=recorder.trouble,
         passwords=passwords,
         reads_secrets=reads_secrets,
+        head_start=head_start,
     )
     world = reconcile.World(
         specs=files.OneSpec(cluster),

@@ -5,7 +5,6 @@ gathers the facts again. The caller decides when the next pass starts.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
@@ -302,14 +301,9 @@ def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> 
 
 
 def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
-    """List the inventory's hosts and gather their facts.
-
-    `ansible-inventory` and `ansible-playbook` run in parallel, because both start slowly.
-    """
-    with ThreadPoolExecutor(max_workers=1) as pool:
-        listing = pool.submit(ansible.members)
-        outcome = ansible.observe(restarts)
-        return listing.result(), outcome
+    """Gather the facts of the inventory's hosts. The look also lists them, so it comes first."""
+    outcome = ansible.observe(restarts)
+    return ansible.members(), outcome
 
 
 def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Facts:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 
 NAME = "ansible.cfg"
 YES = frozenset({"1", "on", "t", "true", "y", "yes"})

@@ -48,7 +48,7 @@ class Processes:
         self._folder = folder
 
     @contextmanager
-    def noted(self, run: str, private: Path | None = None) -> Iterator["Run"]:
+    def noted(self, run: str, private: Path | None = None, token: str = "") -> Iterator["Run"]:
         """Register an Ansible run and its private directory on disk, for the `with` body.
 
         - If the body ends normally, the ssh connections stay open for the next run.
@@ -56,7 +56,7 @@ class Processes:
         - If the orchestrator is killed, the next orchestrator process stops the run and removes
           the directory.
         """
-        found = self._register_run(run, private)
+        found = self._register_run(token or new_token(run), private)
         try:
             yield found
         except BaseException:
@@ -69,11 +69,11 @@ class Processes:
 
         If the caller removes the directory itself, it must call `forget` on the returned Run.
         """
-        return self._register_run("home", private)
+        return self._register_run(new_token("home"), private)
 
-    def _register_run(self, run: str, private: Path | None = None) -> "Run":
+    def _register_run(self, token: str, private: Path | None = None) -> "Run":
         """Register a run on disk. If the disk is full, the run continues unregistered."""
-        found = Run(self._folder / f"{run}-{uuid.uuid4().hex[:8]}")
+        found = Run(self._folder / token)
         mine = find_process(os.getpid())
         note = {"boot": _boot_id(), "parent": asdict(mine) if mine else None}
         note |= {"private": str(private)} if private else {}
@@ -173,6 +173,11 @@ class Run:
             return None
         text = _read_bytes_or_empty(self.folder / "main").decode(errors="replace")
         return _parse_proc_stat(text)
+
+
+def new_token(run: str) -> str:
+    """Return the value of TOKEN for the processes of a run with this name."""
+    return f"{run}-{uuid.uuid4().hex[:8]}"
 
 
 def make_private_directory(directory: Path) -> None:

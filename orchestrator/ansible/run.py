@@ -1,59 +1,38 @@
-"""Starts Ansible. No other module does this.
-
-Each run has a private directory (mode 0700) for its variables, inventory and events.
-This directory is in memory, so a full disk cannot cause lost events. It is removed when
-the run ends.
+"""Runs playbooks, and turns their events into outcomes.
 
 Only the run's log files (artifacts) stay. They hold no secrets, because tasks with
 secrets have `no_log`.
 """
 
 import json
-import math
 import os
-import shlex
 import shutil
-import subprocess
-import sys
-import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-import ansible_runner
-
-from orchestrator.ansible import ansible_environment, content, lock_renewal, private
-from orchestrator.ansible.arguments import role_defaults, unsafe, variable_files
+from orchestrator.ansible import launch, lock_renewal, private
+from orchestrator.ansible.arguments import role_defaults, variable_files
 from orchestrator.ansible.arguments.variables import Variables, osd_query_variables
-from orchestrator.ansible.inventories import error_messages, inventory, ssh_keys
-from orchestrator.ansible.inventories.inventory import InventoryError
-from orchestrator.ansible.inventories.ssh_keys import write_key_files
-from orchestrator.ansible.launching import launcher, workers
+from orchestrator.ansible.inventories import InventoryError, error_messages, inventory, ssh_keys
+from orchestrator.ansible.launch import LOOK, Launch, Order, Setup
 from orchestrator.ansible.passwords import NONE, Passwords
-from orchestrator.ansible.processes import TOKEN, Processes
+from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.results import artifacts, secret_pipe
 from orchestrator.ansible.results.artifacts import Artifacts
 from orchestrator.ansible.results.events import Fold, Progress
 from orchestrator.ansible.results.facts import Member, fallback_reporting_host, reporting_host
 from orchestrator.ansible.results.late_hosts import LateHosts
 from orchestrator.ansible.results.progress_queue import report_in_background
-from orchestrator.model import deltas
 from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
-LOOK = "facts.yml"
-CANCEL_SECONDS = 1
-LISTING_SECONDS = 30.0
-LOOKING_FORKS = 25
-SLOW_SECONDS = 5.0
-"""The time after which a host counts as slow while facts are gathered.
-
-Ansible then starts on the next host, even if this exceeds its limit of parallel hosts
-(`forks`).
-"""
+if TYPE_CHECKING:
+    from orchestrator.ansible.launching.listing import Listing
 
 FEWEST_FORKS, MOST_FORKS = 5, 50
 
@@ -79,35 +58,12 @@ def silent_callbacks(canceled: Callable[[], bool]) -> Callbacks:
     return Callbacks(on_progress=lambda _progress: None, canceled=canceled)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Order:
-    """The parameters of one playbook run. Without `limit`, it runs on all inventory hosts."""
-
-    playbook: str
-    extra: Mapping[str, Any]
-    overlay: Mapping[str, Any] | None = None
-    """An extra inventory for this run. Ansible reads it last, so it overrides the user's values."""
-
-    limit: Sequence[str] | None = None
-    targets: Sequence[HostName] = ()
-    """The hosts that have work. The run fails if one of them gives no result."""
-
-    forks: int
-    slow_after: float = math.inf
-    """The number of seconds after which a host counts as slow.
-
-    Ansible then starts an extra worker for the next host, even if this exceeds `forks`.
-    Each extra worker needs memory.
-    """
-
-    check: bool = False
-
-
 class Runner:
     """Runs playbooks on the hosts of the user's inventories.
 
     About once a second, it calls `canceled()` to check for cancellation. If the artifacts of a run
-    can't be written, it calls `on_trouble()` with the error message.
+    can't be written, it calls `on_trouble()` with the error message. The first run uses
+    `head_start` if that has the same order.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -121,88 +77,51 @@ class Runner:
         on_trouble: Callable[[str], None] = lambda _text: None,
         passwords: Passwords = NONE,
         reads_secrets: bool = True,
+        head_start: Launch | None = None,
     ) -> None:
         self._on_trouble = on_trouble
-        self._passwords = passwords
+        self._setup = Setup.of(inventories, passwords=passwords, environment=environment or {})
+        self._head_start = head_start
         self._overrides: dict[str, Any] = {} if reads_secrets else {"ceph_secrets": {}}
-        self._around = ansible_environment.load_environment(os.environ)
-        self._given = dict(environment or {})
-        self._inventories = [str(path.resolve()) for path in inventories]
         self._artifacts = artifacts
-        self._keys: dict[str, str] = {}
         self._neutral: dict[str, dict[str, Any]] = {}
         self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
         self._late = LateHosts()
         self._speaker: HostName | None = None
-        self._listed = threading.Event()
+        self._listing: Listing | None = None
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
 
     def members(self) -> tuple[Member, ...]:
-        """Return the hosts of the inventory, from `ansible-inventory --list`."""
+        """Return the hosts of the inventory. Right after `observe`, this starts no program."""
         try:
-            return self._members()
+            return self._read_inventory()
         finally:
-            self._listed.set()
+            self._listing = None
 
-    def _members(self) -> tuple[Member, ...]:
+    def _read_inventory(self) -> tuple[Member, ...]:
         try:
-            with private.directory() as folder:
-                done = self._run_ansible_inventory(folder)
+            done = self._listing = self._listing or launch.list_inventory(self._setup)
         except OSError as error:
             raise InventoryError(
                 artifacts.write_error_message(private.base_directory(), error)
             ) from error
-        if done.returncode != 0:
-            raise InventoryError(error_messages.inventory_error_message(done.stderr, _lines))
-        listing = json.loads(done.stdout)
+        if done.code != 0:
+            raise InventoryError(error_messages.inventory_error_message(done.errors, _lines))
+        listing = json.loads(done.output)
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variables = variables
-        self._keys = self._repaired_ssh_keys(variables)
+        self._setup = replace(self._setup, keys=self._repaired_ssh_keys(variables))
         self._neutral = {
             name: role_defaults.defaults_to_restore(own) for name, own in variables.items()
         }
         try:
-            return _parse_inventory_hosts(listing, done.stderr)
+            return _parse_inventory_hosts(listing, done.errors)
         except InventoryError as error:  # Ansible merges all files and does not say which is wrong
-            raise InventoryError(f"{', '.join(self._inventories)}: {error}") from error
-
-    def _run_ansible_inventory(self, folder: Path) -> "subprocess.CompletedProcess[str]":
-        sources = [part for path in self._inventories for part in ("-i", path)]
-        return subprocess.run(
-            [
-                *self._program_command("ansible-inventory"),
-                "--list",
-                *sources,
-                *self._passwords.for_inventory(folder),
-            ],
-            env={
-                **os.environ,
-                **self._around.environment(1),
-                **ansible_environment.LISTING,
-                "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
-            },
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            check=False,
-            start_new_session=True,  # only we get Ctrl-C, so we can exit cleanly
-        )
-
-    def _program_command(self, name: str) -> list[str]:
-        """Return the command line that starts an Ansible program, such as ansible-playbook.
-
-        The command uses our wrapper launcher.py only if Ansible is installed for the running Python
-        interpreter. The wrapper cannot start any other installation.
-        """
-        path = _program_path(name)
-        if Path(path).parent != Path(sys.executable).parent:
-            return [path]
-        cache, sources = self._artifacts.absolute().with_name("modules"), content.root() / "plugins"
-        return [sys.executable, "-P", launcher.__file__, str(cache), str(sources), path]
+            raise InventoryError(f"{', '.join(self._setup.inventories)}: {error}") from error
 
     def _repaired_ssh_keys(self, variables: Mapping[str, Mapping[str, Any]]) -> dict[str, str]:
-        path = Path(self._inventories[0])
+        path = Path(self._setup.inventories[0])
         try:
             return ssh_keys.repair_keys(
                 variables, path if path.is_dir() else path.parent, os.environ
@@ -224,13 +143,14 @@ class Runner:
             told = self._speaker and self._ask_for_ceph_state(self._speaker, asked)
             if told and (told.canceled or reporting_host(told)):
                 return told
-        extra = asked | self._late.variables()
-        order = Order(playbook=LOOK, extra=extra, forks=LOOKING_FORKS, slow_after=SLOW_SECONDS)
+        order, keys = launch.look_order(asked | self._late.variables()), self._setup.keys
         outcome = self.run(order)
-        if outcome.unreachable and self._listed.wait(LISTING_SECONDS):
-            lacking = {failure.host for failure in outcome.unreachable} & self._keys.keys()
-            if lacking:  # now these hosts have a corrected key
-                outcome = self.run(order)
+        if outcome.unreachable and not outcome.canceled:
+            with suppress(InventoryError):  # `members` reports it
+                self._read_inventory()
+            hosts = (failure.host for failure in outcome.unreachable)
+            if any(self._setup.keys.get(host) != keys.get(host) for host in hosts):
+                outcome = self.run(order)  # now these hosts have a corrected key
         self._late.note(outcome)
         return self._ensure_ceph_state(outcome, asked)
 
@@ -325,14 +245,13 @@ class Runner:
         return (outcome.holder,) if outcome.holder else ()
 
     def run(self, order: Order, callbacks: Callbacks | None = None) -> Outcome:
-        callbacks = callbacks or self._callbacks
-        ident = _new_run_id(order.playbook)
+        process = self._launch(order)
         awaited = dict.fromkeys(order.targets, "")
-        fold = Fold(run=ident, playbook=order.playbook, check=order.check, awaited=awaited)
-        kept = Artifacts(self._artifacts / ident)
+        fold = Fold(run=process.name, playbook=order.playbook, check=order.check, awaited=awaited)
+        kept = Artifacts(self._artifacts / process.name)
         started = time.monotonic()
         try:
-            rc, canceled = self._run_playbook(order, callbacks, fold, kept)
+            rc, canceled = self._run_playbook(process, callbacks or self._callbacks, fold, kept)
             said = kept.output()
         except OSError as error:  # `fold` has all events before the error
             rc, canceled = 1, False
@@ -343,75 +262,36 @@ class Runner:
             rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=said
         )
 
+    def _launch(self, order: Order) -> Launch:
+        order = replace(
+            order,
+            extra={**order.extra, **self._overrides},
+            overlay=variable_files.add_host_defaults(self._neutral, order.overlay),
+        )
+        early, self._head_start = self._head_start, None
+        if early and (early.setup, early.order) == (self._setup, order):
+            return early
+        return Launch(self._setup, order)
+
     def _run_playbook(
-        self, order: Order, callbacks: Callbacks, collector: Fold, run_artifacts: Artifacts
+        self, process: Launch, callbacks: Callbacks, collector: Fold, run_artifacts: Artifacts
     ) -> tuple[int, bool]:
         """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
         with (
-            private.directory() as folder,
-            self._processes.noted(collector.run, folder) as noted,
+            process,
+            self._processes.noted(process.name, process.folder, process.token) as noted,
             report_in_background(callbacks.on_progress) as tell,
         ):
-            result = ansible_runner.interface.init_runner(
-                **self._prepare_runner_arguments(order, folder, noted.token),
-                ident=collector.run,
-                event_handler=_event_handler(collector, run_artifacts, tell),
-                cancel_callback=callbacks.canceled,
-                quiet=True,
-            )
-            result.config.cwd = str(self._around.here)  # base of the user's relative paths
             artifacts.rotate(self._artifacts, self._processes.at_work())
-            run_artifacts.begin(result.config.command)
-            program, *arguments = result.config.command
-            result.config.command = noted.command([*self._program_command(program), *arguments])
-            result.run()
-            canceled = result.status == "canceled"
-            if canceled:
+            run_artifacts.begin(process.command)
+            on_event = _event_handler(collector, run_artifacts, tell)
+            status, code = process.run(noted, on_event, callbacks.canceled)
+            if status == "canceled":
                 noted.end()
-            run_artifacts.end(result.status, result.rc)
-        return result.rc, canceled
-
-    def _prepare_runner_arguments(self, order: Order, folder: Path, token: str) -> dict[str, Any]:
-        """Write the variable files for a playbook run. Returns ansible-runner's arguments."""
-        # These variables contain text from users, which Ansible must not render as templates. Only
-        # role defaults may be templates.
-        described = deltas.descriptions((order.overlay, order.extra))
-        given = {**order.extra, "ceph_descriptions": described} if described else order.extra
-        overlay, extra = unsafe.mark_strings((order.overlay, {**given, **self._overrides}))
-        overlay = write_key_files(
-            folder, variable_files.add_host_defaults(self._neutral, overlay), self._keys
-        )
-        written = variable_files.write_variables(folder, overlay, extra)
-        limit = folder / "env" / "limit"
-        words = shlex.join(
-            [
-                *variable_files.playbook_options(order.limit, limit, check=order.check),
-                *self._passwords.for_playbook(folder),
-            ]
-        )
-        collections = content.link_collection(folder / "collections")
-        return {
-            "private_data_dir": str(folder),
-            "playbook": str(content.playbook(order.playbook)),
-            "inventory": [
-                variable_files.write_default_inventory(folder),
-                *self._inventories,
-                *written,
-            ],
-            "artifact_dir": str(folder / "artifacts"),
-            "cmdline": words or None,
-            "envvars": {
-                **self._around.environment(order.forks),
-                **ansible_environment.PLAYS,
-                **(self._around.patience() if order.playbook == LOOK else {}),
-                workers.SLOW_AFTER: str(order.slow_after),
-                **self._given,
-                "ANSIBLE_COLLECTIONS_PATH": self._around.collections(collections),
-                "ANSIBLE_LOCAL_TEMP": str(folder / "tmp"),
-                TOKEN: token,
-            },
-            "settings": {"pexpect_timeout": CANCEL_SECONDS, "suppress_output_file": True},
-        }
+            run_artifacts.end(status, code)
+            if process.order.lists_inventory:
+                self._listing = process.listing()
+        return code, status == "canceled"
 
 
 def fork_count(variables: Variables) -> int:
@@ -439,27 +319,11 @@ def _parse_inventory_hosts(listing: Mapping[str, Any], stderr: str) -> tuple[Mem
 
 def _event_handler(
     collector: Fold, run_artifacts: Artifacts, on_progress: OnProgress
-) -> Callable[[dict[str, Any]], bool]:
-    def handle(event: dict[str, Any]) -> bool:
+) -> launch.OnEvent:
+    def handle(event: dict[str, Any]) -> None:
         run_artifacts.keep(event)
         progress = collector.feed(event)
         if progress:
             on_progress(progress)
-        return False  # so ansible-runner doesn't store the event too
 
     return handle
-
-
-def _new_run_id(playbook: str) -> str:
-    now = time.time()
-    stamp = time.strftime("%Y%m%dT%H%M%S", time.gmtime(now))
-    return f"{stamp}.{int(now % 1 * 1000):03d}-{Path(playbook).stem}"
-
-
-def _program_path(name: str) -> str:
-    """Return the path of one of Ansible's programs.
-
-    The directory of the running Python interpreter takes precedence over PATH.
-    """
-    own = Path(sys.executable).parent / name
-    return str(own) if own.exists() else name

@@ -26,6 +26,7 @@ from orchestrator.cli import (
     init,
     move,
     operator,
+    options,
     osd,
     plan,
     recover,
@@ -45,7 +46,7 @@ def main() -> NoReturn:
     # Most objects are modules and facts, which never become garbage. Searching them is slow.
     gc.set_threshold(100_000, 1, 1)
     try:
-        cli(prog_name="orchestrator")
+        cli(prog_name="orchestrator", obj=options.PROGRAM)
     finally:
         gc.freeze()  # Python would search once more at its exit
     sys.exit(ending.CONVERGED)

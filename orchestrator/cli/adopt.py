@@ -169,7 +169,8 @@ def _gather_facts(
             canceled=interruption.event.is_set,
             passwords=given,
         )
-        members, seen = runner.members(), runner.observe()
+        seen = runner.observe()
+        members = runner.members()
     if seen.canceled:
         sys.exit(ending.INTERRUPTED + interruption.number)
     if reconcile.failed_before_any_result(seen):

@@ -19,6 +19,7 @@ from orchestrator.cli.daily import daemons, shells
     help="Light the slot of a disk: osd.3, HOST:DEVICE, or a serial number.",
 )
 @click.option("--off", is_flag=True, help="With --locate: turn the light off.")
+@options.looks_first
 @ending.report_user_errors
 def devices(target: options.Target, output: str, locate: str | None, *, off: bool) -> None:
     """Show every disk of every host: its health, whether it is used, and why."""

@@ -39,7 +39,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
 
     @wraps(command)
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
-        from orchestrator.ansible.inventories.inventory import InventoryError
+        from orchestrator.ansible.inventories import InventoryError
         from orchestrator.model.manifest import SpecError
         from orchestrator.stores import AccessError, SilentError, StoreError
 

@@ -1,10 +1,10 @@
 """Options that several commands share."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import wraps
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
@@ -13,9 +13,14 @@ from orchestrator.cli.passwords import NOTHING, Asked
 from orchestrator.cli.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
 
+if TYPE_CHECKING:
+    from orchestrator.ansible.launch import Launch
+
 R = TypeVar("R")
 
 VERBOSE = "orchestrator.verbose"
+PROGRAM = object()
+"""The `obj` of click's context if the command is the whole process, and no call from Python."""
 FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
@@ -157,6 +162,7 @@ class Target:
     namespace: str
     operator_namespace: str
     asked: Asked = NOTHING
+    head_start: "Launch | None" = None
 
 
 def target_options(command: Callable[..., R]) -> Callable[..., R]:
@@ -165,7 +171,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
     @wraps(command)
     def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
         asked = passwords.pop_password_options(given)
-        names = Target.__dataclass_fields__.keys() - {"asked"}
+        names = Target.__dataclass_fields__.keys() - {"asked", "head_start"}
         chosen = {name: given.pop(name) for name in names}
         return command(target=Target(**chosen, asked=asked), **given)
 
@@ -173,6 +179,24 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
     for option in reversed(TARGET):
         with_target = option(with_target)
     return with_target
+
+
+def looks_first(command: Callable[..., R]) -> Callable[..., R]:
+    """Let Ansible start while the command loads. For commands that begin with a look at hosts."""
+
+    @wraps(command)
+    def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
+        is_plain = not (target.kubeconfig or target.asked or given.get("watching"))
+        is_program = click.get_current_context().obj is PROGRAM
+        if not (target.manifest and target.inventories and is_plain and is_program):
+            return command(target=target, **given)
+        from orchestrator.ansible import head_start
+
+        thorough = bool(given.get("thorough"))
+        with head_start.first_look(target.inventories, thorough=thorough) as look:
+            return command(target=replace(target, head_start=look), **given)
+
+    return called
 
 
 TARGET = (

@@ -16,6 +16,7 @@ from orchestrator.cli import ending, options, report, what_if
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
 @options.thorough_option
 @report.page_option
+@options.looks_first
 @ending.report_user_errors
 def plan(  # noqa: PLR0913 - one for each option
     target: options.Target,

@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     help="With --watch: run again after this many seconds, even if nothing has changed. "
     "With 3 or more mons, half of their timeout is the limit.",
 )
+@options.looks_first
 @ending.report_user_errors
 def run(  # noqa: PLR0913 - one for each option
     target: options.Target,

@@ -37,4 +37,5 @@ def build_workstation(
         view,
         given,
         reads_secrets=reads_secrets,
+        head_start=target.head_start,
     )

@@ -28,6 +28,7 @@ If `success` is True, the command exits with code 0. Without --wait, it is alway
     help="Seconds to wait for HEALTH_OK (needs -f and -i, or --kubeconfig); exit code 1 if it does "
     "not come.",
 )
+@options.looks_first
 @ending.report_user_errors
 def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn:
     """Show the cluster's status, in the fields of Rook's CephCluster.

@@ -14,7 +14,7 @@ from typing import NoReturn
 import click
 
 from orchestrator import app
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.backups import BackupError, automatic
 from orchestrator.cli import ending, mon_errands, passwords, reading, texts

@@ -50,6 +50,7 @@ _PAUSES = (0, 5, 10, 15)
 )
 @report.page_option
 @options.output_format_option("text")
+@options.looks_first
 @ending.report_user_errors
 def what_if(  # noqa: PLR0913 - one for each option
     target: options.Target,

@@ -9,6 +9,7 @@ This module does no I/O.
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from functools import cache
 from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
@@ -90,19 +91,21 @@ class RunRecord:
     full_ratios: Mapping[str, float] = field(default_factory=dict)
 
 
-_RECORD = TypeAdapter(RunRecord)
+@cache
+def _adapter() -> TypeAdapter[RunRecord]:
+    return TypeAdapter(RunRecord)  # slow, and most commands need none
 
 
 def document(record: RunRecord) -> dict[str, Any]:
     """Convert the record of a run to a dict that can be stored as JSON."""
-    found: dict[str, Any] = _RECORD.dump_python(record, mode="json")
+    found: dict[str, Any] = _adapter().dump_python(record, mode="json")
     return found
 
 
 def parse(document: dict[str, Any]) -> RunRecord | None:
     """Parse a stored run record. Return None if its format is unknown, such as an older one."""
     try:
-        return _RECORD.validate_python(document)
+        return _adapter().validate_python(document)
     except ValidationError:
         return None
 

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.app import Workstation
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ClusterKey

@@ -20,9 +20,10 @@ import json  # noqa: E402 - Ansible wants the documentation first
 from ansible.plugins.shell import sh  # noqa: E402
 
 # The empty entry leaves the path, because root must not import from the working directory.
+# Without the freeze, Python would search all objects for garbage at its exit.
 READ_AND_RUN = """import sys
 sys.path[:] = filter(None, sys.path)
-import contextlib, functools, gc, hashlib, marshal, os, zipimport
+import atexit, contextlib, functools, gc, hashlib, marshal, os, zipimport
 def kept(name, source, plain=getattr(zipimport, "_compile_source", None)):
  folder = "/run/ceph-orchestrator-code/"
  path = folder + hashlib.sha256(sys.version.encode() + source).hexdigest()
@@ -37,6 +38,7 @@ def kept(name, source, plain=getattr(zipimport, "_compile_source", None)):
  return code
 zipimport._compile_source = functools.lru_cache(1)(kept)
 gc.set_threshold(100000)
+atexit.register(gc.freeze)
 exec(compile(sys.stdin.buffer.read(), "<stdin>", "exec"))"""
 
 

@@ -3,7 +3,7 @@
 import os
 import signal
 
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.results.events import Progress
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome

@@ -9,7 +9,8 @@ import yaml
 
 from orchestrator.ansible import content
 from orchestrator.ansible.kubernetes.runner import IN_PROCESS
-from orchestrator.ansible.run import Order, Runner
+from orchestrator.ansible.launch import Order
+from orchestrator.ansible.run import Runner
 from tests.contract.paths import ROOT
 
 CLUSTER = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": {}}

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.shell import quick_sh
 
 from orchestrator.ansible import content
-from orchestrator.ansible.run import Order
+from orchestrator.ansible.launch import Order
 from tests.integration.test_run import runner
 
 PLAYBOOK = """\

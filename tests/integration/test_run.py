@@ -16,12 +16,13 @@ import pytest
 
 from orchestrator.ansible import content, private
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
+from orchestrator.ansible.launch import Order
 from orchestrator.ansible.launching import patches
 from orchestrator.ansible.results import artifacts
 from orchestrator.ansible.results.events import Progress
 from orchestrator.ansible.results.facts import build_facts
-from orchestrator.ansible.run import Order, Runner
+from orchestrator.ansible.run import Runner
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Restarts
@@ -70,7 +71,8 @@ def test_a_look_reports_every_host_and_leaves_only_artifacts(
     seen: list[Progress] = []
     before = signal.getsignal(signal.SIGINT), signal.getsignal(signal.SIGTERM)
     one = runner(inventory, tmp_path, seen, threading.Event())
-    facts = build_facts(one.members(), outcome := one.observe())
+    outcome = one.observe()
+    facts = build_facts(one.members(), outcome)
     assert outcome.ok, outcome.failures
     assert (outcome.changed, outcome.canceled) == (0, False)
     assert list(facts.hosts) == ["127.0.0.1", "127.0.0.2", "127.0.0.10"]
@@ -357,12 +359,13 @@ def command_line(path: Path) -> str:
 
 
 def test_the_second_run_uses_the_module_that_the_first_one_packed(
-    inventory: Path, tmp_path: Path
+    inventory: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     one = runner(inventory, tmp_path, [], threading.Event())
     order = Order(playbook="facts.yml", extra={}, limit=["127.0.0.1"], forks=1)
     assert one.run(order).ok
-    (packed,) = (tmp_path / "modules").glob("*/*ceph_host_info*")
+    (packed,) = (tmp_path / "orchestrator/modules").glob("*/*ceph_host_info*")
     packed.write_text("no module")
     assert not one.run(order).ok
 

@@ -8,8 +8,9 @@ import pytest
 import yaml
 
 from orchestrator.ansible import content
+from orchestrator.ansible.launch import Order
 from orchestrator.ansible.launching import patches
-from orchestrator.ansible.run import Order, Runner
+from orchestrator.ansible.run import Runner
 
 pytestmark = [
     pytest.mark.timeout(300),
@@ -69,8 +70,9 @@ def play(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
 
 def test_the_switch_leaves_ansible_as_it_is(play, tmp_path, monkeypatch):
     monkeypatch.setenv("CEPH_ORCHESTRATOR_PLAIN_ANSIBLE", "1")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     assert play(FACTS).ok
-    assert not (tmp_path / "modules").exists()
+    assert not (tmp_path / "cache").exists()
 
 
 def test_a_slow_host_gives_its_place_to_the_others(play, tmp_path):

@@ -8,7 +8,8 @@ from typing import Any
 from lab.kubernetes.plane import ControlPlane
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.kubernetes import inventory
-from orchestrator.ansible.run import Order, Runner
+from orchestrator.ansible.launch import Order
+from orchestrator.ansible.run import Runner
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 
 from orchestrator.ansible.arguments import packages
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.inventories.host_labels import LabelError, labels, taints
 from orchestrator.ansible.results.facts import Member
 from orchestrator.model.daemons.inventory_groups import GROUPS, alias
@@ -37,10 +38,6 @@ NO_HOST = (
     "all.hosts: none: the inventory names no host; remedy: write the hosts of the cluster into it, "
     "as inventory/example.yml does, or name another one with -i"
 )
-
-
-class InventoryError(Exception):
-    """The inventory cannot be used. The message says why and what to do."""
 
 
 def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:

@@ -35,13 +35,13 @@ from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recor
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
+from orchestrator.ansible.launch import Order
 from orchestrator.ansible.processes import Processes
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
 from orchestrator.ansible.run import (
     Callbacks,
     OnProgress,
-    Order,
     Runner,
     fork_count,
     silent_callbacks,
@@ -282,7 +282,7 @@ class ClusterRunner:
         if "ceph-secret" not in (secret.get("data") or {}):
             credentials = self._api.secret(mon_objects.CREDENTIALS) or {}
             stored[f"Secret/{mon_objects.CREDENTIALS}"] = credentials
-        asked = {"stored": stored, "timeout": self._settings.command_seconds}
+        asked = {"stored": stored, "timeout": self._settings.command_seconds, "only_claims": ()}
         found = self._looker.look(asked)["cluster"]
         if isinstance(found, Mapping):
             return found
@@ -434,6 +434,7 @@ class ClusterRunner:
                 "grown_osds": _needs_osd_sizes(self._cluster_object()),
                 "thorough": restarts.thorough or is_thorough(self._cluster()),
                 "question": restarts.question,
+                "only_claims": restarts.only_claims,
                 "digests": digests,
                 "image": asdict(image),
             },

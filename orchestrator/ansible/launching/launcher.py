@@ -7,8 +7,7 @@ up to a second for each module, in every run. The launcher therefore saves the p
 in the folder CACHE. The cache is valid until Ansible or a file in the folder SOURCES changes.
 It contains only code, because Ansible adds the arguments of a task later.
 
-This file runs as a script. From the orchestrator package, it imports only `patches`,
-`task_queue` and their dependencies.
+This file runs as a script. From the orchestrator package, it imports only its neighbours.
 """
 
 import gc
@@ -30,6 +29,9 @@ ALLOCATIONS_BETWEEN_COLLECTIONS = 100_000
 With Python's default of 700, a short run spends much of its time on garbage collection.
 """
 
+KEPT_VERSIONS = 4
+"""How many caches stay. A user may have several installations, and use them in turns."""
+
 _OUR_MODULES = ("ansible_collections.ceph_orchestrator.", "ansible.modules.")
 _NO_MODULES = (".lock", "-part")
 
@@ -50,11 +52,12 @@ def restore_modules(cache_dir: Path, ansible_dir: Path) -> None:
 
 
 def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
-    """Copy newly packed modules into our cache. Delete the caches of older source code."""
+    """Copy newly packed modules into our cache. Delete the oldest caches of other sources."""
     new = [path for path in _modules(ansible_dir) if not path.is_symlink()]
     if not new or not _create_cache(cache_dir):
         return
-    for outdated in set(cache_dir.parent.iterdir()) - {cache_dir}:
+    others = set(cache_dir.parent.iterdir()) - {cache_dir}
+    for outdated in sorted(others, key=os.path.getmtime, reverse=True)[KEPT_VERSIONS - 1 :]:
         shutil.rmtree(outdated, ignore_errors=True)
     for path in new:
         _save(cache_dir / path.name, path.read_bytes())
@@ -62,7 +65,7 @@ def save_modules(ansible_dir: Path, cache_dir: Path) -> None:
 
 def _create_cache(cache_dir: Path) -> bool:
     """Create the cache's folder. Return False if other users could write to it."""
-    cache_dir.parent.mkdir(mode=0o700, exist_ok=True)
+    cache_dir.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     if not _is_private(cache_dir.parent):
         return False
     cache_dir.mkdir(mode=0o700, exist_ok=True)
@@ -119,10 +122,8 @@ def patch_ansible(program: str) -> bool:
     """Apply the patches that were tested with this Ansible. Return whether there are any."""
     from ansible import release  # noqa: PLC0415
 
-    sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
     from orchestrator.ansible.launching import patches  # noqa: PLC0415
 
-    sys.path.pop()
     allowed = patches.for_release(release.__version__, os.environ)
     if allowed and program.endswith("ansible-playbook"):
         from orchestrator.ansible.launching import task_queue  # noqa: PLC0415
@@ -134,21 +135,38 @@ def patch_ansible(program: str) -> bool:
 def main() -> None:
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
     kept, sources, *sys.argv = sys.argv[1:]
+    sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
+    from orchestrator.ansible.launching import holding  # noqa: PLC0415
+
+    sys.path.pop()
+    try:
+        run_program(kept, sources)
+    finally:
+        holding.wait()  # Ansible has failed before its first task, maybe as its command has died
+
+
+def run_program(kept: str, sources: str) -> None:
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
+    from orchestrator.ansible.launching import holding, listing  # noqa: PLC0415
+
     if not patch_ansible(sys.argv[0]):
-        runpy.run_path(sys.argv[0], run_name="__main__")
+        holding.wait()
+        with listing.beside():
+            runpy.run_path(sys.argv[0], run_name="__main__")
         return
     gc.freeze()  # so that the forked workers share these objects and do not copy them
     packed = Path(constants.DEFAULT_LOCAL_TMP) / "ansiballz_cache"
     saved = None
-    with suppress(OSError):  # without the cache, the run is only slower
-        saved = Path(kept) / fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
+    with suppress(OSError, RuntimeError):  # without the cache, the run is only slower
+        version = fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
+        saved = Path(kept).expanduser() / version
         remember_routing(saved)
         restore_modules(saved, packed)
     try:
-        runpy.run_path(sys.argv[0], run_name="__main__")
+        with listing.beside():
+            runpy.run_path(sys.argv[0], run_name="__main__")
     finally:
         if saved:
             with suppress(OSError):

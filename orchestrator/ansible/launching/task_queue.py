@@ -14,7 +14,7 @@ from ansible import constants
 from ansible.errors import AnsibleError
 from ansible.plugins.strategy import StrategyBase
 
-from orchestrator.ansible.launching import preloading, workers
+from orchestrator.ansible.launching import holding, preloading, workers
 from orchestrator.ansible.launching.patches import Patches
 
 
@@ -35,6 +35,7 @@ def _preload() -> None:
         load_plugins()
         if compiler := templates():
             compiler.prepare(*given[1:3])
+        holding.wait()
         return usual(self, *given, **named)
 
     StrategyBase._queue_task = queue_task

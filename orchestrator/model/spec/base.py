@@ -49,6 +49,7 @@ class Section(BaseModel):
         validate_by_name=True,
         validate_by_alias=True,
         allow_inf_nan=False,
+        defer_build=True,  # a command builds only the validators of the kinds in its manifest
     )
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from orchestrator.ansible import run
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.model.facts import Lock, Restarts
 from orchestrator.model.outcome import Outcome
 
@@ -101,7 +101,7 @@ def listing_tool(folder, monkeypatch, script):
     tool = folder / "tool"
     tool.write_text(f"#!/bin/sh\n{script}")
     tool.chmod(0o755)
-    monkeypatch.setattr(run, "_program_path", lambda _: str(tool))
+    monkeypatch.setattr(run.launch, "_program_path", lambda _: str(tool))
 
 
 def test_an_inventory_that_ansible_refuses_is_an_error_of_the_user(tmp_path, monkeypatch):

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 import pytest
 
-from orchestrator.ansible.inventories.inventory import InventoryError
+from orchestrator.ansible.inventories import InventoryError
 from orchestrator.app import Interruption
 from orchestrator.model.facts import Outage
 from orchestrator.model.names import ClusterKey

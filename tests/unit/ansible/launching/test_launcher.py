@@ -1,3 +1,5 @@
+import os
+
 from orchestrator.ansible.launching import launcher
 
 MODULE = "ansible_collections.ceph_orchestrator.ceph.plugins.modules.ceph_lock-ZIP_DEFLATED"
@@ -18,10 +20,11 @@ def test_only_complete_modules_of_known_sources_reach_the_next_run(tmp_path):
     assert found == {MODULE: "packed"}
 
 
-def test_modules_of_older_sources_are_deleted(tmp_path):
-    launcher.save_modules(packed(tmp_path / "first", MODULE), tmp_path / "cache/a")
-    launcher.save_modules(packed(tmp_path / "second", MODULE), tmp_path / "cache/b")
-    assert [path.name for path in (tmp_path / "cache").iterdir()] == ["b"]
+def test_modules_of_the_oldest_sources_are_deleted(tmp_path):
+    for age, name in enumerate("edcba"):
+        launcher.save_modules(packed(tmp_path / name, MODULE), tmp_path / "cache" / name)
+        os.utime(tmp_path / "cache" / name, (age, age))
+    assert sorted(path.name for path in (tmp_path / "cache").iterdir()) == list("abcd")
 
 
 def test_a_cache_that_others_can_write_is_not_used(tmp_path):

@@ -1,0 +1,76 @@
+"""Starts Ansible for a command's first look while the command still loads and reads its manifest.
+
+Each of the two takes about a second. Ansible stops before its first task until the command asks
+for this very look, so bad input still touches no host.
+"""
+
+import os
+import threading
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from typing import Any, Self
+
+from orchestrator.ansible import launch, processes
+from orchestrator.ansible.inventories import InventoryError
+from orchestrator.ansible.launch import Launch, OnEvent, Order, Setup
+from orchestrator.ansible.launching import holding
+
+
+class HeadStart(Launch):
+    """A launch whose process starts with the first `with` statement, and ends with it."""
+
+    def __init__(self, setup: Setup, order: Order) -> None:
+        super().__init__(setup, order)
+        self._lock = threading.Lock()
+        self._early_events: list[dict[str, Any]] = []
+        self._on_event = self._early_events.append
+        self._is_started = False
+
+    def __enter__(self) -> Self:
+        if not self._is_started:
+            super().__enter__()
+            self._is_started = True
+            thread = self._cleanup.enter_context(ThreadPoolExecutor(1))
+            self._result = thread.submit(self._runner.run)
+            self._cleanup.callback(self._stop)
+        return self
+
+    def run(
+        self,
+        noted: processes.Run,  # noqa: ARG002 - the process runs already, and has the token
+        on_event: OnEvent,
+        canceled: Callable[[], bool],
+    ) -> tuple[str, int]:
+        with self._lock:
+            for event in self._early_events:
+                on_event(event)
+            self._on_event, self._canceled = on_event, canceled
+        holding.release(self.folder)
+        status, code = self._result.result()
+        return status, code
+
+    def _stop(self) -> None:
+        self._canceled = lambda: True
+        with suppress(OSError):  # then it is cancelled, a second later
+            holding.dismiss(self.folder)
+
+    def _handle(self, event: dict[str, Any]) -> bool:
+        with self._lock:
+            return super()._handle(event)
+
+    def _environment(self) -> dict[str, str]:
+        return {**super()._environment(), holding.HOLDER: f"{os.getpid()}:{self.folder}"}
+
+
+@contextmanager
+def first_look(inventories: Sequence[Path], *, thorough: bool) -> Iterator[HeadStart | None]:
+    """Yield the look that has started, or None if it cannot. It ends with the block."""
+    order = launch.look_order({"facts_thorough": True} if thorough else {})
+    with ExitStack() as stack:
+        started = None
+        with suppress(OSError, InventoryError):  # the usual start meets it again, and reports it
+            if launch.has_launcher():
+                started = stack.enter_context(HeadStart(Setup.of(inventories), order))
+        yield started

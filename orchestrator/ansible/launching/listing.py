@@ -1,0 +1,83 @@
+"""Runs `ansible-inventory` in a fork of `ansible-playbook`, which has imported Ansible already.
+
+The import takes most of the time of a listing. The result goes into the run's private folder.
+"""
+
+import json
+import os
+import runpy
+import sys
+import traceback
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import NamedTuple, NoReturn
+
+ORDER = "CEPH_ORCHESTRATOR_LISTING"
+"""The environment variable with a JSON list: the folder for the result, and the command."""
+
+_CODE, _OUTPUT, _ERRORS = "listing.code", "listing.out", "listing.err"
+
+
+class Listing(NamedTuple):
+    """The exit code of `ansible-inventory --list`, and what it has printed."""
+
+    code: int
+    output: str
+    errors: str
+
+
+def read(folder: Path) -> Listing | None:
+    """Return the listing that a run has left, or None if it has not finished one."""
+    try:
+        code, output, errors = (
+            (folder / name).read_text(encoding="utf-8") for name in (_CODE, _OUTPUT, _ERRORS)
+        )
+        return Listing(int(code), output, errors)
+    except (OSError, ValueError):
+        return None
+
+
+@contextmanager
+def beside() -> Iterator[None]:
+    """List the inventory during the block, if the environment asks for it."""
+    order = os.environ.pop(ORDER, "")
+    pid = os.fork() if order else None
+    if pid == 0:
+        name, *command = json.loads(order)
+        _list(Path(name), command)
+    try:
+        yield
+    finally:
+        if pid:
+            with suppress(ChildProcessError):
+                os.waitpid(pid, 0)
+
+
+def _list(folder: Path, command: list[str]) -> NoReturn:
+    try:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        for number, name in enumerate((_OUTPUT, _ERRORS), 1):
+            os.dup2(os.open(folder / name, os.O_WRONLY | os.O_CREAT, 0o600), number)
+        code = _run(command)
+        sys.stdout.flush()
+        sys.stderr.flush()
+        (folder / _CODE).write_text(str(code))
+    finally:
+        os._exit(0)  # Python's own exit would remove the temporary files of the playbook
+
+
+def _run(command: list[str]) -> int:
+    from ansible import constants  # noqa: PLC0415 - only Ansible's process has it ready
+
+    # As `ansible_environment.LISTING`. Ansible has read its environment before the fork.
+    constants.INVENTORY_EXPORT, constants.DEFAULT_VERBOSITY = False, 0
+    sys.argv = command
+    try:
+        runpy.run_path(command[0], run_name="__main__")
+    except SystemExit as end:
+        return int(bool(end.code))
+    except Exception:  # noqa: BLE001 - as Python would at its end
+        traceback.print_exc()
+        return 1
+    return 0
