@@ -35,6 +35,7 @@ from lab import labs
 from lab.settings import SUITES, Lab, Options
 
 OUTPUT = Path(".bench/latest.json")
+RECORDED = Path(__file__).with_name("recorded.json")
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 
 
@@ -77,6 +78,8 @@ class Bench:
 
     def operator(self) -> Numbers:
         yield operators.measure()
+
+    def claims(self) -> Numbers:
         with nodes.ready_cluster() as kubeconfig:
             yield from small_objects.measure(kubeconfig)
 
@@ -91,7 +94,10 @@ class Bench:
                 in_pods.append(nodes.measure())
             yield report.summary(self.turns, pairs.medians(in_pods))
             yield replacement.measure(hosts)
-            yield objects.measure(hosts)
+
+    def objects(self) -> Numbers:
+        with _lab(self.folder, self.ceph, keep=self.keep) as hosts:
+            yield from objects.measure(hosts)
 
 
 PARTS = (
@@ -103,8 +109,10 @@ PARTS = (
     "podman",
     "forecasts",
     "operator",
+    "claims",
     "planning",
     "cluster",
+    "objects",
 )
 
 
@@ -116,9 +124,13 @@ PARTS = (
 @click.option("--ceph", default="20", type=click.Choice([str(major) for major in SUITES]))
 @click.option("--rounds", default=3, show_default=True, type=click.IntRange(1))
 @click.option("--keep", is_flag=True, help="Leave the hosts and the last cluster up.")
+@click.option("--record", is_flag=True, help="Write the numbers into bench/recorded.json.")
 @click.argument("parts", nargs=-1, type=click.Choice(PARTS))
-def main(folder: str, ceph: str, rounds: int, keep: bool, parts: tuple[str, ...]) -> None:  # noqa: FBT001
-    """Measure, print a table and write .bench/latest.json. Fail if something is too slow."""
+def main(  # noqa: PLR0913 - one for each option
+    folder: str, ceph: str, rounds: int, parts: tuple[str, ...], *, keep: bool, record: bool
+) -> None:
+    """Measure, print a table and write .bench/latest.json. Fail if something has become slower."""
+    recorded = json.loads(RECORDED.read_text())
     bench = Bench(folder=folder, ceph=int(ceph), rounds=rounds, keep=keep)
     numbers: dict[str, float] = {}
     problems = []
@@ -127,14 +139,17 @@ def main(folder: str, ceph: str, rounds: int, keep: bool, parts: tuple[str, ...]
         try:
             for more in getattr(bench, part)():
                 numbers |= more
-                print(report.table(more), flush=True)
+                print(report.table(more, recorded), flush=True)
         except Exception:  # noqa: BLE001 - the other parts have labs of their own, and go on
             traceback.print_exc()
             problems.append(f"the part {part} failed")
     _write({**numbers, "ceph": bench.ceph, "rounds": list(map(dataclasses.asdict, bench.turns))})
-    print(f"\nAll numbers:\n{report.table(numbers)}")
-    if slow := report.too_slow(numbers):
-        problems.append(f"over its limit: {', '.join(slow)}")
+    print(f"\nAll numbers:\n{report.table(numbers, recorded)}")
+    if record:
+        recorded |= {name: round(numbers[name], 3) for name in numbers.keys() & report.GOALS.keys()}
+        RECORDED.write_text(json.dumps(recorded, indent=2, sort_keys=True) + "\n")
+    if slow := report.worse(numbers, recorded):
+        problems.append(f"clearly worse than recorded: {', '.join(slow)}")
     if problems:
         raise click.ClickException("; ".join(problems))
 

@@ -38,7 +38,7 @@ do :; done
 """A script that waits until all PGs are clean and the OSD map is unchanged for ten seconds."""
 
 
-def measure(hosts: Hosts) -> dict[str, float]:
+def measure(hosts: Hosts) -> Iterator[dict[str, float]]:
     """Build a cluster with an object store, and add objects to it."""
     names = (f"new-{number}" for number in itertools.count())
     with tempfile.TemporaryDirectory(prefix="bench-objects-") as folder:
@@ -49,10 +49,12 @@ def measure(hosts: Hosts) -> dict[str, float]:
 
         site.run(store())
         few = site.unchanged_run()
-        figures = pairs.figures(
+        yield pairs.figures(
             unchanged=few,
             client=pairs.in_turns(site.ping, add(client)),
             object_user=pairs.in_turns(site.ping, add(object_user)),
+        )
+        yield pairs.figures(
             clients_50=pairs.in_turns(add(client), add(client, FEW_CLIENTS)),
             pool=pairs.in_turns(
                 lambda: hosts.plain(PLAIN_POOL.format(name=next(names))), add(pool), POOL_TURNS
@@ -60,7 +62,7 @@ def measure(hosts: Hosts) -> dict[str, float]:
         )
         clients = _names("many", MANY_CLIENTS - pairs.TURNS * FEW_CLIENTS)
         site.run(*map(pool, _names("many", MANY_POOLS)), *map(client, clients))
-        return figures | {"noop_many_ratio": site.unchanged_run().ratio / few.ratio}
+        yield {"noop_many_ratio": site.unchanged_run().ratio / few.ratio}
 
 
 def measure_users_and_exports(hosts: Hosts) -> dict[str, float]:

@@ -1,17 +1,23 @@
-"""Decides from the measured seconds whether the orchestrator is fast enough. Does no I/O."""
+"""Compares the measured numbers with the recorded ones, and with their goals. Does no I/O."""
 
 import dataclasses
 from collections.abc import Callable, Mapping, Sequence
 from statistics import median
 
-LIMITS = {
+TOLERANCE = 1.3
+"""A number is clearly worse if it is so many times the recorded one. Less is within the noise."""
+
+TOLERANCE_OF_TIMES = 2.5
+"""The same for seconds and for shares of the processor, which depend on the machine."""
+
+GOALS = {
     "create_ratio": 2.5,
     "noop_ratio": 0.3,
     "plan_ratio": 0.3,
     "help_ratio": 1.0,
-    "unchanged_ratio": 1.5,
+    "unchanged_ratio": 1.3,
     "pool_ratio": 3.0,
-    "client_ratio": 3.0,
+    "client_ratio": 2.5,
     "object_user_ratio": 3.0,
     "clients_50_ratio": 3.0,
     "noop_many_ratio": 1.3,
@@ -40,11 +46,8 @@ LIMITS = {
     "k8s_operator_mb": 200.0,
     "k8s_create_ratio": 3.0,
     "k8s_noop_seconds": 2.0,
-    **{
-        f"k8s{crowd}_{kind}_ratio": 2.0
-        for crowd in ("", "_crowded")
-        for kind in ("client", "user", "claim")
-    },
+    **{f"k8s_{kind}_ratio": 2.0 for kind in ("client", "user", "claim")},
+    **{f"k8s_{kind}_growth_ratio": 1.3 for kind in ("client", "user", "claim")},
 }
 
 RATIOS = ("create", "noop", "plan")
@@ -82,18 +85,31 @@ def summary(rounds: Sequence[Round], others: Mapping[str, float]) -> dict[str, f
     return {name: round(value, 3) for name, value in {**ratios, **others, **named}.items()}
 
 
-def table(numbers: Mapping[str, float]) -> str:
-    """Return a line for each number, with its limit."""
+def table(numbers: Mapping[str, float], recorded: Mapping[str, float]) -> str:
+    """Return a line for each number, with its record and its distance to the goal."""
     return "\n".join(
-        f"{name:26}{value:9.3f}{_verdict(name, value)}" for name, value in numbers.items()
+        f"{name:32}{value:9.3f}{_verdict(name, value, recorded)}" for name, value in numbers.items()
     )
 
 
-def too_slow(numbers: Mapping[str, float]) -> list[str]:
-    return [name for name, limit in LIMITS.items() if numbers.get(name, 0) > limit]
+def worse(numbers: Mapping[str, float], recorded: Mapping[str, float]) -> list[str]:
+    """Name the numbers that are clearly worse than their record. Without one, the goal counts."""
+    return [
+        name
+        for name, goal in GOALS.items()
+        if numbers.get(name, 0) > recorded.get(name, goal) * _tolerance(name)
+    ]
 
 
-def _verdict(name: str, value: float) -> str:
-    if name not in LIMITS:
+def _tolerance(name: str) -> float:
+    return TOLERANCE if name.endswith(("_ratio", "_mb")) else TOLERANCE_OF_TIMES
+
+
+def _verdict(name: str, value: float, recorded: Mapping[str, float]) -> str:
+    if name not in GOALS:
         return ""
-    return f"   at most {LIMITS[name]:g}: {'ok' if value <= LIMITS[name] else 'TOO SLOW'}"
+    record = f"recorded {recorded[name]:g}" if name in recorded else "no record"
+    state = "WORSE" if worse({name: value}, recorded) else "ok"
+    share = value / GOALS[name] - 1
+    distance = f"{abs(share):.0%} {'over' if share > 0 else 'under'}"
+    return f"   {state:7}{record:17}goal {GOALS[name]:g}: {distance}"

@@ -55,9 +55,13 @@ def measure(kubeconfig: Path) -> Iterator[dict[str, float]]:
     site.create(CLASS)
     site.seconds(objects.store())
     site.seconds(claim(FIRST))
-    yield from site.compare("k8s")
+    alone = dict(site.compare())
+    yield pairs.figures(**{f"k8s_{name}": pair for name, pair in alone.items()})
     site.add_crowd()
-    yield from site.compare("k8s_crowded")
+    for name, pair in site.compare():
+        # The two cannot take turns with each other, so each does with the ping.
+        growth = {f"k8s_{name}_growth_ratio": pair.ratio / alone[name].ratio}
+        yield pairs.figures(**{f"k8s_crowded_{name}": pair}) | growth
 
 
 def _kind(body: Object) -> Kind:
@@ -86,11 +90,11 @@ class Site:
         time.sleep(REST_SECONDS)
         return float(self._kubectl("exec", demo.OPERATOR, "--", "bash", "-c", PING))
 
-    def compare(self, prefix: str) -> Iterator[dict[str, float]]:
+    def compare(self) -> Iterator[tuple[str, pairs.Pair]]:
         kinds = {"client": objects.client, "user": objects.object_user, "claim": claim}
         for name, make in kinds.items():
             times = map(self.seconds, map(make, (f"new-{number}" for number in self._numbers)))
-            yield pairs.figures(**{f"{prefix}_{name}": pairs.in_turns(self._ping, times.__next__)})
+            yield name, pairs.in_turns(self._ping, times.__next__)
 
     def add_crowd(self) -> None:
         """Make bound claims as Rook leaves them. The operator would take long."""

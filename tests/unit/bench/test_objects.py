@@ -14,7 +14,8 @@ def test_each_ratio_has_its_own_floor(monkeypatch):
     monkeypatch.setattr(objects._Site, "run", lambda _site, *more: 3.0 + len(more))
     monkeypatch.setattr(objects.orchestrator, "ping_seconds", lambda _lab: 2.0)
 
-    figures = objects.measure(SimpleNamespace(lab=None, plain=lambda _script: 8.0))
+    first, *others = objects.measure(SimpleNamespace(lab=None, plain=lambda _script: 8.0))
+    figures = {name: value for more in (first, *others) for name, value in more.items()}
 
     assert {name: value for name, value in figures.items() if name.endswith("ratio")} == {
         "unchanged_ratio": 1.5,

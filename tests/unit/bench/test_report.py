@@ -1,4 +1,7 @@
-"""Test the ratios in the benchmark report, and their check against the limits."""
+"""Test the ratios in the benchmark report, and their check against records and goals."""
+
+import json
+from pathlib import Path
 
 from bench import report
 from bench.report import Round
@@ -23,7 +26,7 @@ OTHERS = {
     "upgrade_ratio": 1.5,
     "k8s_noop_seconds": 1.2,
     **{f"k8s_{kind}_ratio": 1.9 for kind in ("client", "user", "claim")},
-    **{f"k8s_crowded_{kind}_ratio": 1.9 for kind in ("client", "user", "claim")},
+    **{f"k8s_{kind}_growth_ratio": 1.1 for kind in ("client", "user", "claim")},
     "mon_failover_seconds": 40.0,
     "help_ratio": 0.5,
     "unchanged_ratio": 1.2,
@@ -59,13 +62,30 @@ def test_the_start_of_an_image_is_not_counted_against_the_making_in_kubernetes()
     assert report.summary(ROUNDS, OTHERS)["k8s_create_ratio"] == 2.0
 
 
-def test_every_limit_is_of_a_number_that_is_measured():
-    assert set(report.LIMITS) <= set(report.summary(ROUNDS, OTHERS))
+def test_every_goal_is_of_a_number_that_is_measured():
+    assert set(report.GOALS) <= set(report.summary(ROUNDS, OTHERS))
 
 
-def test_numbers_above_their_limit_are_named():
-    numbers = report.summary([Round(floor=10, create=26, noop=1, plan=4, discovery=1.6)], OTHERS)
+def test_the_recorded_numbers_have_goals_and_pass():
+    recorded = json.loads(Path(report.__file__).with_name("recorded.json").read_text())
+    assert recorded.keys() <= report.GOALS.keys()
+    assert report.worse(recorded, recorded) == []
 
-    assert report.too_slow(numbers) == ["create_ratio", "plan_ratio", "discovery_seconds"]
-    assert "create_ratio                  2.600   at most 2.5: TOO SLOW" in report.table(numbers)
-    assert "noop_ratio                    0.100   at most 0.3: ok" in report.table(numbers)
+
+def test_only_a_number_that_is_clearly_worse_than_its_record_fails():
+    recorded = {"client_ratio": 3.0, "pool_ratio": 1.0, "osd_batch_seconds": 0.4}
+    noisy = {"client_ratio": 3.8, "pool_ratio": 1.2, "osd_batch_seconds": 0.9, "help_ratio": 1.2}
+    slower = {"client_ratio": 4.0, "pool_ratio": 1.4, "osd_batch_seconds": 1.1, "help_ratio": 1.4}
+    assert report.worse(noisy, recorded) == []
+    assert sorted(report.worse(slower, recorded)) == sorted(slower)
+
+
+def test_each_line_has_the_record_and_the_distance_to_the_goal():
+    numbers = {"client_ratio": 3.0, "pool_ratio": 1.5, "help_ratio": 0.25, "floor_seconds": 9}
+    lines = report.table(numbers, {"client_ratio": 2.9, "pool_ratio": 1.0}).splitlines()
+    assert [" ".join(line.split()) for line in lines] == [
+        "client_ratio 3.000 ok recorded 2.9 goal 2.5: 20% over",
+        "pool_ratio 1.500 WORSE recorded 1 goal 3: 50% under",
+        "help_ratio 0.250 ok no record goal 1: 75% under",
+        "floor_seconds 9.000",
+    ]
