@@ -120,7 +120,9 @@ def test_the_module_refuses_what_the_plan_would_never_send(store: Site) -> None:
     before = osds(store)
     named = [{"path": f"/dev/disk/by-id/lab-disk-{letter}"} for letter in FULL]
     done = store.playbook("osd.yml", "-e", json.dumps({"osd_devices": named}))
-    assert done.code != 0
+    assert done.code == 2, done.text
+    said = " ".join(done.text.split())
+    assert [one for one in named if f"{one['path']}: " not in said] == [], done.text
     assert osds(store) == before
     assert touched(store) == []
 
@@ -156,7 +158,7 @@ def test_a_new_disk_becomes_one_osd_more_and_nothing_else_changes(store: Site) -
     planned = store.orchestrator("plan", "-o", "json", manifest=wanted)
     changes = [one for step in json.loads(planned.out)["steps"] for one in step["changes"]]
     assert [(one["action"], one["subject"]) for one in changes] == [("prepare", f"osd on {link}")]
-    store.orchestrator("run", manifest=wanted)
+    checked(store.orchestrator("run", manifest=wanted))
     after = osds(store)
     assert len(after) == len(before) + 1
     assert before.items() <= after.items()

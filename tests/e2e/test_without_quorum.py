@@ -17,7 +17,8 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
         ceph auth get-or-create client.kept mon 'allow r' osd 'allow rw' -o /root/kept.keyring
         {RADOS} put kept /usr/bin/bash""",
     )
-    assert site.orchestrator("recover", "--yes").code == BLOCKED
+    needless = site.orchestrator("recover", "--yes")
+    assert (needless.code, "quorum" in needless.text) == (BLOCKED, True), needless.text
     site.ssh("ceph-2", bad_days.EMPTY)
     site.ssh("ceph-3", bad_days.REMOVE)
     eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)

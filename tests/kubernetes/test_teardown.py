@@ -168,6 +168,7 @@ def test_with_confirmation_only_this_clusters_disks_and_folders_are_cleared(
 ) -> None:
     fsid = built.ceph("status")["fsid"]
     ours = {name for name, image in footprint.images(lab) if holds_osd(image)}
+    assert len(ours) == built.ceph("osd", "stat")["num_osds"]
     foreign_disk(lab, "node-1")
     strange = {
         "node-1": "mon-z/data",

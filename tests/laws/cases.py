@@ -33,7 +33,7 @@ Action: TypeAlias = str | Callable[[Client], Any]
 
 @dataclass(frozen=True, kw_only=True)
 class Case:
-    """`only` is "hosts" or "kubernetes". A `short` case is part of `make test`, on hosts."""
+    """`only` is "hosts" or "kubernetes". A `short` case is part of CI, on hosts."""
 
     only: str = ""
     short: bool = False
@@ -85,6 +85,7 @@ class Row:
     - `use`: what a real client does. Its result is `sees`; an error means that it isn't served.
     - `shape`: what Ceph holds of the object, without ids, keys and times
     - `daemons`: the types that serve it: mon, mgr, osd, mds, rgw, nfs, rbd-mirror, fs-mirror
+    - `settle_seconds`: how long a daemon that has started may let its clients wait
     - `lacks`: why there are no "edits", "mistakes", "by_hand" or "daemons"
     - `only`, `short`: as for a case; `short` is about the restart
     """
@@ -98,6 +99,7 @@ class Row:
     sees: Any
     shape: Action
     daemons: Sequence[str] = ()
+    settle_seconds: float = 0
     edits: Mapping[str, Edit] = field(default_factory=dict)
     mistakes: Mapping[str, Mistake] = field(default_factory=dict)
     by_hand: Mapping[str, ByHand] = field(default_factory=dict)

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from tests.applications.buckets import variables
 from tests.e2e.site import Done, call, checked
 from tests.e2e.small_clusters import SmallCluster
-from tests.laws.cases import Document, name_of
+from tests.laws.cases import Document, Mistake, name_of
 
 INVALID, CHANGES_PENDING = 2, 10
 UNITS = {"rgw": "ceph-radosgw", "fs-mirror": "cephfs-mirror"}
@@ -48,7 +48,7 @@ class Hosts:
         self._manifests = manifests
         checked(self._command("run"))
 
-    def refusal(self, manifests: Sequence[Document], words: str) -> None:
+    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
         earlier, self._manifests = self._manifests, manifests
         done = self._command("run", "--timeout", "20")
         assert done.code != 0, done.text
@@ -57,7 +57,7 @@ class Hosts:
             as_described, status = self.status()
             assert not as_described, status
         self._manifests = earlier
-        assert words in " ".join(done.text.split()), done.text
+        assert mistake.says in " ".join(done.text.split()), done.text
 
     def plan(self, *, thorough: bool = False) -> str:
         done = self._command("plan", *["--thorough"] * thorough)

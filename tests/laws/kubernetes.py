@@ -2,6 +2,7 @@
 
 import base64
 import json
+import re
 import sys
 import time
 from collections.abc import Sequence
@@ -15,7 +16,7 @@ from lab.proc import LabError
 from tests import guides
 from tests.e2e.site import call, checked
 from tests.kubernetes.site import Site
-from tests.laws.cases import Document, name_of, patched
+from tests.laws.cases import Document, Mistake, name_of, patched
 from tests.waiting import eventually
 
 PASS_SECONDS = 300
@@ -69,16 +70,17 @@ class Kubernetes:
         self._write(manifests)
         eventually(self.status, PASS_SECONDS, good=lambda said: said[0], pause=2)
 
-    def refusal(self, manifests: Sequence[Document], words: str) -> None:
+    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
+        def is_told(said: tuple[bool, str]) -> bool:
+            return not said[0] and mistake.says in said[1]
+
         try:
             self._write(manifests)
-        except LabError as error:  # the API server has words of its own
-            if "is invalid" not in str(error):
+        except LabError as error:
+            if not names_mistake(str(error), mistake):
                 raise
-            return
-        eventually(
-            self.status, PASS_SECONDS, good=lambda said: not said[0] and words in said[1], pause=2
-        )
+        else:
+            eventually(self.status, PASS_SECONDS, good=is_told, pause=2)
 
     def plan(self, *, thorough: bool = False) -> None:
         """The operator may be faster than any plan."""
@@ -131,6 +133,12 @@ class Kubernetes:
         text = yaml.safe_dump_all(manifests)
         config = self._site.kubeconfig
         return kubectl.run(config, *words, "--filename=-", stdin=text, timeout=PASS_SECONDS)
+
+
+def names_mistake(error: str, mistake: Mistake) -> bool:
+    """The API server has words of its own, but they must be about a field that was edited."""
+    fields = re.findall(r"(?:is invalid:|^\*) spec\.(\w+)", error, re.MULTILINE)
+    return bool(fields) and set(fields) <= mistake.spec.keys()
 
 
 def _is_ready(resource: Document) -> bool:

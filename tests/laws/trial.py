@@ -3,8 +3,8 @@
 import os
 import random
 import subprocess
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
 from operator import methodcaller
 from typing import Any, Protocol
@@ -18,13 +18,15 @@ from tests.waiting import eventually
 
 SEED = os.environ.get("LAWS_SEED", "1")
 SEQUENCE_LENGTH = int(os.environ.get("LAWS_STEPS", "3"))
+EVERY_CASE = bool(os.environ.get("LAWS_ALL"))
+"""Else Kubernetes gets one case of each law, and its own. Both platforms share the planners."""
 NEW_AND_EMPTY = "new and empty"
 FORGET_LOSSES = """ceph config-key ls | grep -o 'ceph-orchestrator/intents/lost/[^"]*' |
     xargs -r -n 1 ceph config-key rm"""
 SPREAD_SECONDS = 20
 """The time in which a new map or export reaches the daemons."""
 RESTART_SECONDS = 200
-"""The time for a daemon's start, with the grace period of NFS."""
+"""The time for a daemon's start."""
 
 
 class Platform(Client, Protocol):
@@ -35,8 +37,8 @@ class Platform(Client, Protocol):
     def apply(self, manifests: Sequence[Document]) -> None:
         """Make the cluster match, in one run."""
 
-    def refusal(self, manifests: Sequence[Document], words: str) -> None:
-        """Try the manifests. They must not succeed, and the admin must be told these words."""
+    def refusal(self, manifests: Sequence[Document], mistake: Mistake) -> None:
+        """Try the manifests. They must not succeed, and the admin must be told of the mistake."""
 
     def plan(self, *, thorough: bool = False) -> str | None:
         """Return a plan that has changes, or None if an operator may have made them already."""
@@ -114,7 +116,7 @@ class Trial:
 
     def make_mistake(self, mistake: Mistake) -> None:
         """Law 2: a refused edit leaves the client as it was. Law 3: undo works."""
-        self._platform.refusal(self._manifests(mistake.spec), mistake.says)
+        self._platform.refusal(self._manifests(mistake.spec), mistake)
         if not mistake.stops:
             assert self._try(self.row.use) == self._expected
         self.edit(self._edit)
@@ -163,7 +165,7 @@ class Trial:
         eventually(fill, seconds, good=lambda result: not isinstance(result, Unserved), pause=2)
 
     def _assert_served(self, seconds: float = SPREAD_SECONDS) -> None:
-        self._wait_for(self.row.use, self._expected, seconds)
+        self._wait_for(self.row.use, self._expected, seconds + self.row.settle_seconds)
         self._assert_same_shape(seconds)
         self._wait_for_status(seconds)
 
@@ -214,12 +216,25 @@ def _steps(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], Non
         yield "restart", Trial.restart, row.short
 
 
+def _tried(row: Row, platform: str) -> Iterator[tuple[str, Callable[[Trial], None], bool]]:
+    if platform == "hosts" or EVERY_CASE or row.only == platform:
+        yield from _steps(row, platform)
+        yield "sequence", partial(Trial.wander, platform=platform), False
+        return
+
+    def few(cases: Mapping[str, Any]) -> dict[str, Any]:
+        shared = [name for name, case in cases.items() if not case.only]
+        return {name: case for name, case in cases.items() if name not in shared[1:]}
+
+    fewer = replace(row, edits=few(row.edits), mistakes=few(row.mistakes), by_hand=few(row.by_hand))
+    yield from _steps(fewer, platform)
+
+
 def parameters(platform: str) -> list[Any]:
     """Return `row` and `step` for each test of this platform."""
-    sequence = ("sequence", partial(Trial.wander, platform=platform), False)
     return [
         pytest.param(row, step, id=f"{row.kind}-{name}", marks=() if short else pytest.mark.long)
         for row in ROWS
         if row.only in {"", platform}
-        for name, step, short in (*_steps(row, platform), sequence)
+        for name, step, short in _tried(row, platform)
     ]

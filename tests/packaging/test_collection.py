@@ -130,4 +130,5 @@ def test_an_older_ansible_can_be_told_to_refuse_by_itself(
         "ansible-playbook", "-i", here, "ceph_orchestrator.ceph.facts", code=None, **strict
     )
     assert done.returncode != 0
+    assert "does not support Ansible version 2.15" in " ".join(done.stderr.split())
     assert "TASK" not in done.stdout

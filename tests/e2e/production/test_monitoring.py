@@ -68,6 +68,9 @@ def test_targets_follow_the_cluster_and_are_printed(admin):
         good=lambda text: "=> 7 " in text,
         pause=3,
     )
+    # Only the standby mgr need not answer. The job `ceph` is up if the active one sends samples.
+    alive = 'sum(up{job=~"node|ceph"})'
+    eventually(lambda: query(admin, alive), 60, good=lambda text: "=> 6 " in text, pause=3)
     eventually(lambda: "=> 5 " in query(admin, "count(node_boot_time_seconds)"), 60, pause=3)
     assert f"http://{admin.address('ceph-1')}:9095" in admin("monitoring datasource")
 

@@ -118,7 +118,7 @@ def _use_nfs(client: Client) -> list[str]:
         new=$(url /docs/$(date +%s%N))
         case $(timeout 20 nfs-cp /etc/passwd "$new" 2>&1) in
           *copied*) timeout 20 nfs-cat "$new" | cmp - /etc/passwd; echo writable;;
-          *NFS4ERR_GRACE*) echo writable;;
+          *NFS4ERR_GRACE*) echo in-grace;;
           *NFS4ERR_ROFS*) echo read-only;;
         esac""").split()
 
@@ -141,6 +141,7 @@ _NFS = Row(
     sees=["3", "5", "writable"],
     shape=_exports,
     daemons=["nfs"],
+    settle_seconds=100,
     short=True,
     edits={
         "read only": Edit(

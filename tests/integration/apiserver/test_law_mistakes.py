@@ -1,0 +1,44 @@
+"""The laws in Kubernetes take an error of the API server for a refusal only if it is theirs."""
+
+import pytest
+import yaml
+
+from lab.kubernetes import demo, kubectl
+from lab.proc import LabError
+from tests import guides
+from tests.laws.cases import Mistake, patched
+from tests.laws.kubernetes import names_mistake
+from tests.laws.rows import ROWS
+
+
+@pytest.fixture
+def error_of(site, control_plane):
+    def ask(manifest, spec):
+        is_cluster = manifest["kind"] == "CephCluster"
+        whole = yaml.safe_load(demo.EXAMPLE.read_text()) if is_cluster else manifest
+        edited = patched(whole, {"metadata": {"namespace": site.namespace}, "spec": spec})
+        text = yaml.safe_dump(edited if is_cluster else guides.with_single_copies(edited))
+        try:
+            kubectl.run(control_plane.kubeconfig, "create", "--dry-run=server", "-f-", stdin=text)
+        except LabError as error:
+            return str(error)
+        return ""
+
+    return ask
+
+
+def test_each_mistake_that_the_server_refuses_is_named_by_its_field(error_of):
+    errors = [
+        (error_of(row.manifest, mistake.spec), mistake)
+        for row in ROWS
+        for mistake in row.mistakes.values()
+        if "hosts" not in {row.only, mistake.only}
+    ]
+    assert [error for error, mistake in errors if error and not names_mistake(error, mistake)] == []
+
+
+def test_an_error_in_another_field_is_no_refusal(error_of):
+    (pool,) = (row.manifest for row in ROWS if row.kind == "CephBlockPool")
+    error = error_of(pool, {"failureDomain": 7})
+    assert names_mistake(error, Mistake(spec={"failureDomain": 7}, says=""))
+    assert not names_mistake(error, Mistake(spec={"replicated": {"size": 9}}, says=""))
