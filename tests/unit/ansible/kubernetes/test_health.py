@@ -55,6 +55,7 @@ def test_only_addresses_and_keys_are_handed_over(monkeypatch, tmp_path):
                 "ConfigMap/rook-ceph-mon-endpoints": FORMED,
             },
             "timeout": 15,
+            "only_claims": (),
         }
     ]
 
