@@ -6,23 +6,23 @@ RUNTIME ?= packages
 PODMAN := $(if $(filter podman,$(RUNTIME)),true,false)
 # Debian's own Python is built with all optimisations. One from pyenv needs much more processor time.
 PYTHON ?= /usr/bin/python3
-# How many labs the tests use at the same time. A lab mostly waits, so it needs little processor time.
-LABS ?= 2
+# How many labs the tests use at the same time.
+export LABS ?= 2
 # For `make image`: its name, the program that builds it with more options, and the Python of its base.
 IMAGE ?= localhost/ceph-orchestrator:$(shell sed -n 's/^version: //p' galaxy.yml)
 BUILD ?= podman build
 IMAGE_PYTHON ?= 3.11
 
-# Debian packages for the lab and the tools.
-PACKAGES := conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman \
-  python3 python3-venv runc
-# More packages for the tests: tools for volumes and backups, and a browser for the report's page.
-VOLUME_PACKAGES := cryptsetup-bin e2fsprogs
-TEST_PACKAGES := $(VOLUME_PACKAGES) age chromium
-# A KMIP server for the long tests.
-LONG_TEST_PACKAGES := python3-pykmip python3-keystone
+# Debian packages for the tools, and for the lab.
+PYTHON_PACKAGES := python3 python3-venv
+PACKAGES := $(PYTHON_PACKAGES) conmon iproute2 iptables mmdebstrap mount netavark nftables openssh-client podman runc
 # More packages for the lab's Kubernetes: its database, and a compiler for the first process of pods.
 KUBERNETES_PACKAGES := ca-certificates etcd-server gcc libc6-dev
+# What each tier of tests adds: tools for volumes and backups, a browser for the report's page, and key stores.
+FAST_PACKAGES := $(PYTHON_PACKAGES) age cryptsetup-bin e2fsprogs
+TEST_PACKAGES := $(PACKAGES) $(FAST_PACKAGES) $(KUBERNETES_PACKAGES)
+MORE_PACKAGES := $(TEST_PACKAGES) chromium
+LONG_PACKAGES := $(MORE_PACKAGES) python3-pykmip python3-keystone
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
@@ -40,22 +40,19 @@ COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
 CLUSTER := -f examples/demo.yaml -i .lab/inventory.yml
 SCENARIOS := default mon mgr osd manifests kubernetes
-IMAGES := image-20 image-16 image-cephadm image-node image-plain image-older image-guest
-# pytest needs time to read a folder, so each command leaves out the folders that have no tests for it.
-WITHOUT_HOSTS := pytest -m 'not e2e and not kubernetes and not packaging and not long' --numprocesses auto \
-  --ignore tests/e2e --ignore tests/kubernetes
 LINTERS := ruff format mypy mypy-plugins imports yaml ansible docs
-QUICK_LINTERS := $(filter-out lint-ansible,$(LINTERS:%=lint-%))
+TIERS := $(PYTHON) -m tests.tiers
 
-.PHONY: help demo demo-kubernetes demo-down test test-fast test-hosts test-kubernetes test-long lint bench molecule \
-  reliability test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes \
-  image chart test-packaging test-without-hosts $(LINTERS:%=lint-%)
+.PHONY: help demo demo-kubernetes demo-down test test-fast test-more test-long lint bench molecule reliability \
+  test-oldest test-parts format crds docs reference picture clean clean-cache packages venv kubernetes image chart \
+  can-run-labs $(LINTERS:%=lint-%)
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
-demo: ## build a Ceph cluster with places for data, on three throw-away hosts (CEPH=18 or 16; RUNTIME=podman)
+demo: can-run-labs ## build a Ceph cluster with places for data, on three throw-away hosts (CEPH=18 or 16; RUNTIME=podman)
 	@[[ "$(RUNTIME) $(CEPH)" =~ ^(packages|podman\ 20) ]] || { echo "RUNTIME is packages, or podman with CEPH=20"; exit 2; }
+	@$(MAKE) packages
 	@$(TOGETHER) venv image-$(CEPH)
 	@grep -qs '"ceph": $(CEPH),.*"podman": $(PODMAN)' .lab/lab.json || $(MAKE) demo-down
 	python -m lab up --ceph $(CEPH)$(if $(filter podman,$(RUNTIME)), --empty --podman)
@@ -65,11 +62,13 @@ demo: ## build a Ceph cluster with places for data, on three throw-away hosts (C
 	python -m lab ssh ceph-1 ceph -s
 
 demo-kubernetes: ## build a Ceph cluster in the lab's Kubernetes, or in the one of KUBECONFIG
+	@[ -n "$${KUBECONFIG:-}" ] || $(MAKE) can-run-labs
+	@$(MAKE) packages
 	@$(TOGETHER) venv kubernetes
 	@[ -n "$${KUBECONFIG:-}" ] || $(TOGETHER) image-20 image-node
 	python -m lab kubernetes demo
 
-demo-down: venv ## remove the demo: its hosts, disks, network and state
+demo-down: packages venv ## remove the demo: its hosts, disks, network and state
 	@[ -z "$${KUBECONFIG:-}" ] || python -m lab kubernetes demo-down
 	python -m lab down
 	rm -rf "$${XDG_STATE_HOME:-$$HOME/.local/state}/orchestrator/rook-ceph/demo"
@@ -89,41 +88,26 @@ image: ## build the operator's image (IMAGE=registry.example/ceph-orchestrator:T
 chart: ## fetch the operator of the CSI drivers into the Helm chart; needs kubectl and git
 	kubectl kustomize deploy/csi/operator --output deploy/helm/ceph-orchestrator/csi.yaml
 
-test: ## run all checks except test-long: linters, unit tests and real clusters
-	@$(MAKE) packages PACKAGES='$(PACKAGES) $(TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
-	@# Downloads wait for the network, so more jobs than processors are of use.
-	@$(MAKE) --jobs=4 --output-sync=target venv $(IMAGES) $(QUICK_LINTERS) kubernetes
-	@# The labs of hosts often wait, so the other jobs run beside them, one after the other.
-	@$(MAKE) --jobs=2 --output-sync=none test-hosts test-without-hosts lint-ansible test-packaging test-kubernetes
+test: can-run-labs ## run test-fast, the operator with a real API server, and a real cluster with clients
+	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES)'
+	@$(TIERS) first
 
-test-fast: venv ## run the quick linters, and the tests that need no hosts, except tests/integration
-	@$(TOGETHER) --keep-going $(QUICK_LINTERS)
-	@$(MAKE) packages PACKAGES='$(VOLUME_PACKAGES) age'
-	$(WITHOUT_HOSTS) --ignore tests/integration
+test-fast: ## run the quick linters and the tests that need no hosts; this needs no root
+	@$(MAKE) packages PACKAGES='$(FAST_PACKAGES)'
+	@$(TIERS) fast
 
-test-without-hosts:
-	$(WITHOUT_HOSTS)
+test-more: can-run-labs ## run one real path for each capability; CI runs this after test
+	@$(MAKE) packages PACKAGES='$(MORE_PACKAGES)'
+	@$(TIERS) more
 
-test-hosts:
-	pytest -m 'not long' --numprocesses $(LABS) --dist loadgroup tests/e2e
+test-long: can-run-labs ## run the long tests that are due; or some with PART="upgrades mons", or PART=all
+	@$(MAKE) packages PACKAGES='$(LONG_PACKAGES)'
+	@LAB_PODMAN=$(PODMAN) $(TIERS) long $(PART)
 
-# Many long tests go on with the cluster that a short one has left, so the short ones run too.
-test-long: venv ## run all tests, also the slow ones; or one part of them with PART=upgrades
-	@python -m tests.parts $(PART) >/dev/null
-	@$(MAKE) packages PACKAGES='$(TEST_PACKAGES) $(LONG_TEST_PACKAGES) $(KUBERNETES_PACKAGES)'
-	@$(TOGETHER) $(IMAGES) kubernetes
-ifdef PART
-	python -m tests.parts $(PART) | LAB_PODMAN=$(PODMAN) xargs --delimiter '\n' pytest -m '' --numprocesses $(LABS) --dist loadgroup
-else
-	pytest -m '' --numprocesses $(LABS) --dist loadgroup
-	@$(MAKE) test-oldest
-endif
+test-parts: ## show the last result of each part of test-long, and which are due
+	@LAB_PODMAN=$(PODMAN) $(TIERS) parts
 
-test-parts: ## list the parts of test-long
-	@$(PYTHON) -m tests.parts
-
-reliability: ## run the fault matrix, and write its results into docs/speed.md
-	@$(TOGETHER) venv $(IMAGES)
+reliability: can-run-labs packages venv ## run the fault matrix, and write its results into docs/speed.md
 	rm -rf .cache/reliability
 	code=0; pytest -m fault tests/e2e || code=$$?; python -m tests.faults.table; exit $$code
 
@@ -135,22 +119,14 @@ test-oldest: venv ## test the operator with the oldest Kubernetes that we suppor
 	  $(MAKE) kubernetes; \
 	  pytest -m empty_strings tests/integration/apiserver
 
-test-kubernetes: kubernetes
-	pytest -m 'kubernetes and not long' tests/kubernetes
-	@# A run of their own, so that the nodes are gone and use no processor time.
-	pytest -m 'kubernetes and not long' tests/integration/apiserver
-
-test-packaging:
-	pytest -m 'packaging and not long' tests/packaging
-
 lint: venv ## check style, types, imports, YAML and the collection
 	@$(TOGETHER) --keep-going $(LINTERS:%=lint-%)
 
-molecule: venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
+molecule: can-run-labs packages venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
 	@$(TOGETHER) image-20 $(if $(filter kubernetes,$(SCENARIOS)),image-node kubernetes)
 	for scenario in $(SCENARIOS); do molecule test --scenario-name $$scenario; done
 
-bench: ## compare the speed with plain commands; writes .bench/latest.json; PART=upgrade runs one part
+bench: can-run-labs packages ## compare the speed with plain commands; writes .bench/latest.json; PART=upgrade runs one part
 	@$(TOGETHER) venv image-20 image-18 image-node kubernetes
 	python -m bench $(PART)
 
@@ -167,7 +143,7 @@ docs: venv ## build the documentation's site into site/
 reference: venv ## write the pages of docs/ that are made from the sources
 	python -m handbook
 
-picture: venv image-20 ## make the README's picture from a real run; removes the demo before and after
+picture: image-20 venv ## make the README's picture from a real run; removes the demo before and after
 	@$(MAKE) demo-down
 	python -m lab up
 	python -m handbook.picture
@@ -181,12 +157,16 @@ clean: ## remove all labs, the virtual environment and other generated files
 clean-cache: venv ## remove the cached images of lab hosts
 	python -m lab remove-images
 
+can-run-labs:
+	@lab/files/requirements.sh
+
 packages:
 	@# If one source of packages doesn't answer, another may have them.
-	@missing=(); for name in $(PACKAGES); do \
+	@missing=(); for name in $(sort $(PACKAGES)); do \
 	  dpkg-query --show --showformat '$${db:Status-Status}' $$name 2>/dev/null | grep -qx installed || missing+=($$name); \
 	done; \
 	if [ $${#missing[@]} -gt 0 ]; then \
+	  [ $$(id -u) = 0 ] || { echo "packages are missing; remedy: sudo apt-get install $${missing[*]}"; exit 2; }; \
 	  echo "installing $${missing[*]}"; \
 	  log=$$(mktemp); apt-get update >$$log 2>&1 || true; \
 	  DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "$${missing[@]}" \
@@ -195,7 +175,8 @@ packages:
 
 venv: $(READY)
 
-$(READY): pyproject.toml | packages
+$(READY): pyproject.toml
+	@$(MAKE) packages PACKAGES='$(PYTHON_PACKAGES)'
 	@echo 'installing the Python packages into .venv'
 	$(PYTHON) -m venv .venv
 	.venv/bin/python -m pip install --quiet --disable-pip-version-check --upgrade 'pip>=25.1'
@@ -208,6 +189,9 @@ $(READY): pyproject.toml | packages
 kubernetes: packages ## download Kubernetes for the lab, if it isn't in the cache
 	@$(MAKE) packages PACKAGES='$(KUBERNETES_PACKAGES)'
 	@$(PYTHON) -m lab.kubernetes.binaries
+
+image-operator: image-node
+	@python -m lab.kubernetes.operator_image
 
 image-guest: image-20
 	@$(PYTHON) -m lab.guests

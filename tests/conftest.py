@@ -1,16 +1,16 @@
-"""Fixtures with a real Kubernetes, and lanes for tests that share a lab."""
+"""Fixtures with a real Kubernetes, and the check of shared clusters after each file."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Any
 
 import hypothesis
 import pytest
 
 from lab.kubernetes.plane import API, ControlPlane
 from lab.kubernetes.where import Where
-from tests import collection
-from tests.lanes import Lanes
+from tests import collection, sharing
+
+pytest_plugins = ["tests.tiers.recording"]
 
 collection.register()
 # How long an example takes is a matter of who else works on the machine.
@@ -27,9 +27,14 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker("kubernetes")
 
 
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_make_scheduler(config: pytest.Config, log: Any) -> Lanes | None:
-    return Lanes(config, log) if config.getoption("dist") == "loadgroup" else None
+def pytest_keyboard_interrupt() -> None:
+    sharing.forget_all()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _shared_clusters_stay_sound(request: pytest.FixtureRequest) -> Iterator[None]:
+    yield
+    sharing.check_all(request.node.nodeid)
 
 
 @pytest.fixture(scope="session")

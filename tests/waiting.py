@@ -7,6 +7,7 @@ from typing import TypeVar
 T = TypeVar("T")
 
 PATIENCE_SECONDS = 120.0  # of a busy machine; only what fails waits so long
+LONGEST_PAUSE = 3.0
 
 
 def eventually(
@@ -21,8 +22,11 @@ def eventually(
 
     Fail after `seconds`. `tell` turns the last result into the failure message.
     """
-    end = time.monotonic() + seconds
+    end = (began := time.monotonic()) + seconds
     while not good(found := look()):
-        assert time.monotonic() < end, f"not within {seconds:g} s: {tell(found)}"
-        time.sleep(pause)
+        now = time.monotonic()
+        assert now < end, f"not within {seconds:g} s: {tell(found)}"
+        # A look that starts programs must leave the processor to what it waits for.
+        time.sleep(max(pause, min(now - began, LONGEST_PAUSE)))
+        began = time.monotonic()
     return found

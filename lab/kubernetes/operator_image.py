@@ -146,3 +146,7 @@ def _kubectl() -> str:
     binaries.ensure()
     image = f"{KUBECTL}:{binaries.version()}"
     return scratch.ensure(image, {"bin/kubectl": binaries.path("kubectl")})
+
+
+if __name__ == "__main__":
+    ensure()

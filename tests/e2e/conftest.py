@@ -5,13 +5,15 @@ from pathlib import Path
 
 import pytest
 
+from tests import sharing
 from tests.e2e import runtime
-from tests.e2e.site import Done, Site, checked, lab_of, remove, thrown_away
+from tests.e2e.site import Done, Site, checked, thrown_away
 
 RELEASES = ("20",) if runtime.PODMAN else ("20", "16")
 LONG_ON_16 = (
     "test_pool_safety.py",
     "test_applications.py",
+    "test_clients.py",
     "test_passwords.py",
     "test_without_quorum.py",
     "test_an_empty_workstation_picks_the_cluster_up",
@@ -29,19 +31,6 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker("long")
 
 
-@pytest.hookimpl(trylast=True)
-def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """Remove the lab of a release after its last test. Idle clusters slow down all other tests.
-
-    The fixture itself ends only with the whole run.
-    """
-    callspec = getattr(item, "callspec", None)
-    major = callspec.params.get("site") if callspec else None
-    following = getattr(nextitem, "callspec", None)
-    if major and (following is None or following.params.get("site") != major):
-        remove(lab_of(str(major), ceph=str(major)))
-
-
 @pytest.fixture(scope="session", params=RELEASES, ids=lambda major: f"ceph{major}")
 def site(request: pytest.FixtureRequest) -> Iterator[Site]:
     """Three hosts with two disks each, empty."""
@@ -50,9 +39,10 @@ def site(request: pytest.FixtureRequest) -> Iterator[Site]:
 
 
 @pytest.fixture(scope="session")
-def built(site: Site) -> Done:
+def built(site: Site) -> Iterator[Done]:
     """The first run of `orchestrator run` on the empty hosts of `site`."""
     done = site.orchestrator("run", "--output", "plain")
     checked(done)
     (site.folder / "first-runs").write_text(" ".join(site.runs()))  # later runs rotate them away
-    return done
+    with sharing.shared(f"the cluster of Ceph {site.ceph_major}", site.assert_sound):
+        yield done

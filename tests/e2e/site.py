@@ -15,7 +15,7 @@ import yaml
 
 from lab.keys import known_hosts, ssh_command
 from lab.settings import Lab
-from tests.e2e import runtime
+from tests.e2e import forking, runtime
 from tests.waiting import eventually
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -110,6 +110,10 @@ class Site:
             pause=2,
         )
 
+    def assert_sound(self) -> None:
+        self.healthy()
+        checked(self.settled_plan())
+
     def runs(self) -> list[str]:
         """Return the names of all playbook runs so far, oldest first."""
         return sorted(path.name for path in (self.home / "runs").iterdir())
@@ -173,6 +177,8 @@ def call(
     cwd: Path | None = None,
     seconds: float = LONGEST_COMMAND,
 ) -> Done:
+    if command[0] == str(BIN / "orchestrator"):
+        return Done(*forking.run(command, env or os.environ, cwd or Path.cwd(), seconds))
     done = subprocess.run(
         command,
         check=False,

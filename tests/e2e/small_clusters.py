@@ -5,8 +5,7 @@ The tests in tests/e2e/small/ share them. With LAB_KEEP=1 they stay up for the n
 
 import json
 import os
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -14,11 +13,11 @@ from typing import Any
 import yaml
 
 from tests import guides
-from tests.e2e.site import BIN, Done, Site, call, checked, lab_of, thrown_away
+from tests.e2e.site import BIN, Done, Site, call, checked
 from tests.laws.cases import patched
+from tests.waiting import eventually
 
 HOSTS = {"east": "ceph-1", "west": "ceph-2"}
-LAB = "small"
 
 Documents = Sequence[Mapping[str, Any]]
 
@@ -95,24 +94,15 @@ class SmallCluster:
         checked(done)
         return done.text
 
+    def assert_sound(self) -> None:
+        eventually(lambda: self.ceph("health"), good=lambda one: one["status"] == "HEALTH_OK")
+        checked(self.orchestrator("plan"))
+
     def ssh(self, *words: str) -> str:
         return self.site.ssh(self.host, *words)
 
     def ceph(self, *words: str) -> Any:
         return json.loads(self.ssh("ceph", *words, "--format", "json"))
-
-
-@contextmanager
-def small_lab() -> Iterator[Site]:
-    hosts = ("--hosts", str(len(HOSTS)), "--disks", "1")
-    if not os.environ.get("LAB_KEEP"):
-        with thrown_away(LAB, *hosts) as site:
-            yield site
-        return
-    site = lab_of(LAB, ceph="20")
-    if not site.inventory.exists():
-        site.lab("up", *hosts)
-    yield site
 
 
 def built(site: Site, name: str) -> SmallCluster:

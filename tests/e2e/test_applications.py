@@ -109,24 +109,15 @@ def test_credentials_work_and_keys_are_left_nowhere_else(
             assert site.ssh(host, f"{search}; true").split() == ["0"]
 
 
-def test_no_file_is_lost_when_the_mds_is_killed(site: Site) -> None:
-    def kill(name: str) -> None:
-        host = site.ceph("mds", "metadata", name)["hostname"]
-        site.ssh(host, f"systemctl kill --signal KILL ceph-mds@{name}")
-
-    count = use.write_files_while_the_mds_dies(partial(site.ssh, "ceph-1"), kill)
-    use.files(partial(site.ssh, "ceph-2"), "read", count)
-
-
 def test_the_active_count_changes_beside_a_warning_of_an_mds(site: Site, manifest: Path) -> None:
     if site.ceph_major == "16":
         pytest.skip("Ceph 16 changes max_mds whatever its MDS report")
     mds_ranks.change_beside_a_warning(site, manifest)
 
 
-def test_no_object_is_lost_when_the_gateway_is_killed(site: Site, s3: use.S3) -> None:
+def test_a_client_stores_objects(s3: use.S3) -> None:
     with s3.writing():
-        site.ssh("ceph-1", f"systemctl kill --signal KILL ceph-radosgw@{GATEWAY}")
+        s3.read_again()
 
 
 @pytest.fixture(scope="module")

@@ -15,7 +15,7 @@ from tests.faults import hosts
 from tests.faults.cluster import LAB, PATIENCE_SECONDS, case, codes, manifest, shell
 from tests.waiting import eventually
 
-pytestmark = pytest.mark.fault
+pytestmark = [pytest.mark.fault, pytest.mark.long]  # test_clients.py kills daemons too
 
 VICTIM = "ceph-3"
 """The host that fails. It runs mon.c and an OSD."""
@@ -54,7 +54,6 @@ FAULTS: dict[Fault, tuple[int, set[str]]] = {
 """For each fault, the expected exit code of a run and the text that the run must print."""
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.__name__)
 def test_a_run_names_the_fault_of_a_host_and_restarts_nothing_on_the_others(
     four: Site, fault: Fault
@@ -73,7 +72,6 @@ def daemons_of_other_hosts(site: Site) -> list[str]:
     return [site.ssh(f"ceph-{number}", "pgrep -x 'ceph-(mon|osd)'") for number in (1, 2, 4)]
 
 
-@pytest.mark.long
 def test_a_watch_announces_the_replacement_of_a_lost_mon_and_then_does_it(four: Site) -> None:
     with (
         case(four, "lost-mon", manifest(four)) as result,
@@ -124,7 +122,6 @@ def served(four: Site) -> Path:
     return wanted
 
 
-@pytest.mark.long
 def test_no_file_is_lost_with_a_killed_mds(four: Site, served: Path) -> None:
     def kill(name: str) -> None:
         hosts.kill_daemon(four, four.ceph("mds", "metadata", name)["hostname"], f"ceph-mds@{name}")
@@ -133,7 +130,6 @@ def test_no_file_is_lost_with_a_killed_mds(four: Site, served: Path) -> None:
         use.files(shell(four), "read", use.write_files_while_the_mds_dies(shell(four), kill))
 
 
-@pytest.mark.long
 def test_no_object_is_lost_with_a_killed_gateway(four: Site, served: Path) -> None:
     asked = ("credentials", "CephObjectStoreUser/alice", "-o", "json")
     user = json.loads(checked(four.orchestrator(*asked, manifest=served)))

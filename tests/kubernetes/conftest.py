@@ -12,6 +12,7 @@ import pytest
 
 from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
+from tests import sharing
 from tests.contract.paths import ROOT
 from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site
 
@@ -42,12 +43,13 @@ def site() -> Iterator[Site]:
 
 
 @pytest.fixture(scope="session")
-def built(site: Site) -> Site:
+def built(site: Site) -> Iterator[Site]:
     """The example's cluster, healthy, and a toolbox beside it."""
     demo.build(site.kubeconfig)
     site.kubectl("apply", "--filename", str(MANIFESTS / "toolbox.yaml"))
     site.kubectl("rollout", "status", TOOLBOX, "--timeout=360s", timeout=400)
-    return site
+    with sharing.shared("the cluster in Kubernetes", site.assert_sound):
+        yield site
 
 
 @pytest.fixture(scope="session")

@@ -64,6 +64,12 @@ class Site:
     def healthy(self) -> dict[str, Any]:
         return demo.wait_healthy(self.kubeconfig, seconds=LONGEST)
 
+    def assert_sound(self) -> None:
+        """A file that ends with the deletion of the cluster is the last of its lab."""
+        if self.names("cephclusters"):
+            self.healthy()
+            self.orchestrator("plan")
+
     def patch(self, spec: dict[str, Any]) -> int:
         """Edit the CephCluster; return the new generation."""
         words = ("cephcluster", demo.NAMESPACE, "--type", "merge", "--output", "json")

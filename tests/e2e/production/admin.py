@@ -53,6 +53,10 @@ class Admin:
     def _place(self) -> dict:
         return {"env": self.site.environment(), "cwd": self.folder}
 
+    def assert_sound(self) -> None:
+        self.site.healthy()
+        self("plan")
+
     def daemons(self) -> dict[str, dict]:
         return {row["name"]: row for row in json.loads(self("daemons -o json"))["daemons"]}
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests import pem
+from tests import pem, sharing
 from tests.e2e import runtime
 from tests.e2e.production.admin import CORE, DEMO, EDGE, Admin
 from tests.e2e.site import checked, thrown_away
@@ -29,7 +29,8 @@ def admin():
             for_labs = DEMO["CephCluster"]["spec"]
             admin.change("cluster", **{key: for_labs[key] for key in ("cephConfig", "healthCheck")})
             admin("run")
-        yield admin
+        with sharing.shared("the cluster of `init`", admin.assert_sound):
+            yield admin
 
 
 @pytest.fixture(scope="package")

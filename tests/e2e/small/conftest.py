@@ -4,22 +4,27 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests import sharing
 from tests.e2e import small_clusters
-from tests.e2e.site import Site
+from tests.e2e.site import Site, thrown_away
 from tests.e2e.small_clusters import SmallCluster
 
 
 @pytest.fixture(scope="package")
 def small_lab() -> Iterator[Site]:
-    with small_clusters.small_lab() as site:
+    with thrown_away("small", "--hosts", str(len(small_clusters.HOSTS)), "--disks", "1") as site:
         yield site
 
 
 @pytest.fixture(scope="package")
-def east(small_lab: Site) -> SmallCluster:
-    return small_clusters.built(small_lab, "east")
+def east(small_lab: Site) -> Iterator[SmallCluster]:
+    cluster = small_clusters.built(small_lab, "east")
+    with sharing.shared("the cluster east", cluster.assert_sound):
+        yield cluster
 
 
 @pytest.fixture(scope="package")
-def west(small_lab: Site) -> SmallCluster:
-    return small_clusters.built(small_lab, "west")
+def west(small_lab: Site) -> Iterator[SmallCluster]:
+    cluster = small_clusters.built(small_lab, "west")
+    with sharing.shared("the cluster west", cluster.assert_sound):
+        yield cluster

@@ -46,6 +46,7 @@ def built(site: Site):
         yield site
 
 
+@pytest.mark.first
 def test_a_pool_is_made_and_reported_and_an_invalid_one_harms_nobody(built: Site) -> None:
     apply(built, "bad", replicated={"size": 1, "requireSafeReplicaSize": True})
     apply(built, "good", replicated={"size": 3})

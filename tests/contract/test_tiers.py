@@ -1,0 +1,65 @@
+"""No test falls between the tiers: it is in a job of CI, or in exactly one long part."""
+
+import ast
+import re
+from itertools import chain
+
+import pytest
+
+from tests.contract.paths import ROOT
+from tests.laws.trial import parameters
+from tests.tiers import parts, table
+
+FILES = {str(path.relative_to(ROOT)): path.read_text() for path in ROOT.glob("tests/**/test_*.py")}
+JOBS = (*table.first(), *table.more())
+
+
+def has_short_tests(text):
+    body = ast.parse(text).body
+    marks = (ast.unparse(node) for node in body if isinstance(node, ast.Assign))
+    if any(line.startswith("pytestmark") and "mark.long" in line for line in marks):
+        return False
+    tests = (one for one in body if isinstance(one, ast.FunctionDef) and one.name[:5] == "test_")
+    return any("pytest.mark.long" not in map(ast.unparse, one.decorator_list) for one in tests)
+
+
+def test_each_file_with_short_tests_is_in_a_job_of_ci():
+    paths = tuple(word for job in JOBS for word in job.command if word.startswith("tests/"))
+    assert [path for path in paths if not (ROOT / path).exists()] == []
+    others = (name for name in FILES if not name.startswith(paths))
+    assert [name for name in others if has_short_tests(FILES[name])] == []
+
+
+def test_ci_runs_each_linter_once():
+    (linters,) = re.findall(r"^LINTERS := (.*)$", (ROOT / "Makefile").read_text(), re.MULTILINE)
+    jobs = [job.name.removeprefix("lint-") for job in JOBS if job.name.startswith("lint-")]
+    assert sorted(jobs) == sorted(linters.split())
+
+
+@pytest.mark.parametrize("tier", [table.fast, table.first, table.more])
+def test_a_job_needs_only_jobs_of_its_tier(tier):
+    names = [job.name for job in tier()]
+    assert len(names) == len(set(names))
+    assert {name for job in tier() for name in job.needs} <= set(names)
+
+
+def test_each_file_with_real_or_long_tests_is_in_a_part():
+    wanted = {
+        name
+        for name, text in FILES.items()
+        if name.startswith(("tests/e2e/", "tests/kubernetes/"))
+        or re.search(r"mark\.long\b[^\"]", text)
+    }
+    assert set(chain(*(part.files for part in parts.PARTS.values()))) == wanted
+    whole = [name for part in parts.PARTS.values() if not part.only for name in part.files]
+    split = {name for part in parts.PARTS.values() if part.only for name in part.files}
+    assert sorted([*whole, *split]) == sorted(wanted)
+
+
+@pytest.mark.parametrize(
+    ("platform", "folder"), [("hosts", "e2e/small"), ("kubernetes", "kubernetes")]
+)
+def test_each_case_of_the_laws_is_in_one_part(platform, folder):
+    for case in parameters(platform):
+        test = f"tests/{folder}/test_laws.py::test_law[{case.id}]"
+        assert sum(parts.has(name, test) for name in parts.PARTS) == 1, test

@@ -1,0 +1,131 @@
+"""Runs jobs side by side, and says what each is doing."""
+
+import os
+import queue
+import signal
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+RECORD = "TEST_RECORD"
+"""The environment variable with the file into which pytest writes the result of each test."""
+
+
+@dataclass(frozen=True)
+class Job:
+    """A command. It starts when the jobs that it `needs` have passed.
+
+    - `has_lab`: it starts hosts or nodes
+    - `then`: returns a job that takes its place when it has ended, or None
+    """
+
+    name: str
+    command: Sequence[str]
+    needs: tuple[str, ...] = ()
+    has_lab: bool = False
+    environment: Mapping[str, str] = field(default_factory=dict)
+    then: Callable[[], "Job | None"] = lambda: None
+
+
+@dataclass(frozen=True)
+class Ended:
+    """`code` is None if the job has not run."""
+
+    name: str
+    code: int | None
+    seconds: float = 0.0
+
+
+def say(line: str) -> None:
+    sys.stdout.write(f"{line}\n")
+    sys.stdout.flush()
+
+
+def minutes(seconds: float) -> str:
+    return "{}:{:02}".format(*divmod(round(seconds), 60))
+
+
+class Jobs:
+    """Writes NAME.log and NAME.jsonl of each job into `folder`."""
+
+    def __init__(self, folder: Path, *, at_once: int, labs: int) -> None:
+        self._folder, self._at_once, self._labs = folder, at_once, labs
+        self._running: dict[str, tuple[Job, subprocess.Popen[str]]] = {}
+        self._endings: queue.SimpleQueue[Ended] = queue.SimpleQueue()
+        self._began = time.monotonic()
+        self.is_interrupted = False
+
+    @property
+    def seconds(self) -> float:
+        return time.monotonic() - self._began
+
+    def run(self, jobs: Iterable[Job]) -> list[Ended]:
+        """Start the jobs in their order. A failure holds up only the jobs that need this one."""
+        waiting, ended = list(jobs), []
+        while True:
+            passed = {one.name for one in ended if one.code == 0}
+            for job in list(waiting):
+                if passed.issuperset(job.needs) and self._has_room(job):
+                    waiting.remove(job)
+                    self._start(job)
+            if not self._running:
+                return [*ended, *(Ended(job.name, None) for job in waiting)]
+            ended.append(last := self._endings.get())
+            job, _ = self._running.pop(last.name)
+            self._tell(last)
+            if not self.is_interrupted and (following := job.then()):
+                waiting.insert(0, following)
+
+    def interrupt(self, *_signal: object) -> None:
+        """Pass a Ctrl-C on, once. A second one would cut off the removal of the labs."""
+        if not self.is_interrupted:
+            self.is_interrupted = True
+            for _, process in list(self._running.values()):
+                if process.poll() is None:
+                    os.killpg(process.pid, signal.SIGINT)
+        os.write(sys.stderr.fileno(), b"\nstopping: the jobs remove their labs\n")
+
+    def _has_room(self, job: Job) -> bool:
+        labs = sum(other.has_lab for other, _ in self._running.values())
+        has_room = len(self._running) < self._at_once and labs + job.has_lab <= self._labs
+        return has_room and not self.is_interrupted
+
+    def _start(self, job: Job) -> None:
+        self._say(job.name, "begins")
+        record = self._folder / f"{job.name}.jsonl"
+        process = subprocess.Popen(
+            job.command,
+            env={**os.environ, **job.environment, RECORD: str(record), "PYTHONUNBUFFERED": "1"},
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            errors="replace",
+            start_new_session=True,
+        )
+        self._running[job.name] = job, process
+        threading.Thread(target=self._follow, args=(job, process)).start()
+
+    def _follow(self, job: Job, process: "subprocess.Popen[str]") -> None:
+        began = time.monotonic()
+        try:
+            with process, (self._folder / f"{job.name}.log").open("w", buffering=1) as log:
+                for line in process.stdout or ():
+                    log.write(line)
+                    if job.has_lab and line.startswith("tests/") and ".py " in line:
+                        self._say(job.name, line.rstrip())  # pytest has ended a file
+        finally:
+            self._endings.put(Ended(job.name, process.returncode, time.monotonic() - began))
+
+    def _tell(self, ended: Ended) -> None:
+        if ended.code and not self.is_interrupted:
+            say((self._folder / f"{ended.name}.log").read_text())
+        verb = "passed" if ended.code == 0 else "stopped" if self.is_interrupted else "FAILED"
+        self._say(ended.name, f"{verb} after {minutes(ended.seconds)}")
+
+    def _say(self, name: str, text: str) -> None:
+        say(f"[{minutes(self.seconds):>6}] {name}: {text}")

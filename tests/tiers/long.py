@@ -1,0 +1,119 @@
+"""Keeps the last result of each part of the long tests, and makes the jobs for those still due."""
+
+import json
+import os
+import subprocess
+import time
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from typing import Any
+
+from tests.tiers import parts, table, touches
+from tests.tiers.jobs import Job, minutes
+
+RESULTS = touches.ROOT / ".test-parts.jsonl"
+CHOSEN = "TEST_PARTS"
+"""The environment variable with the parts that one pytest runs."""
+
+_STATE = "TEST_STATE"
+
+
+def note(part: str, *, passed: bool, seconds: float) -> None:
+    """Append a result. Several processes may do so at the same time."""
+    result = {"part": part, "passed": passed, "seconds": round(seconds), "ended": time.time()}
+    with RESULTS.open("a") as file:
+        file.write(json.dumps(result | json.loads(os.environ[_STATE])) + "\n")
+
+
+def results() -> dict[str, dict[str, Any]]:
+    """Return the last result of each part with the present runtime."""
+    lines = RESULTS.read_text().splitlines() if RESULTS.exists() else []
+    every = (json.loads(line) for line in lines if line.endswith("}"))  # else the disk was full
+    return {one["part"]: one for one in every if one["runtime"] == _runtime()}
+
+
+def why_due(part: str, result: dict[str, Any] | None) -> str:
+    """Return why the part must run, or "" if its last result still holds."""
+    if result is None or not result["passed"]:
+        return "failed" if result else "never run"
+    changed = _changed_since(result["tree"])
+    if changed is None:
+        return "its commit is unknown"
+    touching = [path for path in changed if touches.is_touched(part, path)]
+    more = f" and {len(touching) - 1} more" if len(touching) > 1 else ""
+    return f"touched by {touching[0]}{more}" if touching else ""
+
+
+def due() -> list[str]:
+    last = results()
+    return [name for name in _available() if why_due(name, last.get(name))]
+
+
+def table_lines() -> Iterator[str]:
+    last = results()
+    yield f"{'PART':22}{'RESULT':8}{'TIME':>7}  {'COMMIT':10}DUE"
+    for name in _available():
+        one = last.get(name)
+        result = ("passed" if one["passed"] else "FAILED") if one else "-"
+        time_, commit = (minutes(one["seconds"]), one["commit"][:8]) if one else ("-", "-")
+        yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, one)}".rstrip()
+    hours = sum(one["seconds"] for name, one in last.items() if name in parts.PARTS) / 3600
+    yield f"{len(due())} of {len(_available())} parts are due; the last runs took {hours:.1f} hours"
+
+
+def jobs(chosen: Sequence[str]) -> list[Job]:
+    """Return one job for each lab. The labs build their images when they need them."""
+    wanted = set(chosen) & set(_available())
+    by_lab = {lab: [name for name in own if name in wanted] for lab, own in parts.LABS.items()}
+    labs = (_job(lab, names) for lab, names in by_lab.items() if names)
+    return [table.make(table.VENV), table.make("kubernetes"), *labs]
+
+
+def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
+    began = time.time()
+
+    def rest() -> Job | None:
+        """After a failed part, go on with the others. None runs twice."""
+        last = results()
+        left = [name for name in names if last.get(name, {}).get("ended", 0) < began]
+        return _job(lab, left, attempt + 1) if 0 < len(left) < len(names) else None
+
+    paths = dict.fromkeys(path for name in names for path in parts.PARTS[name].files)
+    title = lab if attempt == 1 else f"{lab}.{attempt}"
+    job = table.pytest(title, "", list(paths), "kubernetes", has_lab=True)
+    environment = {CHOSEN: " ".join(names), _STATE: json.dumps(_state())}
+    return replace(job, environment=environment, then=rest)
+
+
+def _available() -> list[str]:
+    on_16 = (*parts.SHARED["ceph-16"], "clients-16") if _runtime() == "podman" else ()
+    return [name for name in parts.PARTS if name not in on_16]
+
+
+def _runtime() -> str:
+    return "podman" if os.environ.get("LAB_PODMAN") == "true" else "packages"
+
+
+@cache
+def _state() -> dict[str, str]:
+    """`tree` has the edits that are not committed too. Making it changes no file and no branch."""
+    commit = (_git("rev-parse", "HEAD") or "").strip()
+    tree = (_git("stash", "create") or "").strip() or commit
+    return {"commit": commit, "tree": tree, "runtime": _runtime()}
+
+
+@cache
+def _changed_since(tree: str) -> list[str] | None:
+    listed = _git("diff", "--name-only", "--no-renames", tree, "--") if tree else None
+    return None if listed is None else listed.splitlines()
+
+
+def _git(*words: str) -> str | None:
+    try:
+        done = subprocess.run(
+            ["git", *words], cwd=touches.ROOT, capture_output=True, text=True, check=False
+        )
+    except FileNotFoundError:
+        return None
+    return None if done.returncode else done.stdout

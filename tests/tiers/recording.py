@@ -1,0 +1,62 @@
+"""A plugin of pytest for the tiers: it records results, and picks the parts of the long tests."""
+
+import json
+import os
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from tests.tiers import jobs, long, parts
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    # Taken out of the environment, so that neither a worker nor a test's own pytest writes too.
+    if record := os.environ.pop(jobs.RECORD, ""):
+        config.pluginmanager.register(Recorder(Path(record), os.environ.pop(long.CHOSEN, "")))
+
+
+class Recorder:
+    def __init__(self, path: Path, chosen: str) -> None:
+        self._path, self._chosen = path, chosen.split()
+        self._reports: list[pytest.TestReport] = []
+        self._left, self._seconds, self._failed = Counter[str](), Counter[str](), set[str]()
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_collection_modifyitems(self, session: pytest.Session, items: list) -> None:
+        self._session = session
+        if self._chosen:
+            items[:] = [
+                item for name in self._chosen for item in items if parts.has(name, item.nodeid)
+            ]
+            self._left = Counter(parts.of(item.nodeid) for item in items)
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._reports.append(report)
+        if report.when != "teardown":
+            return
+        own = [one for one in self._reports if one.nodeid == report.nodeid]
+        self._reports = [one for one in self._reports if one.nodeid != report.nodeid]
+        worst = min(own, key=lambda one: ("failed", "skipped", "passed").index(one.outcome))
+        seconds = sum(one.duration for one in own)
+        record = {"test": report.nodeid, "outcome": worst.outcome, "reason": _reason(worst)}
+        with self._path.open("a") as file:
+            print(json.dumps({**record, "job": self._path.stem, "seconds": seconds}), file=file)
+        if self._chosen:
+            self._count(parts.of(report.nodeid), seconds, failed=worst.failed)
+
+    def _count(self, part: str, seconds: float, *, failed: bool) -> None:
+        self._left[part] -= 1
+        self._seconds[part] += seconds
+        self._failed |= {part} if failed else set()
+        if not self._left[part]:
+            long.note(part, passed=part not in self._failed, seconds=self._seconds[part])
+            if part in self._failed:
+                self._session.shouldfail = f"{part} has failed; the next part gets a new lab"
+
+
+def _reason(report: pytest.TestReport) -> str:
+    if report.skipped and isinstance(report.longrepr, tuple):
+        return report.longrepr[2].removeprefix("Skipped: ")
+    crash = getattr(report.longrepr, "reprcrash", None)
+    return str(crash.message if crash else report.longrepr or "").partition("\n")[0][:200]

@@ -1,0 +1,89 @@
+"""The jobs of `make test` and of `make test-more`. Long jobs stand first, so they start first."""
+
+import os
+from collections.abc import Sequence
+
+from tests.tiers.jobs import Job
+
+VENV = "venv"
+QUICK_LINTERS = ("mypy", "mypy-plugins", "yaml", "docs", "imports", "ruff", "format")
+WITHOUT_HOSTS = ("tests/unit", "tests/golden"), ("tests/properties",), ("tests/contract",)
+API_SERVER = "tests/integration/apiserver"
+_SPARE_CORES = (os.cpu_count() or 1) - 2
+
+
+def make(target: str, *needs: str) -> Job:
+    return Job(target, ["make", target], needs)
+
+
+def pytest(name: str, marks: str, words: Sequence[str], *needs: str, has_lab: bool = False) -> Job:
+    command = [".venv/bin/python", "-m", "pytest", "-m", marks, "-rfE", *words]
+    return Job(name, command, (VENV, *needs), has_lab)
+
+
+def files(folder: str, names: str) -> list[str]:
+    return [f"tests/{folder}/test_{name}.py" for name in names.split()]
+
+
+def fast() -> list[Job]:
+    """Return the jobs that need no root."""
+    workers = [f"--numprocesses={_SPARE_CORES}"] if _SPARE_CORES > 1 else []
+    return [
+        make(VENV),
+        *(
+            pytest(paths[0].removeprefix("tests/"), "not long", [*workers, *paths])
+            for paths in WITHOUT_HOSTS
+        ),
+        *(make(f"lint-{name}", VENV) for name in QUICK_LINTERS),
+    ]
+
+
+def first() -> list[Job]:
+    cluster = [*files("e2e", "cluster clients"), "-k", "ceph20"]
+    operator = files("integration/apiserver", "pools")
+    return [
+        make("image-20"),
+        pytest("cluster", "not long", cluster, "image-20", has_lab=True),
+        *fast(),
+        make("kubernetes"),
+        pytest("operator", "first", operator, "kubernetes"),
+    ]
+
+
+def more() -> list[Job]:
+    """Return all other tests that are not long. Each job with a lab builds it once."""
+
+    def lab(name: str, words: Sequence[str], *needs: str) -> Job:
+        return pytest(name, "not long", words, *needs, has_lab=True)
+
+    twenty = "image-20"
+    nodes = files("kubernetes", "backups beside cluster leadership mending resources teardown")
+    plane = files("kubernetes", "control_plane deploy objects rights services_play spare_osds")
+    hosts = [*files("e2e", "applications passwords pool_safety without_quorum"), "-k", "ceph20"]
+    integration = ["tests/integration", "--ignore", API_SERVER]
+    return [
+        make(VENV),
+        make(twenty),
+        make("kubernetes"),
+        lab("ceph-20", hosts, twenty),
+        lab("small", ["tests/e2e/small"], twenty),
+        make("image-operator", VENV, twenty, "kubernetes"),
+        lab("nodes", nodes, "image-operator"),
+        lab("production", ["tests/e2e/production"], twenty),
+        make("image-16"),
+        make("image-cephadm"),
+        make("image-guest", twenty),
+        lab("cephadm", files("e2e", "cephadm"), twenty, "image-cephadm"),
+        lab("encryption", files("e2e", "volumes"), "image-guest"),
+        lab("retirement", files("e2e", "retirement"), twenty),
+        lab("disks", files("e2e", "disks"), twenty),
+        lab("molecule", files("e2e", "molecule"), twenty),
+        lab("adoption", files("e2e", "adoption"), twenty),
+        lab("ceph-16", [*files("e2e", "cluster"), "-k", "ceph16"], "image-16"),
+        lab("interruption", files("e2e", "interruption"), twenty),
+        pytest("api-server", "not long and not first", [API_SERVER], "kubernetes"),
+        pytest("control-plane", "not long", plane, "kubernetes"),
+        pytest("packaging", "not long", ["tests/packaging"], twenty),
+        make("lint-ansible", VENV),
+        pytest("integration", "not long", [*integration, *files("e2e", "refusals")]),
+    ]
