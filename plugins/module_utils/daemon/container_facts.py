@@ -74,8 +74,9 @@ def service_of(place: layout.Place) -> str:
 def _obstacles(places: list[layout.Place]) -> Iterator[str]:
     if any("docker run " in container_unit.script_of(place) for place in places):
         yield (
-            "Docker runs its daemons, and only podman is supported; install podman there, and "
-            "move each daemon to it with `ceph orch daemon redeploy NAME`"
+            "Docker runs its daemons, and only podman is supported; leave the cluster to cephadm. "
+            "Do not install podman beside them: cephadm would use it at its next redeploy, and "
+            "then cannot stop or start the daemons of this host"
         )
     elif "docker run " in "".join(map(host_image.ceph_ansible_unit, daemon_types.TYPES)):
         yield "Docker runs its daemons; first run docker-to-podman.yml of ceph-ansible"
