@@ -63,7 +63,10 @@ def test_an_option_that_only_the_host_has_is_refused():
 
 def test_docker_is_refused_in_words(osd):
     (osd.folder / "unit.run").write_text(SCRIPT.replace("podman", "/usr/bin/docker"))
-    assert "leave the cluster to cephadm. Do not install podman" in container_facts.collect()["obstacles"][0]
+    assert (
+        "leave the cluster to cephadm. Do not install podman"
+        in container_facts.collect()["obstacles"][0]
+    )
 
 
 def test_cephadms_script_gets_additions_as_plain_text_and_comes_back(osd):
