@@ -20,6 +20,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
 from orchestrator.planning import requested_restarts, skipped_steps
 from orchestrator.planning.adoption import from_cephadm, release
+from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.moves import consequences, gentle
 from orchestrator.planning.packages import conversions, demands, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
@@ -110,6 +111,7 @@ def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason
         if facts.cluster and facts.cluster.move:
             yield gentle.UNFINISHED
         return
+    yield from shared_conf.refusals(facts)
     avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
     if (memory.errand or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
         yield from_cephadm.STILL_ON

@@ -9,6 +9,7 @@ from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.planning.adoption import as_found, file_options, from_cephadm, whole_cluster
+from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.identity import other_clusters
 
 KEEPERS = {
@@ -26,6 +27,7 @@ def reason(text: str, host: HostName | None = None) -> Reason:
 
 def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
     yield from planning.unreachable_host_reasons(facts)
+    yield from shared_conf.refusals(facts)
     if others := [
         one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
     ]:

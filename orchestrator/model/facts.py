@@ -489,6 +489,7 @@ class Host:
     containers: Containers = field(default_factory=Containers)
     binaries: tuple[str, ...] = ()
     conf: Conf = field(default_factory=Conf)
+    conf_mark: str = ""  # hosts with the same mark share one ceph.conf
     running_options: Mapping[str, Mapping[str, RunningOption]] = field(default_factory=dict)
     adoption: HostAdoption = field(default_factory=HostAdoption)
     admin_keyring: bool = False

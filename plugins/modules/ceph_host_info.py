@@ -214,6 +214,12 @@ host:
         ours: lines
         present: true
         sections: {osd: {crush_location: root=default host=ceph-1}}
+    conf_mark:
+      description:
+        - Hosts with the same mark have one and the same /etc/ceph/ceph.conf, as over NFS.
+        - It is V(proxmox) if the file is in /etc/pve, and empty on the host's own root file system.
+      type: str
+      sample: nfs4:131075
     running_options:
       description:
         - For each running daemon, the options that it takes neither from the mons nor from the
@@ -647,6 +653,7 @@ from ..module_utils.host import (
     found_addons,
     listeners,
     other_clusters,
+    shared_files,
 )
 from ..module_utils.osd import prepare_records
 from ..module_utils.packages import installation
@@ -697,6 +704,7 @@ def observe(
         "secrets": secret_digests or {},
         "certificates": {},
         "conf": conf,
+        "conf_mark": shared_files.mark(ceph_install.CONF),
         "running_options": running_options.collect(
             f"{one.type}.{one.id}" for one in found if one.active == "active"
         ),

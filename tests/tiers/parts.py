@@ -120,6 +120,7 @@ ALONE = {
         forecasts="wide_moves",
         gentle="gentle",
         watch="watch",
+        shared_conf="shared_conf",
         recovery_encrypted="recovery_encrypted",
     ),
     **{

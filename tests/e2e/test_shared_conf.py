@@ -1,0 +1,34 @@
+"""Hosts whose ceph.conf is a link to one file, as on Proxmox, are refused and left alone."""
+
+import pytest
+
+from lab import hosts
+from tests.e2e.site import BLOCKED, checked, thrown_away
+
+pytestmark = pytest.mark.long
+
+HOSTS = ("ceph-1", "ceph-2", "ceph-3")
+
+
+@pytest.fixture(scope="module")
+def lab():
+    with thrown_away("shared-conf", "--disks", "0") as site:
+        yield site
+
+
+@pytest.mark.parametrize(
+    ("target", "words"),
+    [(f"{hosts.INSIDE}/containers.conf", "of them"), ("/etc/pve/ceph.conf", "nodes of Proxmox")],
+)
+def test_run_and_adopt_refuse_and_what_they_name_works(lab, tmp_path, target, words):
+    for host in HOSTS:
+        lab.ssh(host, "mkdir -p /etc/pve; touch /etc/pve/ceph.conf")
+        lab.ssh(host, f"ln -sf {target} /etc/ceph/ceph.conf")
+    said = f"SharedConf: {', '.join(HOSTS)}: /etc/ceph/ceph.conf is one file for all {words}"
+    adopt = ("adopt", "-i", str(lab.inventory), "-o", str(tmp_path / "adopted"))
+    for done in (lab.orchestrator("run"), lab.cli(*adopt)):
+        assert (done.code, said in " ".join(done.text.split())) == (BLOCKED, True), done.text
+    checked(lab.orchestrator("status"))
+    checked(lab.orchestrator("devices"))
+    assert {name.rpartition("-")[2] for name in lab.runs()} == {"facts"}
+    assert list(tmp_path.iterdir()) == []

@@ -1,0 +1,46 @@
+"""Hosts that have one and the same ceph.conf."""
+
+import pytest
+
+from orchestrator import planner
+from orchestrator.adoption import refusals
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
+from orchestrator.planning.hosts import shared_conf
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+
+
+def marked(*marks, hostname=None):
+    hosts = (
+        facts.host(f"n{number}", conf_mark=mark, hostname=hostname or f"n{number}")
+        for number, mark in enumerate(marks)
+    )
+    return Facts(hosts=facts.hosts(*hosts))
+
+
+@pytest.mark.parametrize(
+    ("found", "begins"),
+    [
+        (marked("nfs4:7", "", "nfs4:7"), "n0, n2: /etc/ceph/ceph.conf is one file for all of them"),
+        (marked("proxmox"), "n0: /etc/ceph/ceph.conf is one file for all nodes of Proxmox"),
+    ],
+)
+def test_neither_a_run_nor_an_adoption_begins(found, begins):
+    plan = planner.plan(Objects(cluster=cluster(), children=()), found, planner.Memory())
+    (reason,) = plan.blocked
+    assert (plan.steps, reason.code, reason.message.startswith(begins)) == ((), "SharedConf", True)
+    assert reason in refusals.find_refusals(found, take_options=False)
+
+
+@pytest.mark.parametrize(
+    "found", [marked("", ""), marked("nfs4:7", "nfs4:8"), marked("b:1:2", "b:1:2", hostname="one")]
+)
+def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
+    assert list(shared_conf.refusals(found)) == []
+
+
+def test_an_adoption_can_still_be_undone():
+    memory = planner.Memory(errand=planner.Release())
+    plan = planner.plan(Objects(cluster=cluster(), children=()), marked("proxmox"), memory)
+    assert "SharedConf" not in [reason.code for reason in plan.blocked]

@@ -1,0 +1,44 @@
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import shared_files
+
+from orchestrator.planning.hosts import shared_conf
+
+
+@pytest.fixture
+def link(tmp_path):
+    (tmp_path / "there").mkdir()
+    (tmp_path / "there/ceph.conf").touch()
+    (tmp_path / "ceph.conf").symlink_to("there/ceph.conf")
+    return tmp_path / "ceph.conf"
+
+
+@pytest.fixture
+def mount(tmp_path, monkeypatch):
+    def write(kind=""):
+        more = f"x {tmp_path}/there {kind} rw 0 0\n" if kind else ""
+        (tmp_path / "mounts").write_text(f"/dev/sda / ext4 rw 0 0\n{more}")
+
+    monkeypatch.setattr(shared_files.mounts, "MOUNTS", tmp_path / "mounts")
+    monkeypatch.setattr(shared_files.addresses, "boot_id", lambda: "boot")
+    return write
+
+
+def test_the_mark_follows_links_and_names_the_machine_only_for_a_local_file(link, mount):
+    state = link.stat()
+    mount()
+    assert shared_files.mark(link) == ""
+    mount("nfs4")
+    assert shared_files.mark(link) == f"nfs4:{state.st_ino}"
+    mount("xfs")
+    assert shared_files.mark(link) == f"boot:{state.st_dev}:{state.st_ino}"
+
+
+def test_a_file_that_a_run_would_create_has_the_mark_of_its_folder(link, mount):
+    mount("nfs")
+    link.resolve().unlink()
+    assert shared_files.mark(link) == f"nfs:{link.with_name('there').stat().st_ino}"
+
+
+def test_a_link_into_the_folder_of_proxmox_is_always_shared(tmp_path):
+    (tmp_path / "ceph.conf").symlink_to("/etc/pve/ceph.conf")
+    assert shared_files.mark(tmp_path / "ceph.conf") == shared_conf.PROXMOX
