@@ -90,7 +90,7 @@ MEASURES = """\
 def browser(tmp_path_factory: pytest.TempPathFactory) -> Any:
     """Return a function that runs Chromium on a file and returns its output."""
     program = shutil.which("chromium")
-    assert program, "chromium is missing; `make test` installs it"
+    assert program, "chromium is missing; `make test-more` installs it"
     profile = tmp_path_factory.mktemp("profile")
 
     def run(path: Path, *options: str) -> str:

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 import pytest
@@ -71,7 +72,9 @@ def test_oversized_claims_are_refused_and_hold_up_no_pool(built, control_plane, 
     pools.apply(built, "good", replicated={"size": 3})
     eventually(lambda: pools.is_in(built, "good", "Ready"))
     for name, words in (("long", "has 1,000,000 characters"), ("deep", "more than 32 levels")):
-        assert words in str(built.connection.get(CLAIM, built.namespace, name)["status"])
+        # Each kind has its own watch, so the pool's pass may come before that of the claims.
+        read = partial(built.connection.get, CLAIM, built.namespace, name)
+        assert words in str(eventually(read, good=lambda raw: "status" in raw, tell=list)["status"])
         built.connection.delete(CLAIM, built.namespace, name)
 
 
