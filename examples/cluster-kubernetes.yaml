@@ -26,6 +26,11 @@ spec:
   healthCheck:
     daemonHealth:
       status: {interval: 20s}
+    # Each probe starts a program. Every 10 s for each daemon, that would keep the demo's machine busy.
+    livenessProbe:
+      mon: {probe: {periodSeconds: 60}}
+      mgr: {probe: {periodSeconds: 60}}
+      osd: {probe: {periodSeconds: 60}}
     muteHealthWarning:
       # Debian's mgr of Ceph 20 reports modules as crashed at each start, although they run.
       RECENT_MGR_MODULE_CRASH: {policy: mute}

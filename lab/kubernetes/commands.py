@@ -31,6 +31,7 @@ def _etcd(where: Where) -> list[str]:
         f"--listen-peer-urls={peer}",
         f"--initial-advertise-peer-urls={peer}",
         f"--initial-cluster=default={peer}",
+        "--unsafe-no-fsync",  # the lab does not outlive this machine
         "--logger=zap",
         "--log-level=warn",
     ]

@@ -44,7 +44,7 @@ def test_there_is_no_other_list() -> None:
 
 
 def test_unused_values_have_a_name_that_ansible_allows() -> None:
-    """It reserves `_` for translations. Its own check is too slow for `make test`."""
+    """It reserves `_` for translations. Its own check is too slow for CI."""
     for path in (*ROOT.glob("plugins/**/*.py"), *ROOT.glob("roles/*/files/*.py")):
         nodes = ast.walk(ast.parse(path.read_text()))
         assert not any(isinstance(node, ast.Name) and node.id == "_" for node in nodes), path

@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+_TIDY_SECONDS = 10
 _FORKS = multiprocessing.get_context("forkserver")
 _FORKS.set_forkserver_preload([__name__, "orchestrator.cli.stations", "orchestrator.cli.watch"])
 
@@ -30,6 +31,7 @@ def run(
                 raise subprocess.TimeoutExpired(words, seconds, *map(Path.read_text, streams))
             return process.exitcode, streams[0].read_text(), streams[1].read_text()
         finally:
+            process.join(_TIDY_SECONDS)  # after a Ctrl-C, it has got the signal too
             process.kill()
             process.join()
             process.close()

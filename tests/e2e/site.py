@@ -157,7 +157,8 @@ def thrown_away(name: str, *up: str, ceph: str = "20") -> Iterator[Site]:
             site.lab("up", "--ceph", ceph, *up)
         yield site
         return
-    remove(site)
+    if site.folder.exists():  # else `lab up` removes what may be left
+        remove(site)
     try:
         site.lab("up", "--ceph", ceph, *up)
         yield site

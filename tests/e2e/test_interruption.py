@@ -82,7 +82,7 @@ def name_of(chain: tuple[tuple[Cut, float], ...]) -> str:
 
 
 SHORT = (0,)
-"""The chains that `make test` runs. `make test-long` runs all chains."""
+"""The chains that CI runs. `make test-long` runs all chains."""
 
 
 @pytest.mark.parametrize(

@@ -50,8 +50,16 @@ class Environment:
     home: Path
 
     def install(self, *words: str | Path) -> None:
-        pip = ("-m", "pip", "install", "--quiet", "--disable-pip-version-check")
-        call(self.directory / "bin" / "python", *pip, *words, cwd=self.home)
+        """Python compiles the few files that it imports; pip would compile thousands."""
+        pip = (
+            "-m",
+            "pip",
+            "--python",
+            self.directory / "bin" / "python",
+            "install",
+            "--no-compile",
+        )
+        call(sys.executable, *pip, "--quiet", "--disable-pip-version-check", *words, cwd=self.home)
 
     def run(
         self, name: str, *words: str | Path, code: int | None = 0, **env: str
@@ -62,7 +70,7 @@ class Environment:
 
 
 def environment(directory: Path) -> Environment:
-    venv.create(directory / "venv", with_pip=True)
+    venv.create(directory / "venv")
     (directory / "home").mkdir()
     return Environment(directory / "venv", directory / "home")
 
