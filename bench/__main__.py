@@ -24,6 +24,7 @@ from bench import (
     orchestrator,
     pairs,
     planning,
+    records,
     recovery,
     replacement,
     report,
@@ -35,7 +36,6 @@ from lab import labs
 from lab.settings import SUITES, Lab, Options
 
 OUTPUT = Path(".bench/latest.json")
-RECORDED = Path(__file__).with_name("recorded.json")
 CLUSTER = Path(__file__).with_name("cluster.yaml")
 
 
@@ -130,7 +130,7 @@ def main(  # noqa: PLR0913 - one for each option
     folder: str, ceph: str, rounds: int, parts: tuple[str, ...], *, keep: bool, record: bool
 ) -> None:
     """Measure, print a table and write .bench/latest.json. Fail if something has become slower."""
-    recorded = json.loads(RECORDED.read_text())
+    recorded = records.read()
     bench = Bench(folder=folder, ceph=int(ceph), rounds=rounds, keep=keep)
     numbers: dict[str, float] = {}
     problems = []
@@ -146,9 +146,8 @@ def main(  # noqa: PLR0913 - one for each option
     _write({**numbers, "ceph": bench.ceph, "rounds": list(map(dataclasses.asdict, bench.turns))})
     print(f"\nAll numbers:\n{report.table(numbers, recorded)}")
     if record:
-        recorded |= {name: round(numbers[name], 3) for name in numbers.keys() & report.GOALS.keys()}
-        RECORDED.write_text(json.dumps(recorded, indent=2, sort_keys=True) + "\n")
-    if slow := report.worse(numbers, recorded):
+        records.update({name: numbers[name] for name in numbers.keys() & report.GOALS.keys()})
+    elif slow := report.worse(numbers, recorded):
         problems.append(f"clearly worse than recorded: {', '.join(slow)}")
     if problems:
         raise click.ClickException("; ".join(problems))

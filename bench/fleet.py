@@ -15,7 +15,7 @@ from statistics import median
 
 import click
 
-from bench import orchestrator, report
+from bench import orchestrator, records, report
 from lab import inventory, keys, labs, network
 from lab.proc import LabError
 from lab.settings import Lab, Options
@@ -136,7 +136,7 @@ def children_seconds() -> float:
 def main(folder: str, count: int, rounds: int) -> None:
     """Measure the processor time for each host, and print it."""
     try:
-        print(report.table(measure(folder, count, rounds)))
+        print(report.table(measure(folder, count, rounds), records.read()))
     except LabError as error:
         raise click.ClickException(str(error)) from None
 

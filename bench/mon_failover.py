@@ -14,7 +14,7 @@ from tempfile import TemporaryDirectory
 
 import yaml
 
-from bench import commands, orchestrator, report, waiting
+from bench import commands, orchestrator, records, report, waiting
 from lab import hosts, keys, labs, network
 from lab.settings import Lab, Options
 
@@ -72,4 +72,4 @@ def _is_replaced(lab: Lab) -> bool:
 
 
 if __name__ == "__main__":
-    print(report.table(measure()))
+    print(report.table(measure(), records.read()))

@@ -6,7 +6,7 @@
 import tempfile
 from pathlib import Path
 
-from bench import commands, orchestrator, report
+from bench import commands, orchestrator, records, report
 from bench.floor import Hosts
 from lab import labs
 from lab.settings import Lab, Options
@@ -60,4 +60,4 @@ def _measure_in_own_lab() -> dict[str, float]:
 
 
 if __name__ == "__main__":
-    print(report.table(_measure_in_own_lab()))
+    print(report.table(_measure_in_own_lab(), records.read()))

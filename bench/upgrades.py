@@ -15,7 +15,7 @@ from pathlib import Path
 
 import yaml
 
-from bench import commands, floor, orchestrator, report
+from bench import commands, floor, orchestrator, records, report
 from lab import labs, mirror
 from lab.proc import LabError
 from lab.settings import SUITES, Lab, Options
@@ -128,4 +128,4 @@ def _on(hosts: floor.Hosts, host: str, *words: str) -> str:
 
 
 if __name__ == "__main__":
-    print(report.table(measure()))
+    print(report.table(measure(), records.read()))

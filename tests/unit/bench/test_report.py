@@ -1,9 +1,6 @@
 """Test the ratios in the benchmark report, and their check against records and goals."""
 
-import json
-from pathlib import Path
-
-from bench import report
+from bench import records, report
 from bench.report import Round
 
 OTHERS = {
@@ -67,7 +64,7 @@ def test_every_goal_is_of_a_number_that_is_measured():
 
 
 def test_the_recorded_numbers_have_goals_and_pass():
-    recorded = json.loads(Path(report.__file__).with_name("recorded.json").read_text())
+    recorded = records.read()
     assert recorded.keys() <= report.GOALS.keys()
     assert report.worse(recorded, recorded) == []
 
