@@ -12,6 +12,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from tests.contract.paths import ROOT
 from tests.packaging.conftest import BIN
+from tests.privileges import needs_root
 
 ROLES = ROOT / "roles"
 NAMES = sorted(role.name for role in ROLES.iterdir() if role.name != "cluster")  # it has only vars
@@ -79,6 +80,7 @@ def played(folder: Path, plays: list[dict[str, Any]]) -> subprocess.CompletedPro
     )
 
 
+@needs_root
 def test_ansible_takes_all_of_them(tmp_path: Path) -> None:
     """Ansible's argument validation must accept the examples of all roles.
 

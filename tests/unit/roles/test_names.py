@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.fakes.members import MONMAP, NEW, ONE, TWO
+from tests.privileges import needs_root
 from tests.unit.roles.test_daemon_tasks import RECORDER, calls, copy_collection
 
 IDENTITY = {
@@ -72,12 +73,14 @@ def folder(tmp_path_factory):
 @pytest.mark.parametrize(
     ("host", "expected"), [("new", ["mon.c", "mgr.c"]), ("two", ["mon.b", "mgr.b"]), ("off", [])]
 )
+@needs_root
 def test_names_do_not_follow_the_order_or_the_limit(folder, host, expected):
     setups = calls(folder, host, "ceph_systemd_daemon")
     daemons = [daemon for setup in setups for daemon in setup["daemons"]]
     assert [f"{daemon['type']}.{daemon['id']}" for daemon in daemons] == expected
 
 
+@needs_root
 def test_present_mons_keep_their_addresses_and_their_order_in_ceph_conf(folder):
     setups = calls(folder, "two", "ceph_systemd_daemon")
     assert {setup["conf"]["global"]["mon_host"] for setup in setups} == {

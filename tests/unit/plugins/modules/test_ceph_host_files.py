@@ -17,6 +17,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.mon import 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.osd import prepare_records
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_host_files
 
+from tests.privileges import needs_root
+
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
 DAEMONS = [{"type": "mon", "id": "a"}, {"type": "osd", "id": "0"}]
@@ -143,6 +145,7 @@ def test_a_conf_of_others_stays_after_several_runs(run, root, record) -> None:
         assert conf.read_text() == theirs
 
 
+@needs_root
 def test_the_record_of_our_lines_is_removed_with_the_last_one(run, root, record) -> None:
     conf = str(root / "etc" / "ceph.conf")
     managed_file.write(managed_file.conf_file(conf, {"osd": {"crush_location": "host=a"}}))
@@ -159,6 +162,7 @@ def test_a_tool_stays_while_a_daemon_uses_it(run, root) -> None:
     assert "tools/activate" in left(root)
 
 
+@needs_root
 def test_records_of_interrupted_preparations_stay_with_the_data(run, root) -> None:
     prepare_records.write("/dev/disk/by-id/x", "/dev/sdb", 1, FSID, "raw")
     run(ceph_host_files, fsid=FSID)

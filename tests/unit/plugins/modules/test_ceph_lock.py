@@ -10,6 +10,8 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import claims, locks
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_lock
 
+from tests.privileges import needs_root
+
 US = {"owner": "root@here", "id": "ours"}
 
 
@@ -36,6 +38,7 @@ def theirs(seconds=300.0, *, since=0.0, held=True):
     return claims.Claim("root@there", "theirs", seconds, time.time() - since + seconds, held)
 
 
+@needs_root
 def test_a_free_lock_is_taken_on_the_host(run, file):
     result = run(ceph_lock, **US)
 
@@ -46,6 +49,7 @@ def test_a_free_lock_is_taken_on_the_host(run, file):
     assert file.stat().st_mode & 0o777 == 0o600
 
 
+@needs_root
 def test_taking_it_again_extends_it(run, file):
     run(ceph_lock, **US, seconds=10)
     first = claims.parse_claim(file.read_text())
@@ -54,6 +58,7 @@ def test_taking_it_again_extends_it(run, file):
     assert claims.parse_claim(file.read_text()).expires > first.expires
 
 
+@needs_root
 def test_a_released_lock_is_not_renewed(run, file, store):
     run(ceph_lock, **US, in_cluster=True, renew=True)
 
@@ -75,6 +80,7 @@ def test_a_lock_file_of_another_owner_is_left_alone(run, file):
     assert claims.parse_claim(file.read_text()).id == "theirs"
 
 
+@needs_root
 def test_an_expired_lock_file_is_taken_over(run, file):
     file.parent.mkdir()
     file.write_text(theirs(since=303.0).text())
@@ -85,6 +91,7 @@ def test_an_expired_lock_file_is_taken_over(run, file):
     assert claims.parse_claim(file.read_text()).id == "ours"
 
 
+@needs_root
 def test_with_a_quorum_the_lock_is_in_the_store_too(run, file, store):
     assert run(ceph_lock, **US, in_cluster=True)["holder"] is None
 
@@ -100,6 +107,7 @@ def test_if_another_owner_has_the_store_our_file_is_removed(run, file, store):
     assert not file.exists()
 
 
+@needs_root
 def test_only_our_own_lock_is_released(run, file, store):
     run(ceph_lock, **US, in_cluster=True)
     store["ceph-orchestrator/lock/other"] = theirs(since=400.0).text()
@@ -114,6 +122,7 @@ def test_only_our_own_lock_is_released(run, file, store):
 
 
 @pytest.mark.parametrize("state", ["present", "absent"])
+@needs_root
 def test_check_mode_takes_and_releases_nothing(run, file, store, state):
     run(ceph_lock, **US, in_cluster=True, seconds=50)
     before = file.read_text(), dict(store)

@@ -6,6 +6,8 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import managed_file
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import conf_record
 
+from tests.privileges import needs_root
+
 FROM_NOTHING = """\
 [global]
 fsid = x
@@ -40,6 +42,7 @@ def written(path: Path, settings: dict[str, dict[str, str]]) -> str:
     return path.read_text()
 
 
+@needs_root
 def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
     path = tmp_path / "ceph.conf"
     path.write_text(SOMEBODYS)
@@ -49,12 +52,14 @@ def test_a_file_that_existed_before_is_restored(tmp_path: Path) -> None:
     assert conf_record.revert_our_lines(text) == SOMEBODYS
 
 
+@needs_root
 def test_a_file_that_we_made_keeps_only_lines_of_others(tmp_path: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS)
     assert conf_record.revert_our_lines(text) == ""
     assert conf_record.revert_our_lines(f"{text}note = 1\n") == "[mon.a]\nnote = 1\n"
 
 
+@needs_root
 def test_a_line_that_somebody_changed_stays(tmp_path: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS).replace("host=a", "host=b")
     assert conf_record.revert_our_lines(text) == "[osd]\ncrush_location = root=default host=b\n"
@@ -77,6 +82,7 @@ def test_without_a_record_only_a_file_with_our_heading_is_ours(text: str, left: 
     assert conf_record.revert_our_lines(text) == (text if left is None else left)
 
 
+@needs_root
 def test_a_mon_address_that_others_wrote_stays(tmp_path: Path, record: Path) -> None:
     text = written(tmp_path / "ceph.conf", OURS)
     theirs = text.replace("mon.a", "mon.b")

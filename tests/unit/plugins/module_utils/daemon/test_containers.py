@@ -16,6 +16,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import container_confs
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.packages import images
 
+from tests.privileges import needs_root
+
 FSID = "0a1b2c3d-1111-4222-8333-444455556666"
 CONF = f"[global]\nfsid = {FSID}\nmon_host = 10.0.0.1\n"
 SCRIPT = "set -e\npodman run --name activate image\npodman run --cpus=2 image -n osd.1\n"
@@ -46,6 +48,7 @@ def test_containers_of_another_cluster_are_not_ours(osd):
     assert (layout.with_folders(), layout.parse_unit_name(osd.unit)) == ([], None)
 
 
+@needs_root
 def test_an_option_of_one_container_stays_its_own(osd):
     (osd.folder / "config").write_text(f"{CONF}[osd]\ncrush location = host=fast\n")
     container_confs.join()
