@@ -32,8 +32,7 @@ _OF_ONE_CLAIM = frozenset({names.KIND, claims.OBJECT_BUCKET.name, *claims.DELIVE
 def claims_concerned(kind: str, raw: Raw) -> Claims:
     """Return the claims that a change of this resource, or of this part of a claim, concerns."""
     if kind in _OF_ONE_CLAIM:
-        key = key_of(raw)
-        return frozenset({f"{key.namespace}/{key.name}"})
+        return frozenset({str(key_of(raw))})
     return frozenset() if kind in APART_FROM_CLAIMS else None
 
 
