@@ -51,18 +51,16 @@ def seen_through(scenario: str, text: str, steps: tuple[str, ...] = STEPS) -> No
         assert f"{scenario} ➜ {step}: Executed: Successful" in text, text
 
 
-@pytest.mark.long  # the next test is the short one
+@pytest.mark.long
 def test_the_whole_cluster() -> None:
     seen_through("default", molecule("test", "--scenario-name", "default"))
     assert not (ROOT / ".lab-molecule-default").exists()
 
 
-def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
-    folder = ROOT / ".lab-molecule-osd"
-    lab(folder, "up", "--hosts", "2", "--disks", "1")
-    lab(folder, "kill", "ceph-1")
+@pytest.mark.long
+def test_osds_are_made_on_a_host() -> None:
     seen_through("osd", molecule("test", "--scenario-name", "osd"))
-    assert not folder.exists()
+    assert not (ROOT / ".lab-molecule-osd").exists()
 
 
 @pytest.fixture(scope="module")
@@ -141,7 +139,9 @@ def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         lab(path / ".lab-molecule-site", "down")
 
 
-def test_a_users_change_of_manifests_is_tried(storage: Path) -> None:
+def test_a_users_change_of_manifests_is_tried_after_an_aborted_run(storage: Path) -> None:
+    lab(storage / ".lab-molecule-site", "up", "--hosts", "2", "--disks", "1")
+    lab(storage / ".lab-molecule-site", "kill", "ceph-1")
     text = molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
     seen_through("site", text, ("prepare", "converge", "idempotence", "verify"))
     assert "changed=1" in text.split("site ➜ converge: Executing")[1].split("➜ idempotence")[0]
