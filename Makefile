@@ -34,7 +34,7 @@ unexport PYTHONDONTWRITEBYTECODE
 # Without this, the theme of the documentation prints an advertisement at each build.
 export NO_MKDOCS_2_WARNING := 1
 export PATH := $(CURDIR)/.venv/bin:$(PATH):/usr/sbin:/sbin
-TOGETHER := $(MAKE) --jobs=$(shell nproc) --output-sync=target
+TOGETHER := $(MAKE) --jobs=$(shell nproc)
 COLLECTION := .venv/collections/ansible_collections/ceph_orchestrator/ceph
 # The name has a hash of pyproject.toml, so that a change installs the packages again.
 READY := .venv/ready-$(firstword $(shell sha256sum pyproject.toml))
@@ -60,6 +60,7 @@ demo: can-run-labs ## build a Ceph cluster with places for data, on three throw-
 	python -m lab try
 	orchestrator status $(CLUSTER)
 	python -m lab ssh ceph-1 ceph -s
+	@echo 'The demo is up. docs/first-cluster.md is a tour of it, and `make demo-down` removes it.'
 
 demo-kubernetes: ## build a Ceph cluster in the lab's Kubernetes, or in the one of KUBECONFIG
 	@[ -n "$${KUBECONFIG:-}" ] || $(MAKE) can-run-labs
@@ -120,7 +121,7 @@ test-oldest: venv ## test the operator with the oldest Kubernetes that we suppor
 	  pytest -m empty_strings tests/integration/apiserver
 
 lint: venv ## check style, types, imports, YAML and the collection
-	@$(TOGETHER) --keep-going $(LINTERS:%=lint-%)
+	@$(TOGETHER) --output-sync=target --keep-going $(LINTERS:%=lint-%)
 
 molecule: can-run-labs packages venv ## run all Molecule scenarios, or some with SCENARIOS="osd mon"
 	@$(TOGETHER) image-20 $(if $(filter kubernetes,$(SCENARIOS)),image-node kubernetes)

@@ -15,7 +15,7 @@ INTERRUPTED = 130
 
 def main(tier: str, *words: str) -> int:
     if unknown := [word for word in words if not parts.named(word)]:
-        sys.exit(f"there is no part {unknown[0]}; the parts are: {' '.join(parts.PARTS)}")
+        sys.exit(f"there is no part {unknown[0]}; the parts are: {' '.join(sorted(parts.PARTS))}")
     if tier == "parts":
         say("\n".join(long.table_lines()))
         return 0
@@ -31,6 +31,7 @@ def run(tier: str, jobs: list[Job]) -> int:
     folder = ROOT / ".cache" / "tests" / tier
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
+    say(f"each job writes its log into {folder.relative_to(ROOT)}/")
     labs = int(os.environ.get("LABS") or 2)
     # A lab often waits, so the processors have room for one job more.
     runner = Jobs(folder, at_once=max(os.cpu_count() or 1, labs) + 1, labs=labs)

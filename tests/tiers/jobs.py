@@ -14,6 +14,8 @@ from pathlib import Path
 RECORD = "TEST_RECORD"
 """The environment variable with the file into which pytest writes the result of each test."""
 
+_QUIET_SECONDS = 60
+
 
 @dataclass(frozen=True)
 class Job:
@@ -74,11 +76,18 @@ class Jobs:
                     self._start(job)
             if not self._running:
                 return [*ended, *(Ended(job.name, None) for job in waiting)]
-            ended.append(last := self._endings.get())
+            ended.append(last := self._next_ending())
             job, _ = self._running.pop(last.name)
             self._tell(last)
             if not self.is_interrupted and (following := job.then()):
                 waiting.insert(0, following)
+
+    def _next_ending(self) -> Ended:
+        while True:
+            try:
+                return self._endings.get(timeout=_QUIET_SECONDS)
+            except queue.Empty:
+                self._say(", ".join(self._running), "still running")
 
     def interrupt(self, *_signal: object) -> None:
         """Pass a Ctrl-C on, once. A second one would cut off the removal of the labs."""

@@ -59,7 +59,8 @@ def table_lines() -> Iterator[str]:
         time_, commit = (minutes(one["seconds"]), one["commit"][:8]) if one else ("-", "-")
         yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, one)}".rstrip()
     hours = sum(one["seconds"] for name, one in last.items() if name in parts.PARTS) / 3600
-    yield f"{len(due())} of {len(_available())} parts are due; the last runs took {hours:.1f} hours"
+    took = f"; the last runs took {hours:.1f} hours" if last else ""
+    yield f"{len(due())} of {len(_available())} parts are due{took}"
 
 
 def jobs(chosen: Sequence[str]) -> list[Job]:

@@ -1,6 +1,7 @@
 """`orchestrator discover` starts the program that reports a node's disks."""
 
 import os
+import tempfile
 from pathlib import Path
 
 import pytest
@@ -13,7 +14,8 @@ SURROUNDINGS = {"NODE_NAME": "node-1", "POD_NAMESPACE": "rook-ceph"}
 
 
 @pytest.fixture
-def begun(monkeypatch: pytest.MonkeyPatch) -> list:
+def begun(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> list:
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))  # the program keeps its folder
     found: list = []
     monkeypatch.setattr(os, "execve", lambda *given: found.append(given))
     return found
