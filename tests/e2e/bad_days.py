@@ -10,6 +10,7 @@ from tests.e2e.site import BIN, Site, call, checked
 HOSTS = ("ceph-1", "ceph-2", "ceph-3")
 STOP = "systemctl stop 'ceph-mon@*'"
 REMOVE = f"{STOP}; rm -rf /var/lib/ceph/mon/*"
+NO_STORE = f"{STOP}; rm -r /var/lib/ceph/mon/ceph-*/store.db"
 EMPTY = f"{STOP}; rm /var/lib/ceph/mon/ceph-*/store.db/*"
 
 

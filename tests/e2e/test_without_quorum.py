@@ -20,8 +20,9 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
     needless = site.orchestrator("recover", "--yes")
     assert (needless.code, "quorum" in needless.text) == (BLOCKED, True), needless.text
     site.ssh("ceph-2", bad_days.EMPTY)
-    site.ssh("ceph-3", bad_days.REMOVE)
+    site.ssh("ceph-3", bad_days.NO_STORE)
     eventually(lambda: site.orchestrator("plan").text, 120, good=lambda text: "QuorumLost" in text)
+    site.ssh("ceph-3", bad_days.REMOVE)
     assert site.orchestrator("recover", "--check").code == 10
 
     said = checked(site.orchestrator("recover", "--yes"))

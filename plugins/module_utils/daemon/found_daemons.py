@@ -278,9 +278,12 @@ def _read_mon_view(mon: Mon, stopped_mon_ids: set[str]) -> monmap.MonView:
     except CephError as error:
         if error.errno not in _NOBODY_LISTENS or mon.id not in stopped_mon_ids:
             raise
-    if not (data_dir("mon", mon.id) / "store.db").is_dir():
-        return monmap.MonView()
-    return monmap.read_from_store(mon.id)
+    folder = data_dir("mon", mon.id)
+    if (folder / "store.db").is_dir():
+        return monmap.read_from_store(mon.id)
+    if mon.data and (folder / "kv_backend").is_file():  # mkfs writes it, so there was a store
+        raise CephError(store_problem.BROKEN, f"its store {folder}/store.db is missing")
+    return monmap.MonView()
 
 
 def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]) -> None:

@@ -186,6 +186,14 @@ def test_a_mon_that_has_just_started_is_looked_at_when_it_answers_or_has_ended(
     assert host.collect()[0]["mon.a"]["store"] == "broken"
 
 
+def test_a_mon_whose_store_is_gone_is_broken_and_not_just_stopped(host: Host) -> None:
+    host.put("mon/ceph-a/keyring")
+    assert host.collect()[0]["mon.a"]["store"] == ""
+    host.put("mon/ceph-a/kv_backend")
+    mon = host.collect()[0]["mon.a"]
+    assert (mon["store"], mon["problem"].endswith("store.db is missing")) == ("broken", True)
+
+
 def test_an_unfinished_mon_has_no_data(host: Host) -> None:
     host.put("mon/ceph-a/.mkfs/store.db/CURRENT")
     host.put("mon/ceph-a/keyring")
