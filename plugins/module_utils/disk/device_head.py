@@ -33,8 +33,10 @@ def is_zero(path: str) -> bool:
     """Return whether the first 4 MiB are all zeros. Raise OSError if they cannot be read."""
     zeros = bytes(_CHUNK)
     with open(path, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
-        for _turn in range(SIZE // _CHUNK):
+        for turn in range(SIZE // _CHUNK):
             chunk = stream.read(_CHUNK)
+            if not (chunk or turn):
+                raise OSError(errno.EIO, "it gives no byte")
             if chunk != zeros[: len(chunk)]:
                 return False
     return True

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import device_head
 
 
-@pytest.mark.parametrize("size", [0, 4096, 4 << 20, 9 << 20])
+@pytest.mark.parametrize("size", [1, 4096, 4 << 20, 9 << 20])
 def test_zeros_of_any_length_are_blank(tmp_path: Path, size: int) -> None:
     path = tmp_path / "disk"
     path.write_bytes(bytes(size))
@@ -66,3 +66,9 @@ def test_an_end_without_data_is_an_error(tmp_path: Path, monkeypatch: pytest.Mon
     monkeypatch.setattr(os, "pread", lambda *_arguments: b"")
     with pytest.raises(OSError, match="its end cannot be read: nothing at byte 0"):
         device_head.check_end_readable(str(path))
+
+
+def test_a_device_that_gives_no_byte_is_not_blank(tmp_path):
+    (path := tmp_path / "disk").touch()
+    with pytest.raises(OSError, match="no byte"):
+        device_head.is_zero(str(path))
