@@ -19,6 +19,7 @@ PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
 
+_NOT_PULLED = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
 _TAG = re.compile(r":v?(\d+\.\d+\.\d+)(?!\d)[^/:@]*(?:@\w+:\w+)?$")
 _ASK = (
@@ -270,11 +271,12 @@ class Detector:
 
 
 def _pod_message(pod: Raw) -> tuple[str, bool]:
-    """Return the message in a pod's status, and whether the pod has ended."""
+    """Return the message in a pod's status, and whether it is the last word."""
     for one in (pod.get("status") or {}).get("containerStatuses") or ():
         state = one.get("state") or {}
         ended, waiting = state.get("terminated"), state.get("waiting") or {}
         if ended:
             return str(ended.get("message") or ended.get("reason") or ""), True
-        return f"{waiting.get('reason', '')} {waiting.get('message', '')}".strip(), False
+        reason = waiting.get("reason", "")
+        return f"{reason} {waiting.get('message', '')}".strip(), reason in _NOT_PULLED
     return "", False

@@ -1,5 +1,7 @@
 """Test which images may be used, based on their output of `ceph --version`."""
 
+from unittest import mock
+
 import pytest
 
 from orchestrator.ansible.kubernetes import versions
@@ -143,3 +145,20 @@ def test_an_unchecked_image_is_plausible_if_its_tag_is_a_supported_version(tag, 
     cluster = {"spec": {"cephVersion": {"image": name}}}
     detector = versions.Detector(lambda: api, lambda: cluster, lambda: False)
     assert detector.is_unchecked_but_plausible() is expected
+
+
+def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
+    states = iter(("ContainerCreating", "ErrImagePull", "ImagePullBackOff"))
+    api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": []})
+
+    def pods(_selector):
+        reason = api.create_job.called and next(states, "")
+        waiting = {"state": {"waiting": {"reason": reason, "message": "no such tag"}}}
+        return [{"status": {"containerStatuses": [waiting]}}] if reason else []
+
+    api.pods.side_effect = pods
+    cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
+    cluster["spec"] = {"cephVersion": {"image": IMAGE}}
+    detector = versions.Detector(lambda: api, lambda: cluster, lambda: api.pods.call_count > 6)
+    assert detector.trouble().endswith(f"{IMAGE}: ImagePullBackOff no such tag")
+    assert api.pods.call_count == 5
