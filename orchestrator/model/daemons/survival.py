@@ -82,6 +82,8 @@ def _may_stop(pool: Pool, takes: Sequence[rule_places.Take], level: str, cluster
     def copies_on(osds: Sequence[rule_places.Leaf]) -> int:
         return sum(min(take.copies, take.places(osds)) for take in takes)
 
+    if _has_state(cluster.status, "undersized"):
+        return True  # the rules do not tell how many copies are missing, nor where
     osds, up = rule_places.weighted(cluster), {osd.id for osd in cluster.osds if osd.up}
     down = [osd for osd in osds if osd.id not in up]
     buckets = grouped((osd for osd in osds if level in osd.location), lambda x: x.location[level])
@@ -90,13 +92,10 @@ def _may_stop(pool: Pool, takes: Sequence[rule_places.Take], level: str, cluster
         buckets = {f"{osd.location['host']} {osd.device_class}": [osd] for osd in alive}
     lost = max((copies_on([*bucket, *down]) for bucket in buckets.values()), default=0)
     is_site = cluster.tiebreaker and takes and takes[0].levels[0][1] == level
-    copies = min(copies_on(osds), pool.size - (not down and _is_recovering(cluster.status)))
+    copies = min(copies_on(osds), pool.size - (not down and _has_state(cluster.status, "degraded")))
     return copies - lost < (1 if is_site else pool.min_size)
 
 
-def _is_recovering(status: Mapping[str, Any]) -> bool:
+def _has_state(status: Mapping[str, Any], word: str) -> bool:
     states = mapping_at(status, "pgmap").get("pgs_by_state")
-    return isinstance(states, list) and any(
-        "degraded" in text and ("recover" in text or "backfill" in text)
-        for text in map(str, states)
-    )
+    return isinstance(states, list) and any(word in text for text in map(str, states))
