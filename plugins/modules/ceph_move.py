@@ -7,8 +7,8 @@ module: ceph_move
 short_description: Move data gently while disks come or go
 version_added: 0.2.0
 description:
-  - Sends placement groups with upmaps to the places that they will have. When all are there, new
-    OSDs get their weights, drained ones are marked out, and the upmaps are removed.
+  - New OSDs get their weights at once, and upmaps hold the placement groups until their turn.
+    An OSD that leaves stays in until upmaps have sent its placement groups away.
   - One call sends what the pace allows, and does not wait. The mons store how far the move is.
 extends_documentation_fragment:
   [ceph_orchestrator.ceph.cluster, ceph_orchestrator.ceph.changing.commands]

@@ -76,7 +76,10 @@ class Proposal:
         cluster = facts.cluster
         if cluster is None or cluster.intents is None or "osds" in cluster.unanswered:
             return False
-        keys = {one.key for one in self.stored}
+        move, keys = cluster.move, {one.key for one in self.stored}
+        is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
+        if is_moving and any(isinstance(one, retirement.OsdRequest) for one in self.stored):
+            return False  # the gentle move must end, and give back what it has borrowed
         hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
         osds = (one for one in retiring_osd.find_all(facts) if one.request.key in keys)
         return all(one.done or one.goal is HostGoal.MAINTENANCE for one in hosts) and all(

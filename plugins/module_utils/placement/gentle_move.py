@@ -1,8 +1,8 @@
-"""Moves the data first, and changes the weights last.
+"""Moves data a few PGs at a time, with upmaps.
 
-A new OSD waits with the least weight, and one that leaves stays in. A few at a time, PGs get an
-upmap to the places that they will have. The weights then move nothing, and the upmaps go. So no
-flag holds Ceph back, and the cluster is sound wherever a run ends.
+A new OSD gets its full weight at once, and upmaps hold the PGs in their old places until their
+turn. An OSD that leaves stays in, until upmaps have sent all its PGs away. Ceph ignores an upmap
+as soon as one of its OSDs is out. So it restores lost copies on all OSDs, also when nobody runs.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from . import maps, move_record, upmaps
 from .crush_map import ONE
 from .future import Future
 from .move_record import Record, packed, unpacked
-from .pacing import Pacing
+from .pacing import Pacing, holds
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -30,8 +30,9 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-_LEAST = 1.5 / ONE  # the mons drop upmaps to an OSD without any weight
+_LEAST = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
 _FIRST_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
+_FLAG = "norebalance"
 _OUR_VALUES = {_FIRST_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
@@ -74,6 +75,10 @@ class Move:
             osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
         record.replaced = [x for x in record.replaced if x in osds and self._is_held(osds[x])]
+        gone = {str(x) for x in self._requests if not osds[x]["in"]}
+        for noted in (record.entering, record.entered):
+            for name in [x for x in noted if int(x) not in weights or x in gone]:
+                del noted[name]
         coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
         out = {osd for osd in coming if not osds[osd]["in"]}
         return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
@@ -85,34 +90,32 @@ class Move:
 
     @property
     def edits(self) -> list[Json]:
-        """What the maps get at the end."""
-        osds, new = self.maps.osds, {int(osd): x for osd, x in self.record.weights.items()}
-        leaving = (
-            {"osd": osd, "reweight": 0, **({"weight": 0} if one["goal"] == "remove" else {})}
-            for osd, one in self._requests.items()
-            if osds[osd]["up"] and osds[osd]["in"] and not one["force"]
-        )
+        """What the maps have yet to get."""
+        return [*self._coming, *self._leaving]
+
+    @property
+    def _coming(self) -> list[Json]:
+        new = {int(osd): weight for osd, weight in self.record.weights.items()}
+        ready = {*new, *self.record.replaced} - self._requests.keys() - self._unborn
         return [
-            *(
-                {"osd": osd, "weight": new[osd]}
-                for osd in sorted(new.keys() - self._requests.keys() - self._unborn)
-            ),
-            *(
-                {"osd": osd, "reweight": 1}
-                for osd in self.record.replaced
-                if osd not in self._unborn
-            ),
-            *leaving,
+            {"osd": osd, "weight": new[osd]} if osd in new else {"osd": osd, "reweight": 1}
+            for osd in sorted(ready)
         ]
 
     @property
-    def due_edits(self) -> list[Json]:
-        """After `undo`, only new OSDs may still leave."""
-        if self.wish != "undo":
-            return self.edits
+    def _leaving(self) -> list[Json]:
+        osds = self.maps.osds
         return [
-            x for x in self.edits if x.get("reweight") == 0 and str(x["osd"]) in self.record.weights
+            {"osd": osd, "reweight": 0, **({"weight": 0} if one["goal"] == "remove" else {})}
+            for osd, one in self._requests.items()
+            if osds[osd]["up"] and osds[osd]["in"] and not one["force"]
         ]
+
+    @property
+    def _due_leaving(self) -> list[Json]:
+        """After `undo`, only new OSDs may still leave."""
+        new = {*self.record.weights, *self.record.entered}
+        return [x for x in self._leaving if self.wish != "undo" or str(x["osd"]) in new]
 
     @property
     def sent(self) -> dict[int, set[int]]:
@@ -135,20 +138,23 @@ class Move:
     def advance(self) -> dict[str, Any]:
         """Do what is due, and return the progress."""
         self._require_upmaps()
-        edits = self.due_edits
+        coming, leaving = self._coming, self._due_leaving
+        is_entering = bool(coming or self.record.entering or self.record.has_flag)
+        aim = _without(self.record.entered) if self.wish == "undo" else coming
         present = Future(self.maps)
-        end = Future(self.maps, edits) if edits else present
+        end = Future(self.maps, [*aim, *leaving]) if aim or leaving else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
         is_time = move_record.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
         trips = pacing.next_trips(self.record.share if is_time and self.wish != "pause" else 0)
+        taken_in = map(int, (*self.record.entering, *self.record.entered))
         progress = {
-            "osds": sorted({edit["osd"] for edit in self.edits}),
+            "osds": sorted({*(edit["osd"] for edit in self.edits), *taken_in}),
             "unborn": sorted(self._unborn),
             "waiting_pgs": len(pacing.waiting),
             "stuck_pgs": sum(not trip.possible for trip in pacing.waiting),
             "moving_pgs": pacing.moving,
-            "next_pgs": len(trips),
+            "next_pgs": 0 if is_entering else len(trips),
             "bytes_left": pacing.bytes,
             "most_bytes": self.record.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
@@ -156,10 +162,12 @@ class Move:
         }
         if trips or (self.record.sent and (pacing.waiting or pacing.moving)):
             self._borrow(_BALANCER)  # it would send the PGs back
-        if trips:
+        if is_entering:
+            self._take_in(coming)
+        elif trips:
             self._dispatch(trips)
         elif not (pacing.waiting or pacing.moving):
-            self._arrive(end, edits)
+            self._apply(leaving, Future(self.maps, leaving) if aim else end)
             self._tidy()
         elif not self._check:
             self._save()
@@ -169,9 +177,32 @@ class Move:
         if why := old_clients(self.maps.dump):
             raise CephError(errno.EPERM, why)
 
+    def _take_in(self, coming: Sequence[Json]) -> None:
+        """Give new OSDs their weights, and hold the PGs.
+
+        The mons drop an upmap that changes nothing, so the weights must come first. For these
+        seconds `norebalance` is set. It does not hold back a PG that lacks a copy.
+        """
+        record, due = self.record, {str(edit["osd"]) for edit in coming}
+        weighed = {osd: field for osd, field in record.entering.items() if osd not in due}
+        after = Future(self.maps, coming)
+        kept = list(holds(Future(self.maps, _without(weighed)), after))
+        for edit in coming:
+            record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
+        if kept:
+            self._borrow(_BALANCER)
+        if kept and _FLAG not in self.maps.dump["flags_set"]:
+            record.has_flag = True
+            self._send("osd set", key=_FLAG)
+        self._apply(coming, after)
+        self._dispatch(kept)
+        if record.has_flag:
+            self._send("osd unset", key=_FLAG)
+        record.entered.update(record.entering)
+        record.entering, record.has_flag = {}, False
+        self._save()
+
     def _dispatch(self, trips: Sequence[Trip]) -> None:
-        if self.wish != "undo":
-            self._weigh_new_osds(_LEAST)
         _note(self.record.sent, trips)
         self._send_all([_upmap("pg-upmap", one.name, one.osds) for one in trips])
         swaps = {one.name: sum(one.swaps, ()) for one in trips if one.swaps is not None}
@@ -181,12 +212,7 @@ class Move:
             _note(self.record.refused, [one for one in trips if one.osds and one.name not in kept])
             self._save()
 
-    def _weigh_new_osds(self, weight: float) -> None:
-        for osd in self.record.weights.keys() - map(str, self._requests):
-            if bool(self.maps.crush.weights[int(osd)]) != bool(weight):
-                self._send("osd crush reweight", name=f"osd.{osd}", weight=weight)
-
-    def _arrive(self, end: Future, edits: Sequence[Json]) -> None:
+    def _apply(self, edits: Sequence[Json], end: Future) -> None:
         if end.crush.compiled != self.maps.crush.compiled:  # all weights in one epoch
             version = self.maps.dump["crush_version"]
             self._send("osd setcrushmap", end.crush.compiled, prior_version=version)
@@ -194,10 +220,11 @@ class Move:
             self._send("osd out", ids=out)
         new = (edit["osd"] for edit in edits if edit.get("reweight"))
         self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in new])
-        if self.wish == "undo":
-            self._weigh_new_osds(0.0)
 
     def _tidy(self) -> None:
+        if self.wish == "undo" and self.record.entered:  # the upmaps keep these OSDs empty
+            self._save()
+            return
         ours = (
             maps.pg_name(pool, seed)
             for pool, seeds in self.sent.items()
@@ -205,6 +232,7 @@ class Move:
         )
         self._send_all([_upmap("pg-upmap", name, None) for name in ours])
         self.record.sent, self.record.refused, self.record.most_bytes = {}, {}, 0
+        self.record.entered = {}
         self._give_back(_BALANCER)
         if not self._unborn:
             self._give_back(_FIRST_WEIGHT)
@@ -277,6 +305,11 @@ def old_clients(dump: Json) -> str:
         f"the cluster admits clients as old as {oldest}, which do not know upmaps. If `ceph "
         "features` lists none, use `ceph osd set-require-min-compat-client luminous`"
     )
+
+
+def _without(osds: Mapping[str, str]) -> list[Json]:
+    """Return the edits that take these OSDs' weights away again."""
+    return [{"osd": int(osd), field: 0} for osd, field in osds.items()]
 
 
 def _upmap(kind: str, name: str, osds: Sequence[int] | None) -> tuple[str, Json]:

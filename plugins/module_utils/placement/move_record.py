@@ -21,7 +21,9 @@ class Record:
 
     - `share`, `hours`: the pace
     - `known`: the OSDs that are not new, or whose weights are noted
-    - `weights`, `replaced`: the CRUSH weights that OSDs get at the end; ids that come in again
+    - `weights`, `replaced`: the CRUSH weights that new OSDs will get; ids that come in again
+    - `entering`, `entered`: the OSDs that are getting, or have got, their `weight` or `reweight`
+    - `has_flag`: whether the move has set `norebalance`
     - `sent`, `refused`: by pool, the PGs that have our upmap; those whose upmap the mons refused
     - `options`: the former value of each option that the move has set, or None
     - `most_bytes`: the most that was left to move
@@ -32,6 +34,9 @@ class Record:
     known: str = "0"
     weights: dict[str, float] = field(default_factory=dict)
     replaced: list[int] = field(default_factory=list)
+    entering: dict[str, str] = field(default_factory=dict)
+    entered: dict[str, str] = field(default_factory=dict)
+    has_flag: bool = False
     sent: dict[str, str] = field(default_factory=dict)
     refused: dict[str, str] = field(default_factory=dict)
     options: dict[str, str | None] = field(default_factory=dict)

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from . import upmaps
-from .maps import pg_name
+from .maps import HOLE, pg_name
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
     from .future import Future
 
@@ -60,7 +60,8 @@ class Pacing:
                 under_way = pool.entry["size"]
             self._misplaced += group.objects * under_way
             self.moving += bool(under_way) and seed in sent
-            arrivals = [] if seed in refused else pool.arrivals(here, goal)
+            stays = seed in refused or _count(goal) < _count(here)
+            arrivals = [] if stays else pool.arrivals(here, goal)
             if arrivals or (under_way and seed in sent):
                 self.bytes += group.bytes * len(pool.arrivals(group.acting, goal)) // pool.needed
                 self.recovered_bytes += group.bytes
@@ -89,3 +90,16 @@ class Pacing:
                 chosen.append(trip)
                 misplaced += trip.cost
         return chosen
+
+
+def _count(places: Sequence[int]) -> int:
+    return len(places) - places.count(HOLE)
+
+
+def holds(before: Future, after: Future) -> Iterator[Trip]:
+    """Yield the upmaps that keep each PG in its place, unless it would gain a copy."""
+    for number, pool in before.maps.pools.items():
+        for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):
+            gains = len(after.living(new)) > len(after.living(old))
+            if pool.arrivals(old, new) and _count(old) == pool.entry["size"] and not gains:
+                yield Trip(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)

@@ -42,7 +42,7 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
     move = gentle_move.Move(client, check=True) if is_moving else None
     seen = move.maps if move else maps.read(client)
     seen = replace(seen, dump={**seen.dump, **question.get("ratios", {})})
-    begun, sent = (move.due_edits, move.sent) if move else ([], {})
+    begun, sent = (move.edits, move.sent) if move else ([], {})
     told = forecast.answer(seen, question["edits"], begun, sent)
     return {**told, "no_upmaps": gentle_move.old_clients(seen.dump)}
 
