@@ -18,7 +18,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
-from orchestrator.planning import requested_restarts, skipped_steps
+from orchestrator.planning import gate, operations, requested_restarts, skipped_steps
 from orchestrator.planning.adoption import from_cephadm, release
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.moves import consequences, gentle
@@ -78,11 +78,12 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     facts = conversions.mark_daemons(pulls.predict_facts(facts))
 
     despite = consent.tolerated_fsids(cluster.annotations)
-    whole = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
+    whole = planning.propose(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
     whole = packages.prepend_to(pulls.prepend_to(whole))
     if not cluster.deleting:
         whole = _with_resources(whole, objects, facts, memory)
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
+    whole = gate.admit(whole, cluster.spec, facts)
     return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
 
 
@@ -139,7 +140,7 @@ def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
 
 def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if isinstance(memory.errand, Release):
-        return release.plan(cluster_plan, facts)
+        return release.plan(cluster_plan, facts, operations.unfinished(objects.cluster.spec, facts))
     facts = in_service.hide_out_of_service(facts)
     if isinstance(memory.errand, ObjectDeletion):
         return leaving.plan_deletion(memory.errand.objects, objects, facts, cluster_plan)

@@ -4434,6 +4434,30 @@ spec:
                       type: string
                       nullable: true
                       description: How far a gentle move of data is.
+                    operations:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          cancel:
+                            type: string
+                            nullable: true
+                          kind:
+                            type: string
+                            nullable: true
+                          owner:
+                            type: string
+                            nullable: true
+                          progress:
+                            type: string
+                            nullable: true
+                          resume:
+                            type: string
+                            nullable: true
+                          subject:
+                            type: string
+                            nullable: true
+                      nullable: true
                     recoveryBytesPerSecond:
                       type: integer
                       format: int64

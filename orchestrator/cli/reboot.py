@@ -18,6 +18,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.planning import locks, requested_restarts
+from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement import reboots, work
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
 from orchestrator.planning.retirement.reboots import Group
@@ -63,7 +64,7 @@ class Reboot:
 
     def cancel(self) -> None:
         left = reboots.requests(self._facts)
-        self._must(self._order(reboots.return_to_service(left)))
+        self._must(self._order(reboots.return_to_service(self._facts, left)))
         self._store({}, left)
         click.echo(f"given up: {', '.join(left) or 'no reboot was under way'}")
 
@@ -73,13 +74,20 @@ class Reboot:
             click.echo("no host asks for a reboot")
             return
         click.echo("\n".join(reboots.lines(self._facts, order)))
+        refusals = () if reboots.has_begun(self._facts, order[0][0]) else self._refusals(order[0])
+        if why := next(filter(None, refusals), ""):
+            click.echo(f"the first round must wait: {why}")
         if check:
             sys.exit(ending.PENDING)
         retirement.confirm(yes=yes)
         if not stored:
             self._store({name: self._wishes.record for group in order for name in group})
-        for group in order:
-            self._take_through(group)
+        try:
+            for group in order:
+                self._take_through(group)
+        except KeyboardInterrupt:
+            ending.print_to_stderr(f"interrupted; {_GO_ON}")
+            raise
         click.echo("done")
 
     def _plan(self) -> list[Group]:
@@ -108,7 +116,7 @@ class Reboot:
             self._play(wishes.after, group)
             self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
         self._wait("the cluster has not settled", lambda: reboots.unrest(self._facts))
-        self._must(self._order(reboots.return_to_service(group)))
+        self._must(self._order(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
             self._write(
                 {reboots.LAST: {"seconds": round(time.monotonic() - began)}}, _REMEMBERED_DAYS
@@ -156,19 +164,23 @@ class Reboot:
                 yield f"{host.name} does not answer"
             for why in reboots.other_versions(host):
                 ending.stop(ending.BLOCKED, f"stopped: {why}")
-            for daemon in () if force else host.daemons:
-                if why := requested_restarts.obstacle(
-                    self._station.cluster.spec, host, daemon, facts
-                ):
-                    yield f"{daemon.name}: {why}"
+            yield reboots.foreign_request(facts, host.name)
+        yield from self._refusals(group)
         outcome = self._order(reboots.maintenance(facts, group, force=force))
         if outcome and not outcome.ok:
             yield "; ".join(failure.message for failure in outcome.failures) or "no answer"
 
+    def _refusals(self, group: Group) -> Iterator[str]:
+        facts = self._facts
+        if not self._wishes.force:
+            gate = Gate(spec=self._station.cluster.spec, facts=facts, own_hosts=group)
+            placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
+            yield from (requested_restarts.refusal(gate, [one]) for one in placed)
+
     def _wait(self, failure: str, obstacles: Callable[[], Iterator[str]]) -> None:
         until, said = time.monotonic() + self._wishes.timeout, ""
         self._station.world.cache.facts.clear()
-        while why := next(obstacles(), ""):
+        while why := next(filter(None, obstacles()), ""):
             if time.monotonic() >= until:
                 ending.stop(ending.BLOCKED, f"stopped, because {failure}: {why}\n{_GO_ON}")
             if why != said:

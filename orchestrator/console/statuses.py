@@ -105,13 +105,22 @@ def _hosts_and_requests(
     if failed := [host for host in silent if host not in planned]:
         yield "no answer", wording.join_limited(failed, _MOST_NAMES)
     age = _as_of("", outdated=_is_silent(ceph))
-    for request in requests:
+    for operation in seen.get("operations", ()):
+        yield operation["kind"], f"{_operation_text(operation)}{age}"
+    for request in () if "operations" in seen else requests:  # a status of release 0.2
         host, goal = request["host"], request["goal"]
         if goal == "maintenance":
             yield goal, f"{host}{age}{', which does not answer' if host in silent else ''}"
         else:
             subject = f"osd.{request['osd']} on" if "osd" in request else "host"
             yield "request", f"{goal} {subject} {host}{age}"
+
+
+def _operation_text(operation: Mapping[str, str]) -> str:
+    state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
+    commands = (("go on", operation["resume"]), ("stop", operation["cancel"]))
+    hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
+    return "; ".join((state, f"asked by {operation['owner']}", *hints))
 
 
 def _version_number(version: str) -> str:
@@ -146,7 +155,7 @@ def _data(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         level, warning = found.get("level", "").replace("osd", "OSD"), found.get("warning")
         text = f"the loss of any one {level}" if level else "no further loss for certain"
         yield "survives", f"{text}; WARNING: {warning}" if warning else text
-    if seen.get("move"):
+    if seen.get("move") and "operations" not in seen:
         yield "move", seen["move"]
 
 

@@ -74,6 +74,7 @@ class Change:
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
     - `loss`: set if the change makes something again that Ceph has lost
+    - `stops`: the name of the daemon that it may stop for a moment
     """
 
     action: Action
@@ -86,6 +87,7 @@ class Change:
     risk: str = ""
     needs_consent: bool = False
     loss: Loss | None = None
+    stops: str = field(default="", compare=False)
 
     @property
     def warning(self) -> str:
@@ -349,6 +351,11 @@ class Base:
     only_restarts: bool = False
     renewed: tuple[str, ...] = ()  # daemons that now get their host's runtime and image
 
+    @property
+    def stops(self) -> tuple[str, ...]:
+        """The names of the daemons that it restarts. The gate judges the step by them."""
+        return tuple(change.stops for change in self.changes if change.stops)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PackageStep(Base):
@@ -425,6 +432,10 @@ class OsdStep(Base):
     hosts: tuple[OsdHost, ...]
     need_consent: bool = True
     next: Restarts = NO_RESTARTS
+
+    @property
+    def stops(self) -> tuple[str, ...]:
+        return tuple(f"osd.{osd}" for host in self.hosts for osd in host.restarts)
 
 
 Part = MonStep | MgrStep | OsdStep

@@ -16,6 +16,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import (
     facts_after_steps,
     firewall,
+    gate,
     joined_steps,
     locks,
     stretch,
@@ -90,6 +91,13 @@ def plan(
       if the manifest has the cleanup confirmation.
     - `despite`: fsids of other clusters; create a new cluster even if these are found
     """
+    return gate.admit(propose(spec, facts, deleting=deleting, despite=despite), spec, facts)
+
+
+def propose(
+    spec: CephClusterSpec, facts: Facts, *, deleting: bool, despite: Collection[Fsid]
+) -> Plan:
+    """Like `plan`, for a caller that adds steps and asks the gate afterwards."""
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
     endangered = tuple(deleted_claims.notices(facts))
     if stop:

@@ -1,6 +1,6 @@
 """Plans the restarts that somebody has asked for. Each is a request in the mons' store.
 
-They come after all other work, one at a time, and only while the daemon's peers serve.
+They come after all other work, one at a time, and each after the one before serves again.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -8,20 +8,19 @@ from dataclasses import replace
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.roster import Row
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts
 from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning import operations
+from orchestrator.planning.gate import Gate
 from orchestrator.planning.osds import stop_consent
+from orchestrator.planning.osds.drains import is_whole
 
-PREFIX = "restart/"
+PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"
-
-
-def requested(facts: Facts) -> set[str]:
-    intents = (facts.cluster.intents if facts.cluster else None) or ()
-    return {name.removeprefix(PREFIX) for name in intents if name.startswith(PREFIX)}
+UNASKED = "Ceph has not said yet whether it may stop"
 
 
 def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
@@ -45,15 +44,27 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     if not (names := requested(facts)) or facts.cluster is None or plan.admin_host is None:
         return plan
-    queue = in_order(names, facts)
+    queue, admin_host = in_order(names, facts), plan.admin_host
     changes = [
-        Change(action=Action.RESTART, subject=one.subject, host=host.name, reason="it is requested")
-        for host, one in queue
+        Change(
+            action=Action.RESTART,
+            subject=daemon.subject,
+            host=host.name,
+            reason="it is requested",
+            stops=daemon.name,
+        )
+        for host, daemon in queue
     ]
     if not queue:
         return plan
     host, daemon = queue[0]
-    if why := obstacle(spec, host, daemon, facts):
+    why = _obstacle(spec, host, daemon, facts)
+    if not why and (osd := doubtful_osd(spec, daemon, facts)) is not None:
+        answer = next((x for x in facts.cluster.ok_to_stop or () if x.osd == osd), None)
+        why = UNASKED if answer is None else "" if answer.ok else answer.reason
+        if not (plan.restarts and plan.restarts.waiting and (plan.asks or plan.steps)):
+            plan = replace(plan, restarts=Restarts(waiting=(osd,)), asks=answer is None)
+    if why:
         text = (
             f"{daemon.name} does not restart while {why}. To give up: orchestrator restart --cancel"
         )
@@ -64,15 +75,38 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
         changes=(changes[0],),
         fsid=plan.fsid,
         mons=plan.mons,
-        admin_host=plan.admin_host,
+        admin_host=admin_host,
         roles={"restart": {"restart_daemon": str(daemon.name), "restart_asks": consent.asked}},
         hosts={host.name: {}},
     )
     return replace(plan, steps=(*plan.steps, step), later=(*plan.later, *changes[1:]))
 
 
-def obstacle(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -> str:
-    """Say why the daemon must not restart now. The role also counts an OSD's copies."""
+def doubtful_osd(spec: CephClusterSpec, daemon: Daemon, facts: Facts) -> OsdId | None:
+    """Return the id of an OSD that is up while copies are missing. A look must count its copies."""
+    cluster = facts.cluster
+    if daemon.type is not DaemonType.OSD or cluster is None:
+        return None
+    osd, down = OsdId(int(daemon.id)), {one.id for one in cluster.osds if not one.up}
+    is_asked = stop_consent.restart_policy(spec, len(cluster.osds)).asked
+    return osd if is_asked and osd not in down and (down or not is_whole(cluster)) else None
+
+
+def refusal(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
+    """Say why these daemons cannot restart in this order, for a command that asks beforehand.
+
+    The later ones may wait for a peer that the first one restarts. The gate must admit them all.
+    """
+    for place, (host, daemon) in enumerate(queue):
+        objection = gate.objection(daemon.name)
+        if objection and not (place and objection.code == "MonOutOfQuorum"):
+            return f"{daemon.name} does not restart while {objection.message}"
+        if why := not place and _obstacle(gate.spec, host, daemon, gate.facts):
+            return f"{daemon.name} does not restart while {why}"
+    return ""
+
+
+def _obstacle(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -> str:
     return next(filter(None, _obstacles(spec, host, daemon, facts)), "")
 
 
@@ -83,8 +117,6 @@ def _obstacles(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) 
         yield "it is in maintenance, has the label do-not-reconcile, or is not taken over"
     if facts.turn(host, daemon).held or facts.turn(host, daemon).upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
-    if daemon.claim and deleted_claims.endangers(facts, daemon):
-        yield "its claim is deleted"
     rows = roster.rows(facts)
     own = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
     if own.serves is not False and daemon.type is DaemonType.OSD:

@@ -79,12 +79,13 @@ def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
         return []
     with cluster.connect(given) as client:
         before = restart_checks.instances(client, daemon)
+        is_requested = f"restart/{daemon}" in intents.read_all(client)
     if before and (given["osds_need_consent"] or not daemon.startswith("osd.")):
         try:
             restart_checks.wait_until_stoppable(given, daemon)
         except CephError as error:
-            text = f"{error.message}. To give up: orchestrator restart --cancel"
-            raise CephError(error.errno, text) from error
+            hint = ". To give up: orchestrator restart --cancel" if is_requested else ""
+            raise CephError(error.errno, f"{error.message}{hint}") from error
     return sorted(before)
 
 

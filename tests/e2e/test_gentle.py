@@ -11,7 +11,7 @@ import yaml
 
 from tests.applications import witness
 from tests.e2e import cuts
-from tests.e2e.retirement import ask, firmware, osds, sampled, set_pace, wait_until_clean
+from tests.e2e.retirement import ask, firmware, osd_on, osds, sampled, set_pace, wait_until_clean
 from tests.e2e.site import BLOCKED, checked, thrown_away
 from tests.e2e.test_keys import POOL, resource
 from tests.waiting import eventually
@@ -64,12 +64,16 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
     before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
     set_pace(site, share=f"{SHARE:.0%}", hours=f"{later:%H}:00-{later:%H}:30")
     told = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
+    with witness.writing(partial(site.ssh, "ceph-1")):
+        assert "note: DataHeld" in site.orchestrator("run").err
+        assert (len(osds(site)), places(site)) == (4, before)
+        assert "norebalance" not in site.ceph("osd dump")["flags"]
+        heals_although_nobody_runs(site)
+        assert places(site) == before
     with (
         witness.writing(partial(site.ssh, "ceph-1")),
         sampled(lambda: site.ceph("status")["pgmap"].get("misplaced_ratio", 0), 2) as misplaced,
     ):
-        assert "note: DataHeld" in site.orchestrator("run").err
-        assert (len(osds(site)), places(site)) == (4, before)
         set_pace(site, share=f"{SHARE:.0%}")
         for _ in range(2):
             kill_at_next_upmap(site)
@@ -84,6 +88,44 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
     assert site.ceph("osd dump")["pg_upmap"] == []
     left = site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
     assert not re.search("intents/move|initial_weight|balancer/active", left)
+
+
+def heals_although_nobody_runs(site):
+    """Only the new host can take the copies of an old one."""
+    lost = osd_on(site, "ceph-3")
+    site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
+    site.ssh("ceph-3", f"systemctl stop ceph-osd@{lost}")
+    eventually(lambda: not osds(site)[lost]["in"], 120)
+    eventually(lambda: all(3 in up and len(up) == 3 for up in places(site).values()), 120)
+    wait_until_clean(site)
+    site.ssh("ceph-1", "ceph config rm mon mon_osd_down_out_interval")
+    site.ssh("ceph-3", f"systemctl start ceph-osd@{lost}")
+    eventually(lambda: all(lost in up for up in places(site).values()), 120)
+    wait_until_clean(site)
+
+
+def test_no_mon_restarts_while_the_host_of_another_may_be_switched_off(site):
+    checked(ask(site, "host maintenance ceph-3"))
+    refused = ask(site, "restart mon.a osd.0")
+    assert (refused.code, "ceph-3 is in maintenance" in refused.err) == (BLOCKED, True), (
+        refused.text
+    )
+    assert "must wait" in ask(site, "host reboot ceph-2 --check").out
+    told = checked(site.orchestrator("status"))
+    assert "host return ceph-3" in told
+    assert "restart" not in told
+
+    cluster, *others = yaml.safe_load_all(site.manifest.read_text())
+    cluster["spec"]["resources"] = {"mon": {"limits": {"memory": "3Gi"}}}
+    site.manifest.write_text(yaml.safe_dump_all([cluster, *others]))
+    planned = json.loads(site.orchestrator("plan", "-o", "json").out)
+    assert (planned["steps"], [x["code"] for x in planned["blocked"]]) == (
+        [],
+        ["HostInMaintenance"],
+    )
+    with witness.writing(partial(site.ssh, "ceph-1")):
+        checked(ask(site, "host return ceph-3 --yes"))
+    checked(site.settled_plan())
 
 
 def kill_at_next_upmap(site):

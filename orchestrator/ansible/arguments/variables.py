@@ -97,6 +97,7 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
         extra={
             **_common_variables(step, fsid),
             **_step_variables(step),
+            **_mon_consent_variables(step, facts),
             **upgrades.variables(step, facts),
             **({"ceph_renewed": list(step.renewed)} if step.renewed else {}),
             **({"service_hosts": [str(name) for name in served]} if served else {}),
@@ -286,6 +287,12 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
 def _losses(step: ObjectStep) -> dict[str, Any]:
     records = losses.records(step.changes)
     return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
+
+
+def _mon_consent_variables(step: PlainStep, facts: Facts) -> dict[str, Any]:
+    """Without a quorum nobody can be asked. The playbook of upgrades asks by itself."""
+    asks = isinstance(step, MonStep) and step.stops and facts.cluster and not step.only_restarts
+    return {"mon_need_consent": [name.removeprefix("mon.") for name in step.stops]} if asks else {}
 
 
 def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:

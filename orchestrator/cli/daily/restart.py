@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
     from orchestrator import app
     from orchestrator.model.facts import Facts
+    from orchestrator.model.names import OsdId
     from orchestrator.reconcile import Result
 
 _PAUSE_SECONDS = 3.0
@@ -97,6 +98,7 @@ def _choose(
 ) -> list[str]:
     from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
+    from orchestrator.planning.gate import Gate
 
     for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
         command = supervisor.restart_command(addon.unit)
@@ -109,10 +111,11 @@ def _choose(
     for row in (row for row in chosen if row.host is None):
         ending.refuse(f"{row.name} is on no host that answers; name the others")
     queue = requested_restarts.in_order({row.name for row in chosen}, facts)
-    if why := requested_restarts.obstacle(station.cluster.spec, *queue[0], facts):
-        ending.refuse(f"{queue[0][1].name} does not restart while {why}")
-    if queue[0][1].type == "osd" and queue[0][1].running:
-        _check_placement_groups(station, facts, int(queue[0][1].id))
+    spec = station.cluster.spec
+    if why := requested_restarts.refusal(Gate(spec=spec, facts=facts), queue):
+        ending.refuse(why)
+    if (osd := requested_restarts.doubtful_osd(spec, queue[0][1], facts)) is not None:
+        _check_placement_groups(station, osd)
     for row in chosen:
         needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
         has_replicas = facts.platform.places_daemons and row.type == "rgw"
@@ -121,20 +124,10 @@ def _choose(
     return [daemon.name for _, daemon in queue]
 
 
-def _check_placement_groups(station: app.Workstation, facts: Facts, number: int) -> None:
-    """The step checks them too. But a refusal there leaves a request, which later runs wait for."""
+def _check_placement_groups(station: app.Workstation, osd: OsdId) -> None:
+    """The plan checks them too. But a refusal there leaves a request, which later runs wait for."""
     from orchestrator.model.facts import Restarts
-    from orchestrator.model.names import OsdId
-    from orchestrator.planning.osds import stop_consent
 
-    osds, osd = facts.cluster.osds if facts.cluster else (), OsdId(number)
-    down = {one.id for one in osds if not one.up}
-    if (
-        not down
-        or osd in down
-        or not stop_consent.restart_policy(station.cluster.spec, len(osds)).asked
-    ):
-        return
     cache, key = station.world.cache, station.cluster.key
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)

@@ -16,7 +16,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
 from orchestrator.model.subjects import Subject
-from orchestrator.planning import firewall
+from orchestrator.planning import firewall, gate
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
@@ -211,6 +211,10 @@ class HostSet:
 
     # What the daemons that stay need
 
+    @cached_property
+    def _gate(self) -> gate.Gate:
+        return gate.Gate(spec=self.cluster, facts=self.facts)
+
     def _member(self, host: Host, daemon: Daemon) -> order.Member:
         # Before its takeover we do not answer for a daemon, and that must restart nothing.
         why = (
@@ -227,7 +231,8 @@ class HostSet:
             if self._port_conflicts and repair.restarts and not member.down:
                 return member  # or clients would find some daemons at the old port, some at the new
             work = self._work(repair.change, daemon.id, host)
-            return replace(member, work=work, restarts=repair.restarts)
+            objection = self._gate.objection(daemon.name) if repair.restarts else None
+            return replace(member, work=work, restarts=repair.restarts, objection=objection)
         closed = () if daemon.id in self.adopted or daemon.left_alone else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
@@ -262,7 +267,7 @@ class HostSet:
                 return replace(repair, change=replace(repair.change, action=Action.RESTART))
         elif not repair and daemon.stuck:
             why = daemon.not_serving
-        change = self._change(Action.RESTART, daemon.id, host, why)
+        change = replace(self._change(Action.RESTART, daemon.id, host, why), stops=daemon.name)
         return Repair(change=change, restarts=True, conf_only=False) if why else repair
 
     def _difference(self, host: Host, daemon: Daemon) -> str:

@@ -12,6 +12,7 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPl
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Reason
+from orchestrator.planning import gate
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -21,6 +22,7 @@ class Member:
     - `down`: no client can be using it. One that merely fails to answer may be busy.
     - `outage`: tells the user that it does not serve
     - `work`: the change that it needs; `restarts` if that may stop its process
+    - `objection`: why the gate does not let it stop now
     """
 
     daemon: Daemon
@@ -28,6 +30,7 @@ class Member:
     outage: Reason | None
     work: DaemonChange | None = None
     restarts: bool = False
+    objection: Reason | None = None
 
     @property
     def serves(self) -> bool:
@@ -52,8 +55,10 @@ def plan(
         *(member.work for member in members if member.work and member not in queue),
     )
     awaited = _awaited(members, queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen])
-    work = harmless or tuple(() if awaited else restarts[:1])
-    surplus = () if work or awaited else tuple(removals)
+    # The gate would delay the whole step, and with it the work of all other resources.
+    held = [gate.delay([x.daemon.name], x.objection) for x in queue[:1] if x.objection]
+    work = harmless or tuple(() if awaited or held else restarts[:1])
+    surplus = () if work or awaited or held else tuple(removals)
     later = tuple(due.change for due in (*restarts, *removals) if due not in (*work, *surplus))
     blocked = [
         member.outage for member in members if member.outage and not member.daemon.left_alone
@@ -68,7 +73,7 @@ def plan(
         surplus=surplus,
         restarts=bool(work) and not harmless,
         later=later,
-        blocked=tuple(dict.fromkeys(blocked)),
+        blocked=tuple(dict.fromkeys((*blocked, *held))),
     )
 
 

@@ -156,6 +156,17 @@ class Request(Section):
     osd: int = 0
 
 
+class Operation(Section):
+    """Work that outlasts a run, with the commands that go on with it and that take it back."""
+
+    cancel: str = ""
+    kind: str = ""
+    owner: str = ""
+    progress: str = ""
+    resume: str = ""
+    subject: str = ""
+
+
 class Certificate(Section):
     expires: str = ""
     secret: str = ""
@@ -174,6 +185,7 @@ class Overview(Section):
     daemons: tuple[DaemonCount, ...] = ()
     last_backup: str = ""
     move: str = ""
+    operations: tuple[Operation, ...] = ()
     recovery_bytes_per_second: Int64 = 0
     requests: tuple[Request, ...] = ()
     silent_hosts: tuple[str, ...] = ()

@@ -113,6 +113,7 @@ class HostRequest:
     - `osds`, `mons`, `mds`: the daemons that were running
     - `boot_id`, `epoch`: the host's boot ID, and the epoch of the OSD map
     - `noout`: whether we set `noout` on the CRUSH `bucket`, and so must unset it later
+    - `for_reboot`: whether `host reboot` has begun it, and so may end it
     """
 
     host: HostName
@@ -124,6 +125,7 @@ class HostRequest:
     boot_id: str = ""
     epoch: int = 0
     noout: bool = False
+    for_reboot: bool = False
     force: bool = False
     done: bool = False
 

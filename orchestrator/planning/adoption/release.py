@@ -1,6 +1,6 @@
 """Plans `orchestrator release`, which undoes an adoption. No daemon stops."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from orchestrator.model.adoption import Sections
 from orchestrator.model.facts import Cluster, Facts, Host
@@ -34,10 +34,11 @@ CRASH_USER = Change(
 )
 
 
-def plan(usual: Plan, seen: Facts) -> Plan:
+def plan(usual: Plan, seen: Facts, operations: Sequence[str]) -> Plan:
     """Return the plan for the command `orchestrator release`.
 
     `usual` is the plan for `orchestrator run`. It provides the fsid, the mons and the admin host.
+    `operations` names those that are open, and must end first.
     """
     facts, cluster = (
         foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))[0],
@@ -45,7 +46,7 @@ def plan(usual: Plan, seen: Facts) -> Plan:
     )
     if cluster is None or usual.admin_host is None:
         return Plan(blocked=usual.blocked or (NO_ANSWER,), fsid=usual.fsid)
-    if refused := tuple(_obstacles(facts, cluster)):
+    if refused := tuple(_obstacles(facts, cluster, operations)):
         return Plan(blocked=refused, fsid=usual.fsid)
     if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
         return to_cephadm.plan(usual, facts, cluster, usual.admin_host)
@@ -73,7 +74,7 @@ def plan(usual: Plan, seen: Facts) -> Plan:
     return Plan(steps=(step,), notices=notices, fsid=usual.fsid)
 
 
-def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
+def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
     if cluster.intents is None or cluster.unanswered or not cluster.auth:
         yield NO_ANSWER
     yield from whole_cluster.missing_daemons(facts, cluster)
@@ -81,22 +82,14 @@ def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         if not host.reachable:
             text = f"a release needs all hosts: {host.error or 'no answer'}"
             yield Reason(code=host.refusal, host=host.name, message=text)
-    if unfinished := ", ".join(_unfinished_work(facts, cluster)):
-        text = (
-            f"work is unfinished: {unfinished}; let `orchestrator run` finish it, or take it back"
-        )
+    if unfinished := ", ".join((*_unfinished_work(facts, cluster), *operations)):
+        text = f"work is unfinished: {unfinished}; `orchestrator status` says how to end it"
         yield Reason(code="ReleaseWaits", message=text)
 
 
 def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
     yield from (f"an OSD on {host.name}" for host in facts.hosts.values() if host.unfinished)
     yield from (f"temporary caps of {user}" for user in cluster.owned.users)
-    for name, intent in (cluster.intents or {}).items():
-        requested = name.startswith(("osd/", "host/")) and not intent.get("done")
-        if requested or intent.get("goal") == "maintenance" or "oldKey" in intent:
-            yield f"{intent.get('goal', 'rotation')} of {name}"
-    if facts.upgrade:
-        yield f"the upgrade to {facts.upgrade.target}"
 
 
 def _has_records(host: Host) -> bool:

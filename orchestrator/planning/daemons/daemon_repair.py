@@ -81,9 +81,11 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
     differs = _differences(daemon, record)[1] if action is Action.UPDATE and daemon.record else ()
     changed = bool(daemon.drifted or turn.upgrade_to) or daemon.record != record
+    restarts = own is not None and not taken and daemon.running and changed
+    stops = daemon.name if restarts else ""
     return Repair(
-        change=replace(change, differs=differs, takes_over=takes_over),
-        restarts=own is not None and not taken and daemon.running and changed,
+        change=replace(change, differs=differs, takes_over=takes_over, stops=stops),
+        restarts=restarts,
         conf_only=own is None,
     )
 

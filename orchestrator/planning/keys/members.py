@@ -34,6 +34,7 @@ class Member:
     - `shared`: the key belongs to no single daemon, so any host may have a copy
     - `live`: the daemon can receive a new key while it runs
     - `listed`: Ceph shows when the daemon is back after a restart, so we can wait for that
+    - `daemon`: the name of the daemon that has this user for itself
     - `obstacle`: why the key rotation cannot begin for this user or mon
     """
 
@@ -45,6 +46,7 @@ class Member:
     live: bool = False
     restarts: bool = False
     listed: bool = True
+    daemon: str = ""
     obstacle: str = ""
 
     @property
@@ -106,6 +108,7 @@ def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
         restarts=not live
         or (supervisor.restarts_osd_for_key(host) and daemon.type is DaemonType.OSD),
         listed=daemon.type is not DaemonType.NFS,
+        daemon=daemon.name,
         obstacle=obstacle,
     )
 

@@ -289,16 +289,17 @@ def _batch_key(member: Member) -> object:
 
 def _change(member: Member, generation: int) -> Change:
     host = None if member.shared else member.hosts[0]
+    stops = member.daemon if member.restarts else ""
     if not member.has_key:
         reason = "it reads the new key in its keyring only when it starts"
         subject = Subject(Noun.PART, member.name)
-        return Change(action=Action.RESTART, subject=subject, host=host, reason=reason)
+        return Change(action=Action.RESTART, subject=subject, host=host, reason=reason, stops=stops)
     effect = "it restarts" if member.restarts or member.obstacle else "no restart"
     if member.group == "admin":
         effect = "copies that you made yourself stop working"
     reason = f"to generation {generation}; {effect}"
     subject = Subject(Noun.KEY, member.name)
-    return Change(action=Action.ROTATE, subject=subject, host=host, reason=reason)
+    return Change(action=Action.ROTATE, subject=subject, host=host, reason=reason, stops=stops)
 
 
 def _waits(text: str) -> Reason:

@@ -14,11 +14,11 @@ from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
     mon_claims,
     mon_faults,
-    mon_maintenance,
     mon_members,
     mon_peers,
     mon_spreading,
@@ -193,10 +193,11 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     reasons = tuple(one for one in found if isinstance(one, Reason))
     gone = {move.mon.name for move in moves if isinstance(move, Remove)}
     staying = tuple(mon for mon in members if mon.name not in gone)
+    gate = Gate(spec=spec, facts=facts)
     spoken = tuple(
         _with_wanted_ports(spec, mon)
         if _may_change_ports(seats, mon)
-        and not mon_maintenance.holds_restart(facts, mon.name)
+        and not gate.objection(f"mon.{mon.name}")
         and not mon_claims.forbids_new_pod(facts, mon.name)
         else mon
         for mon in staying

@@ -32,7 +32,6 @@ from orchestrator.planning.daemons.daemon_repair import (
 )
 from orchestrator.planning.mons import (
     mon_claims,
-    mon_maintenance,
     mon_messengers,
     mon_peers,
     mon_removal_steps,
@@ -181,7 +180,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
                 continue
             if mon_claims.forbids_new_pod(facts, mon.name):
                 continue
-            if need.restarts and not lost and may_restart(facts, mon.name):
+            if need.restarts and not lost:
                 alone.append([(need.change, mon)])
             elif need.restarts:
                 waiting.append(mon.name)
@@ -218,31 +217,9 @@ def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
     return any(did_not_come_back(one, mon_record(mon, mons.limits)) for one in own)
 
 
-def may_restart(facts: Facts, name: str) -> bool:
-    """Return whether the mon may restart now.
-
-    Host maintenance can forbid the restart. Otherwise, one of these conditions is enough:
-    - The mon is out of quorum.
-    - The other mons have a quorum without it.
-    - All mons are in quorum. Without this rule, a cluster with 1 or 2 mons could never
-      restart a mon.
-    """
-    if facts.cluster is None:
-        return True
-    if mon_maintenance.holds_restart(facts, name):
-        return False
-    members = {member.name for member in facts.cluster.mons}
-    present = members & set(facts.cluster.quorum_names)
-    if name not in present or members == present:
-        return True
-    return 2 * (len(present) - 1) > len(members)
-
-
 def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
-    """Say which mons cannot restart now, because the quorum needs them."""
+    """Say which mons do not restart, because another has not come back from the same restart."""
     names = () if mons.forming else _repairs(facts, fsid, mons).waiting
-    yield from mon_maintenance.held_restart_reasons(facts, names)
-    names = tuple(name for name in names if not mon_maintenance.holds_restart(facts, name))
     if names and facts.cluster:
         there = facts.cluster.quorum_names
         outside = [f"mon.{one.name}" for one in facts.cluster.mons if one.name not in there]

@@ -23,6 +23,12 @@ def mark_daemons(facts: Facts) -> Facts:
     return facts.merged(hosts, facts.cluster) if hosts else facts
 
 
+def waiting_daemons(facts: Facts) -> list[str]:
+    """List our daemons that do not run from their host's runtime yet."""
+    hosts = (x for x in facts.hosts.values() if x.containers.in_use or x.containers.image)
+    return [x.name for host in hosts for x in host.daemons if x.record and _move(host, x)]
+
+
 def _move(host: Host, daemon: Daemon) -> str:
     if host.containers.in_use == bool(daemon.unit):
         return ""

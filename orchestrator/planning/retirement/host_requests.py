@@ -68,7 +68,9 @@ def _unmanaged_lines(host: Host) -> Iterator[str]:
         yield f"  WARNING: nobody moves {names} of cephadm, which will stop with the host"
 
 
-def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposal:
+def maintenance(
+    facts: Facts, name: HostName, *, force: bool = False, for_reboot: bool = False
+) -> Proposal:
     """Build the request that puts a host into maintenance, for example for a reboot.
 
     Later, when the request is stored, Ceph is asked whether the host's daemons may stop.
@@ -92,6 +94,7 @@ def maintenance(facts: Facts, name: HostName, *, force: bool = False) -> Proposa
         mds=tuple(one.id for one in host.daemons_of(DaemonType.MDS) if one.running),
         boot_id=host.boot_id or (stored.boot_id if stored else ""),
         force=force,
+        for_reboot=for_reboot,
     )
     lines = (
         f"maintenance of {name}:",

@@ -5,21 +5,12 @@ The placement rules move the host's mons, mgrs and gateways to other hosts.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.retirement import HostGoal, HostRequest
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
-from orchestrator.model.plan import (
-    AbsentStep,
-    Action,
-    OsdStep,
-    Plan,
-    Reason,
-    Remains,
-    Step,
-)
+from orchestrator.model.plan import AbsentStep, Action, Plan, Reason, Remains, Step
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import retired_disks
@@ -73,31 +64,6 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
         return False
     failed = any(one.osd_uuid == uuid and one.failed for one in host.daemons)
     return failed or not retired_disks.data_devices(host, uuid)
-
-
-def without_osd_restarts(plan: Plan, facts: Facts, cluster: Cluster) -> Plan:
-    """Remove all OSD restarts from the plan while a host in maintenance still runs OSDs.
-
-    That host may be switched off at any moment. But `ceph osd ok-to-stop` assumes that its
-    OSDs stay up, so the command could allow an unsafe restart.
-
-    The restarts are also removed if we do not know which hosts are in maintenance.
-    """
-    up = {one.id for one in cluster.osds if one.up}
-    requests = retirement.maintenances(facts)
-    host = next((one.host for one in requests if up.intersection(one.osds)), None)
-    steps = tuple(
-        step
-        for step in plan.steps
-        if not (isinstance(step, OsdStep) and any(one.restarts for one in step.hosts))
-    )
-    if retirement.are_requests_unknown(facts):
-        return replace(plan, steps=steps)
-    if host is None or len(steps) == len(plan.steps):
-        return plan
-    text = "no OSD of another host restarts while this host may be switched off at any moment"
-    reason = Reason(code="HostInMaintenance", host=host, message=text, transient=True)
-    return replace(plan, steps=steps, blocked=(*plan.blocked, reason))
 
 
 def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:

@@ -44,6 +44,18 @@ def has_begun(facts: Facts, name: HostName) -> bool:
     return bool(boot) and (not host.reachable or boot != boot_of(host))
 
 
+def foreign_request(facts: Facts, name: HostName) -> str:
+    """Say if somebody else has drained the host, or put it into maintenance."""
+    request = retirement.host_request(facts, name)
+    is_ours = request and request.for_reboot
+    # Release 0.2 did not mark its maintenances.
+    was_sent_down = "boot" in requests(facts).get(name, {}) and not retirement.is_drained(
+        facts, name
+    )
+    why = "" if is_ours or was_sent_down else retirement.host_refusal(facts, name)
+    return why and f"{name}: {why}; see `orchestrator host return`"
+
+
 def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> list[HostName]:
     """Return what an earlier call has left, or else the named hosts, or else all with daemons."""
     require_cluster(facts)
@@ -57,14 +69,16 @@ def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> lis
                 f"an earlier reboot has not ended for {join_limited(left)}; go on with --all, or "
                 "give it up with --cancel"
             )
+        for why in filter(None, (foreign_request(facts, name) for name in left)):
+            raise RefusedError(why)
         return left
     used = (x.name for x in facts.hosts.values() if x.daemons or x.addons or not x.reachable)
     chosen = [*dict.fromkeys(names)] or [x for x in used if not retirement.is_drained(facts, x)]
     for host in (facts.hosts[name] for name in chosen):
         if not host.reachable:
             raise RefusedError(f"{host.name} does not answer; bring it back, or name the others")
-        if why := retirement.host_refusal(facts, host.name):
-            raise RefusedError(f"{host.name}: {why}; see `orchestrator host return`")
+        if why := foreign_request(facts, host.name):
+            raise RefusedError(why)
     return [name for name in chosen if facts.hosts[name].wants_reboot or not only_asking]
 
 
@@ -162,10 +176,9 @@ def missing(facts: Facts, before: Mapping[HostName, Mapping[str, Any]]) -> Itera
 def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[RetirementChange]:
     """Storing the request asks Ceph whether the daemons may stop."""
     for name in group:
-        (request,) = host_requests.maintenance(facts, name, force=True).stored
-        yield _work(
-            Action.SET, name, "maintenance", work.store_order(replace(request, force=force))
-        )
+        (request,) = host_requests.maintenance(facts, name, force=True, for_reboot=True).stored
+        order = work.store_order(replace(request, force=force))
+        yield _work(Action.SET, name, "maintenance", order)
 
 
 def hand_over(facts: Facts, group: Group) -> Iterator[RetirementChange]:
@@ -173,8 +186,8 @@ def hand_over(facts: Facts, group: Group) -> Iterator[RetirementChange]:
     yield _work(Action.RELEASE, group[0], "standbys take over", {"orders": order})
 
 
-def return_to_service(group: Collection[HostName]) -> Iterator[RetirementChange]:
-    for name in group:
+def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[RetirementChange]:
+    for name in (name for name in group if not foreign_request(facts, name)):
         order = {"key": f"host/{name}", "action": "return"}
         yield _work(Action.RELEASE, name, "it returns to service", {"orders": order})
 

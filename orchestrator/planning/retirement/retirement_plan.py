@@ -33,7 +33,6 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     cluster = facts.cluster
     if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:
         return plan
-    plan = host_steps.without_osd_restarts(plan, facts, cluster)
     osds = retiring_osd.find_all(facts)
     first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
     asked = tuple(work.steps(plan, kubernetes_requests.work(spec, facts, cluster, osds)))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..common import daemon_types
-from . import cluster
+from . import cluster, intents
 from .osds import stoppable
 
 if TYPE_CHECKING:
@@ -65,8 +65,18 @@ def objection(client: CephClient, daemon: str) -> str:
     if kind != "mon":
         return ""
     status = client.command("quorum_status")
-    out = {one["name"] for one in status["monmap"]["mons"]} - set(status["quorum_names"])
-    return f"mon.{min(out)} is out of quorum" if out and name not in out else ""
+    members, quorum = {x["name"] for x in status["monmap"]["mons"]}, set(status["quorum_names"])
+    requests = intents.read_all(client).values()
+    promised = {
+        mon for x in requests if x.get("goal") == "maintenance" for mon in x.get("mons", ())
+    }
+    if name not in quorum or 2 * len(quorum - promised - {name}) > len(members):
+        return ""
+    if members - quorum:
+        return f"mon.{min(members - quorum)} is out of quorum"
+    return (
+        f"the host of mon.{min(promised & quorum)} is in maintenance" if promised & quorum else ""
+    )
 
 
 def instances(client: CephClient, daemon: str) -> set[str]:

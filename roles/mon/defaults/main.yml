@@ -10,6 +10,9 @@ mon_readdressed: []
 # Mons to restart although nothing about them changed, because they keep another mon out of quorum.
 mon_restarts: []
 
+# Mons that this run restarts. It first waits until the quorum can do without each.
+mon_need_consent: []
+
 # First settings of a new cluster, made before `config_settings`. Later runs don't restore them.
 mon_initial_settings:
   - {section: global, name: auth_allow_insecure_global_id_reclaim, value: "false"}

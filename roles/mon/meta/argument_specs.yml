@@ -100,6 +100,11 @@ argument_specs:
         type: list
         elements: str
         default: []
+      mon_need_consent:
+        description: Mons that this run restarts. It first waits until the quorum can do without each.
+        type: list
+        elements: str
+        default: []
       mon_initial_settings:
         description: First settings of a new cluster, made before those of config_settings.
         type: list

@@ -11,6 +11,17 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: mon_preflight
 
+- name: Wait until the quorum can do without the mons that restart
+  ceph_orchestrator.ceph.ceph_restart:
+    fsid: "{{ ceph_fsid | default('') }}"
+    daemon: "mon.{{ item }}"
+    state: begun
+    wait: 60
+  loop: "{{ mon_need_consent }}"
+  delegate_to: "{{ _cluster_admin_host }}"
+  run_once: true
+  tags: mon_preflight
+
 - name: Write the cluster's identity
   ansible.builtin.import_tasks: prepare.yml
   tags: mon_prepare

@@ -7,6 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.facts import Setting, Unfinished
+from orchestrator.planning import operations
 from orchestrator.planning.adoption import release
 from tests.fakes import facts
 from tests.fakes.foreign import ADMIN, MGRS, adopted, on_hosts, running_with, untouched, with_line
@@ -25,7 +26,7 @@ def stored(value):
 
 
 def released(seen):
-    return release.plan(plan(seen), seen)
+    return release.plan(plan(seen), seen, operations.unfinished(facts.spec(), seen))
 
 
 def test_hosts_with_daemons_are_recorded_first_and_only_once():

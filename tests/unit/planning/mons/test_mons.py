@@ -6,6 +6,7 @@ import pytest
 
 from orchestrator.model.facts import Conf, DaemonType, MonMember
 from orchestrator.model.plan import ConfigSetting
+from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import mons
 from orchestrator.planning.mons.mon_places import Mons, locate
@@ -92,41 +93,6 @@ def test_running_mons_are_restarted_one_at_a_time():
     ]
 
 
-@pytest.mark.parametrize(
-    ("members", "quorum", "allowed"),
-    [
-        ("abc", "abc", "abc"),
-        ("abc", "ab", "c"),  # two of three: neither can be spared
-        ("abcde", "abcd", "abcde"),
-        ("abcde", "abc", "de"),
-        ("ab", "ab", "ab"),  # there is no better time
-        ("a", "a", "a"),
-    ],
-)
-def test_a_mon_that_the_quorum_needs_is_not_restarted(members, quorum, allowed):
-    seen = facts.healthy()
-    found = tuple(replace(seen.cluster.mons[0], name=name) for name in members)
-    seen = replace(seen, cluster=replace(seen.cluster, mons=found, quorum_names=tuple(quorum)))
-
-    assert "".join(name for name in members if mons.may_restart(seen, name)) == allowed
-
-
-def test_the_plan_says_that_restarts_wait_while_a_mon_is_lost():
-    seen = facts.healthy()
-    for name in ("store-a", "store-b"):
-        seen = facts.with_daemon(seen, name, DaemonType.MON, record="old")
-    seen = facts.changed(seen, replace(seen.hosts["store-c"], reachable=False, daemons=()))
-    seen = replace(seen, cluster=replace(seen.cluster, quorum_names=("a", "b")))
-    places = locate(facts.spec(mon={"count": 3}), seen, Known(fsid=facts.OURS))
-
-    assert steps(seen) == []
-    (reason,) = mons.postponed_restart_reasons(seen, facts.OURS, places)
-    assert reason.message == (
-        "mon.a, mon.b cannot start again while mon.c is out of quorum: bring it back, "
-        "or let it be replaced"
-    )
-
-
 def test_new_mons_come_one_at_a_time_after_repairs_and_before_ceph_conf():
     seen = facts.with_daemon(facts.healthy(), "store-c", DaemonType.MON, active="failed")
     seen = facts.changed(seen, facts.host("store-d"), facts.host("store-e"))
@@ -184,7 +150,7 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     seen = replace(seen, cluster=replace(view, mons=(*view.mons, *more)))
     places = Mons(placed=facts.MONS)
 
-    assert mons.may_restart(seen, "b")
+    assert not Gate(spec=facts.spec(), facts=seen).objection("mon.b")
     found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.Beginning())]
     assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
     assert [one.code for one in mons.postponed_restart_reasons(seen, facts.OURS, places)] == [

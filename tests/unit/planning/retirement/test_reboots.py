@@ -1,10 +1,11 @@
 """The order of reboots, and how a later call goes on."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
 
-from orchestrator.planning.retirement import reboots
+from orchestrator.planning.retirement import host_requests, reboots
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
 from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
@@ -49,3 +50,12 @@ def test_a_reboot_does_not_upgrade():
     host = facts.host("store-a", ceph_version="20.2.4", daemons=(facts.mon("a", version="19.2.3"),))
     assert "would come back with 20.2.4" in next(reboots.other_versions(host))
     assert not any(reboots.other_versions(replace(host, ceph_version="19.2.3")))
+
+
+@pytest.mark.parametrize("for_reboot", [True, False])
+def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot):
+    found = in_ceph(cluster(), intents={"reboot/store-c": {}})
+    found = host_requests.maintenance(found, "store-c", for_reboot=for_reboot).predict_facts(found)
+    assert len(list(reboots.return_to_service(found, ["store-c"]))) == for_reboot
+    with nullcontext() if for_reboot else pytest.raises(RefusedError, match="in maintenance"):
+        assert reboots.choose(found, (), only_asking=False) == ["store-c"]

@@ -1,0 +1,196 @@
+"""The gate: decides whether a daemon may stop now, whichever operation wants to stop it.
+
+Planners propose steps, and each step names the daemons that it stops. The gate is asked last. It
+counts what is down, and also what is promised: a host in maintenance may be switched off at any
+moment, and a cordoned node may be drained. Ceph knows nothing of these promises.
+
+The copies of each placement group are too many for the facts. The look counts them
+(`osds/stop_consent.py`), and the modules ask Ceph again right before they act.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from orchestrator.model.daemons import overview, roster
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import retirement
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import AbsentStep, Action, KeyStep, MonStep, Plan, Reason, Step
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.placement import host_rules, placing, tolerations
+
+_PINNED = (DaemonType.MON, DaemonType.OSD)
+"""Their data ties them to their host. Kubernetes starts other daemons on any node."""
+
+
+def _waits(code: str, why: str, host: HostName | None = None) -> Reason:
+    return Reason(code=code, host=host, message=why, transient=True)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Gate:
+    """The message of an objection follows the word "while".
+
+    `own_hosts` are those whose maintenance belongs to the operation that asks, such as a reboot.
+    """
+
+    spec: CephClusterSpec
+    facts: Facts
+    own_hosts: Collection[HostName] = ()
+
+    def objection(self, name: str) -> Reason | None:
+        """Say why this daemon must not restart now. One that does not serve always may."""
+        return next(self._objections(name), None)
+
+    def _objections(self, name: str) -> Iterator[Reason]:
+        kind, _, daemon_id = name.partition(".")
+        if name not in self._serving:
+            return
+        if kind in _PINNED and retirement.are_requests_unknown(self.facts):
+            yield _waits("RequestUnreadable", "it is not known which hosts are in maintenance")
+        if name in self._promised:
+            yield self._promised[name]
+        for daemon in self._on_claims.get(name, ()):
+            if deleted_claims.endangers(self.facts, daemon):
+                yield _waits("RestartWaits", "its claim is deleted")
+        if kind == DaemonType.MON:
+            yield from self._to_mon_restart(daemon_id)
+        elif kind == DaemonType.OSD:  # Ceph's answer assumes that these stay up
+            yield from self._promises_of(x for x in self._serving if x.startswith("osd."))
+        elif self._promised:
+            yield from self._to_last_of_its_service(name)
+
+    def _to_mon_restart(self, mon: str) -> Iterator[Reason]:
+        """Of one or two mons, none could ever restart if the quorum had to last."""
+        quorum = {name for name, is_in in self._mons.items() if is_in}
+        promises = list(self._promises_of(f"mon.{name}" for name in sorted(quorum)))
+        away = [f"mon.{name}" for name in self._mons if name not in quorum]
+        if not self._has_majority(quorum - {mon}, len(self._mons)):
+            yield from promises
+            if away:
+                why = f"{join_limited(away)} is out of quorum: bring it back, or let it be replaced"
+                yield _waits("MonOutOfQuorum", why)
+
+    def objection_to_monmap(
+        self, added: Collection[str], removed: Collection[str]
+    ) -> Reason | None:
+        """Say why the quorum of the new monmap would depend on a mon that is promised."""
+        mons = {**self._mons, **dict.fromkeys(added, True)}
+        members = mons.keys() - set(removed)
+        quorum = {name for name in members if mons[name]}
+        promises = self._promises_of(f"mon.{name}" for name in sorted(quorum))
+        was_safe = self._has_majority({x for x in self._mons if mons[x]}, len(self._mons))
+        is_safe = self._has_majority(quorum, len(members))
+        return next(promises, None) if was_safe and not is_safe else None
+
+    def _has_majority(self, quorum: Collection[str], members: int) -> bool:
+        return 2 * sum(f"mon.{name}" not in self._promised for name in quorum) > members
+
+    def _to_last_of_its_service(self, name: str) -> Iterator[Reason]:
+        service = {row.service for row in self._rows if row.name == name}
+        peers = [x.name for x in self._rows if x.service in service and x.serves and x.name != name]
+        if all(peer in self._promised for peer in peers):
+            yield from self._promises_of(peers)
+
+    def _promises_of(self, names: Iterable[str]) -> Iterator[Reason]:
+        return (self._promised[name] for name in names if name in self._promised)
+
+    @cached_property
+    def _promised(self) -> dict[str, Reason]:
+        """The daemons that may stop at any moment, each with the cause."""
+        found: dict[str, Reason] = {}
+        for host in self.facts.hosts.values():
+            why = f"{host.name} is cordoned; end that with `kubectl uncordon {host.name}`"
+            cordoned = (daemon.name for daemon in host.daemons if self._is_cordoned(host, daemon))
+            found |= dict.fromkeys(cordoned, _waits("NodeCordoned", why, host.name))
+        for request in retirement.maintenances(self.facts):
+            if request.host in self.own_hosts:
+                continue
+            host = self.facts.hosts.get(request.host, Host(name=request.host))
+            seen = () if host.platform.places_daemons else host.daemons
+            names = (
+                *(daemon.name for daemon in seen),
+                *(f"mon.{name}" for name in request.mons),
+                *(f"osd.{number}" for number in request.osds),
+            )
+            why = f"{host.name} is in maintenance, and may be switched off at any moment"
+            found |= dict.fromkeys(names, _waits("HostInMaintenance", why, host.name))
+        return found
+
+    def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
+        """Return whether a new pod of the daemon would stay Pending."""
+        taints = [taint for taint in host.taints if taint.key == host_rules.UNSCHEDULABLE]
+        if not taints or daemon.type not in _PINNED:
+            return False
+        placement = placing.for_daemon_type(self.spec, daemon.type)
+        return bool(tolerations.blocking_taints(taints, placement.tolerations))
+
+    @cached_property
+    def _mons(self) -> overview.Roll:
+        return overview.in_maps(self.facts.cluster)[DaemonType.MON] if self.facts.cluster else {}
+
+    @cached_property
+    def _serving(self) -> dict[str, None]:
+        rolls = overview.serving(self.facts).items()
+        return {f"{kind}.{x}": None for kind, roll in rolls for x, serves in roll.items() if serves}
+
+    @cached_property
+    def _rows(self) -> list[roster.Row]:
+        return roster.rows(self.facts)
+
+    @cached_property
+    def _on_claims(self) -> Mapping[str, Sequence[Daemon]]:
+        daemons = (daemon for host in self.facts.hosts.values() for daemon in host.daemons)
+        return grouped((one for one in daemons if one.claim), lambda one: str(one.name))
+
+
+def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
+    """Return the plan without the steps that must wait, and with the reasons for that."""
+    gate, added, removed = Gate(spec=spec, facts=facts), set[str](), set[str]()
+    admitted: list[Step] = []
+    delayed: list[Step] = []
+    waiting: dict[Reason, list[str]] = {}
+    for step in plan.steps:
+        objections = {name: why for name in step.stops if (why := gate.objection(name))}
+        if mons := _mons_changed_by(step):
+            (removed if isinstance(step, AbsentStep) else added).update(mons)
+            if why := gate.objection_to_monmap(added, removed):
+                objections |= dict.fromkeys((f"mon.{name}" for name in mons), why)
+        for name, why in objections.items():
+            waiting.setdefault(why, []).append(name)
+        is_delayed = objections or any(_follows(step, earlier) for earlier in delayed)
+        (delayed if is_delayed else admitted).append(step)
+    if not delayed:
+        return plan
+    explained = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
+    reasons = (delay(names, why) for why, names in waiting.items() if why.code not in explained)
+    return replace(
+        plan,
+        steps=tuple(admitted),
+        later=(*(change for step in delayed for change in step.changes), *plan.later),
+        blocked=(*plan.blocked, *reasons),
+    )
+
+
+def delay(names: Sequence[str], objection: Reason) -> Reason:
+    text = f"the change of {join_limited(names)} waits while {objection.message}"
+    return replace(objection, message=text)
+
+
+def _mons_changed_by(step: Step) -> Sequence[str]:
+    """List the mons that a step adds to the monmap, or takes out of it."""
+    if isinstance(step, AbsentStep):
+        return step.unmapped
+    is_joining = isinstance(step, MonStep) and not step.new_cluster
+    return [x.subject.name for x in step.changes if is_joining and x.action is Action.CREATE]
+
+
+def _follows(step: Step, earlier: Step) -> bool:
+    """Keys, and members of the monmap, change only in their order."""
+    if isinstance(earlier, KeyStep):
+        return isinstance(step, KeyStep)
+    return bool(_mons_changed_by(earlier) and _mons_changed_by(step))

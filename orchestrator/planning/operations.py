@@ -1,0 +1,237 @@
+"""The table of operations: work that outlasts a run. `status` and `release` read it.
+
+Each row finds the open operations of one kind, in the mons' store or on the hosts.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator.model.daemons import key_generations, overview
+from orchestrator.model.disks import pace, retirement
+from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Source
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.wording import join_limited, pluralize
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.keys import members
+from orchestrator.planning.packages import conversions
+from orchestrator.planning.retirement import reboots, retiring_osd
+
+RESTART = "restart/"
+"""The keys of requested restarts begin with this, and end with the daemon's name."""
+
+_RUN, _MANIFEST = "orchestrator run", "the manifest"
+_OWNERS = {
+    Source.HOST_DRAIN: "host drain",
+    Source.ANNOTATION: "an annotation",
+    Source.NODE_GONE: "a deleted Node",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Operation:
+    """An operation that is open.
+
+    - `owner`: the command or the file that has asked for it
+    - `resume`, `cancel`: the commands that go on with it, and take it back; empty if there is none
+    - `holds_release`: whether it would be left half done if another tool took the cluster
+    """
+
+    kind: str
+    subject: str
+    progress: str
+    owner: str
+    resume: str = _RUN
+    cancel: str = ""
+    holds_release: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class _Seen:
+    spec: CephClusterSpec
+    facts: Facts
+    cluster: Cluster
+
+
+def requested_restarts(facts: Facts) -> set[str]:
+    intents = (facts.cluster.intents if facts.cluster else None) or ()
+    return {name.removeprefix(RESTART) for name in intents if name.startswith(RESTART)}
+
+
+def _hosts(seen: _Seen) -> Iterator[Operation]:
+    for request in retirement.host_requests(seen.facts):
+        host, is_drain = seen.facts.hosts.get(request.host), request.goal is HostGoal.DRAIN
+        if request.done and host is None:
+            continue
+        progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
+        if request.goal is HostGoal.MAINTENANCE:
+            progress = "it may be switched off" if host and host.reachable else "it does not answer"
+        yield Operation(
+            kind=request.goal,
+            subject=request.host,
+            progress=progress or "it returns to service",
+            owner="host reboot" if request.for_reboot else f"host {request.goal}",
+            resume="" if request.done or request.goal is HostGoal.MAINTENANCE else _RUN,
+            cancel=f"orchestrator host return {request.host}",
+            holds_release=not request.done,
+        )
+
+
+def _osds(seen: _Seen) -> Iterator[Operation]:
+    for osd in retiring_osd.find_all(seen.facts):
+        request, progress = osd.request, "it is destroyed"
+        if request.done:
+            continue
+        is_leaving = osd.old is not None and request.goal is not OsdGoal.KEEP
+        if is_leaving:
+            progress = "its data moves" if osd.is_moving else "it is empty"
+        elif osd.old or osd.successor:
+            progress = "it comes in"
+        elif osd.awaits_disk:
+            progress = "it waits for a new disk"
+        rests = request.goal is OsdGoal.DRAIN and not osd.is_moving
+        verb = "cancel" if request.goal is OsdGoal.KEEP else request.goal
+        yield Operation(
+            kind=verb,
+            subject=f"{request.name} on {request.host}",
+            progress=progress,
+            owner=_OWNERS.get(request.source, f"osd {verb}"),
+            resume="" if rests else _RUN,
+            cancel=f"orchestrator osd cancel {request.id}" if is_leaving else "",
+        )
+
+
+def _restarts(seen: _Seen) -> Iterator[Operation]:
+    if names := sorted(requested_restarts(seen.facts)):
+        yield Operation(
+            kind="restart",
+            subject=join_limited(names),
+            progress=f"{len(names)} left",
+            owner="restart",
+            cancel="orchestrator restart --cancel",
+        )
+
+
+def _reboots(seen: _Seen) -> Iterator[Operation]:
+    if hosts := sorted(reboots.requests(seen.facts)):
+        yield Operation(
+            kind="reboot",
+            subject=join_limited(hosts),
+            progress=f"{len(hosts)} left",
+            owner="host reboot",
+            resume="orchestrator host reboot --all",
+            cancel="orchestrator host reboot --cancel",
+        )
+
+
+def _upgrade(seen: _Seen) -> Iterator[Operation]:
+    """Only a plan knows the target. Without one, daemons of two versions show an upgrade."""
+    planned, running = seen.facts.upgrade, mapping_at(seen.cluster.versions, "overall")
+    if planned or len(running) > 1:
+        counts = (
+            f"{n} of {text.removeprefix('ceph version ').split()[0]}" for text, n in running.items()
+        )
+        yield Operation(
+            kind="upgrade",
+            subject=f"Ceph {planned.target}" if planned else "Ceph",
+            progress=f"daemons: {', '.join(counts)}",
+            owner=_MANIFEST,
+            cancel="orchestrator upgrade pause",
+            holds_release=planned is not None,
+        )
+
+
+def _key_rotation(seen: _Seen) -> Iterator[Operation]:
+    facts, stored = seen.facts, seen.cluster.intents or {}
+    wanted = key_generations.wanted_generation(seen.spec.security.cephx.daemon)
+
+    def is_new(record: Mapping[str, Any]) -> bool:
+        return key_generations.generation(record) >= wanted and "oldKey" not in record
+
+    is_cut = any("oldKey" in record for record in stored.values())
+    if not is_cut and is_new(key_generations.group_status(facts, members.GROUPS[-1])):
+        return
+    every = members.in_rotation_order(facts, seen.cluster)
+    done = sum(
+        is_new(
+            key_generations.record(facts, x.record_name)
+            or key_generations.group_status(facts, x.group)
+        )
+        for x in every
+    )
+    if done or is_cut:
+        progress = f"{done} of {len(every)}"
+        yield Operation(kind="key rotation", subject="cephx", progress=progress, owner=_MANIFEST)
+
+
+def _conversion(seen: _Seen) -> Iterator[Operation]:
+    if left := conversions.waiting_daemons(seen.facts):
+        yield Operation(
+            kind="conversion",
+            subject="ceph_runtime",
+            progress=f"{pluralize(len(left), 'daemon')} left",
+            owner="the inventory",
+            holds_release=False,
+        )
+
+
+def _move(seen: _Seen) -> Iterator[Operation]:
+    if move := seen.cluster.move:
+        wish = pace.wish(seen.cluster)
+        yield Operation(
+            kind="move",
+            subject="",
+            progress=pace.progress_text(move, seen.cluster, seen.facts.pace),
+            owner=_MANIFEST,
+            resume="orchestrator move resume" if wish in {"pause", "undo"} else _RUN,
+            cancel="" if wish == "undo" else "orchestrator move undo",
+        )
+
+
+def _recovery(seen: _Seen) -> Iterator[Operation]:
+    if hosts := [host.name for host in seen.facts.hosts.values() if host.recovering]:
+        yield Operation(
+            kind="recovery",
+            subject=join_limited(hosts),
+            progress="it was interrupted",
+            owner="recover",
+            resume="orchestrator recover",
+        )
+
+
+TABLE: tuple[Callable[[_Seen], Iterator[Operation]], ...] = (
+    _recovery,
+    _hosts,
+    _osds,
+    _move,
+    _reboots,
+    _restarts,
+    _upgrade,
+    _key_rotation,
+    _conversion,
+)
+
+
+def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
+    """Return None if the mons did not tell what they store."""
+    if facts.cluster is None or facts.cluster.intents is None:
+        return None
+    seen = _Seen(spec, facts, facts.cluster)
+    return [operation for row in TABLE for operation in row(seen)]
+
+
+def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
+    """Name what must end before a release. A request that cannot be read may be anything."""
+    found = (one for one in find_open(spec, facts) or () if one.holds_release)
+    names = (" of ".join(filter(None, (one.kind, one.subject))) for one in found)
+    return [*names, *(f"the request {key}" for key in retirement.unreadable_request_keys(facts))]
+
+
+def into_status(status: Mapping[str, Any], spec: CephClusterSpec, facts: Facts) -> dict[str, Any]:
+    """Write `status.overview.operations`. If they are unknown, the last list stays."""
+    if (found := find_open(spec, facts)) is None:
+        return dict(status)
+    fields = ("kind", "subject", "progress", "owner", "resume", "cancel")
+    listed = [{name: str(getattr(one, name)) for name in fields} for one in found]
+    return {**status, overview.FIELD: {**status.get(overview.FIELD, {}), "operations": listed}}

@@ -1,0 +1,120 @@
+"""No daemon stops while the cluster needs it, whichever operation asks."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planner
+from orchestrator.model.facts import DaemonType, Taint
+from orchestrator.model.objects import Objects
+from orchestrator.planning import requested_restarts
+from orchestrator.planning.gate import Gate
+from orchestrator.planning.retirement import host_requests
+from tests.fakes import clusters, facts
+from tests.fakes.retirement import SPEC, changes, cluster, in_ceph, plan, with_host
+
+OUTDATED = facts.with_daemon(cluster(), "store-a", DaemonType.MON, record="old")
+CORDON = "node.kubernetes.io/unschedulable"
+
+
+def in_maintenance(found, host="store-c"):
+    return host_requests.maintenance(found, host).predict_facts(found)
+
+
+def cordoned(found):
+    return with_host(found, taints=(Taint(key=CORDON, effect="NoSchedule"),))
+
+
+def with_mons(found, members, quorum):
+    mons = tuple(replace(found.cluster.mons[0], name=name) for name in members)
+    return in_ceph(found, mons=mons, quorum_names=tuple(quorum))
+
+
+def code(found, name, **given):
+    objection = Gate(spec=given.pop("spec", facts.spec()), facts=found, **given).objection(name)
+    return objection and objection.code
+
+
+@pytest.mark.parametrize(
+    ("found", "members", "quorum", "allowed"),
+    [
+        (cluster(), "abc", "abc", "abc"),
+        (cluster(), "abc", "ab", "c"),  # two of three: neither can be spared
+        (cluster(), "abcde", "abcd", "abcde"),
+        (cluster(), "abcde", "abc", "de"),
+        (cluster(), "ab", "ab", "ab"),  # there is no better time
+        (cluster(), "a", "a", "a"),
+        (in_maintenance(cluster()), "abc", "abc", ""),
+        (in_maintenance(cluster()), "abcde", "abcde", "abde"),
+        (in_maintenance(cluster()), "abcde", "abcd", "e"),
+        (cordoned(cluster()), "abc", "abc", ""),
+        (cordoned(cluster()), "abcde", "abcde", "abde"),
+    ],
+)
+def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
+    seen = with_mons(found, members, quorum)
+    assert "".join(name for name in members if not code(seen, f"mon.{name}")) == allowed
+
+
+def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
+    assert changes(OUTDATED) == ["update mon.a"]
+    planned = plan(in_maintenance(OUTDATED))
+    (reason,) = planned.blocked
+    assert (reason.code, reason.host) == ("HostInMaintenance", "store-c")
+    assert changes(in_maintenance(OUTDATED)) == []
+    assert [change.subject for change in planned.later] == ["mon.a"]
+
+
+def test_an_edit_waits_for_a_mon_that_is_lost():
+    seen = in_ceph(facts.changed(OUTDATED, facts.silent("store-c")), quorum_names=("a", "b"))
+    assert "update mon.a" not in changes(seen)
+    text = "the change of mon.a waits while mon.c is out of quorum: bring it back, or let it be"
+    assert f"{text} replaced" in [reason.message for reason in plan(seen).blocked]
+
+
+def test_ports_do_not_change_during_a_maintenance():
+    network = {"connections": {"requireMsgr2": True}}
+    assert "update mon.a" in changes(cluster(), network=network)
+    assert "update mon.a" not in changes(in_maintenance(cluster()), network=network)
+
+
+@pytest.mark.parametrize("name", ["mon.a", "mon.c", "osd.0", "osd.2"])
+def test_a_cordon_counts_unless_the_daemons_tolerate_it(name):
+    assert code(cordoned(cluster()), name) == "NodeCordoned"
+    spec = facts.spec(placement={"all": {"tolerations": [{"key": CORDON, "operator": "Exists"}]}})
+    assert code(cordoned(cluster()), name, spec=spec) is None
+
+
+def test_the_last_mgr_outside_a_maintenance_stays():
+    assert code(in_maintenance(cluster(), "store-b"), "mgr.a") == "HostInMaintenance"
+    assert code(in_maintenance(cluster(), "store-c"), "mgr.a") is None
+
+
+def test_a_reboot_is_not_held_up_by_its_own_maintenance():
+    assert code(in_maintenance(cluster()), "mon.c", own_hosts=["store-c"]) is None
+
+
+def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
+    gate = Gate(spec=facts.spec(), facts=in_maintenance(cluster()))
+    assert gate.objection_to_monmap((), ["a"]).code == "HostInMaintenance"
+    assert gate.objection_to_monmap(["d"], ["a"]) is None
+
+
+@pytest.mark.parametrize("errand", [None, planner.Restarts()])
+@pytest.mark.parametrize("name", ["mon.a", "osd.0"])
+@pytest.mark.parametrize(
+    ("found", "why"),
+    [
+        (in_maintenance(cluster()), "HostInMaintenance"),
+        (cordoned(cluster()), "NodeCordoned"),
+        (in_ceph(cluster(), intents={"host/store-c": {"goal": "zzz"}}), "RequestUnreadable"),
+    ],
+)
+def test_a_requested_restart_passes_the_gate_too(found, why, name, errand):
+    queue = requested_restarts.in_order({name}, found)
+    assert requested_restarts.refusal(Gate(spec=facts.spec(), facts=found), queue)
+    seen = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
+    wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
+    planned = planner.plan(wanted, seen, planner.Memory(errand=errand))
+    assert not [step for step in planned.steps if step.stops]
+    assert [reason.code for reason in planned.blocked].count(why) == 1

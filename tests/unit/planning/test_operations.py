@@ -1,0 +1,64 @@
+"""`status` and `release` know the same open operations."""
+
+import pytest
+
+from orchestrator.planning import operations
+from orchestrator.planning.retirement import host_requests
+from tests.fakes import facts
+from tests.fakes.retirement import asked, cluster, in_ceph, out, purged, with_host
+
+ROTATING = {
+    "security": {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
+}
+NEW = {"keyGeneration": 2}
+
+
+def listed(found, **spec):
+    return operations.into_status({}, facts.spec(**spec), found)["overview"]["operations"]
+
+
+@pytest.mark.parametrize(
+    ("found", "kind", "resume", "cancel"),
+    [
+        (asked("drain"), "drain", "run", "osd cancel 2"),
+        (out(asked("drain")), "drain", "", "osd cancel 2"),
+        (asked("replace"), "replace", "run", "osd cancel 2"),
+        (in_ceph(cluster(), intents={"restart/mon.a": {}}), "restart", "run", "restart --cancel"),
+        (
+            in_ceph(cluster(), intents={"reboot/store-a": {}}),
+            *("reboot", "host reboot --all", "host reboot --cancel"),
+        ),
+        (
+            host_requests.maintenance(cluster(), "store-c").predict_facts(cluster()),
+            *("maintenance", "", "host return store-c"),
+        ),
+        (
+            in_ceph(cluster(), intents={"keys/mgr/mgr.a": {"oldKey": "x"}}),
+            "key rotation",
+            "run",
+            "",
+        ),
+        (with_host(cluster(), recovering=True), "recovery", "recover", ""),
+    ],
+)
+def test_an_open_operation_names_its_commands_and_holds_a_release(found, kind, resume, cancel):
+    (told,) = listed(found)
+    commands = [told[name].removeprefix("orchestrator ") for name in ("resume", "cancel")]
+    assert [told["kind"], *commands] == [kind, resume, cancel]
+    assert operations.unfinished(facts.spec(), found) == [f"{kind} of {told['subject']}"]
+
+
+def test_what_is_done_is_not_listed():
+    assert listed(cluster()) == listed(purged(asked("remove"))) == []
+
+
+def test_a_rotation_shows_between_two_keys():
+    assert listed(cluster(), **ROTATING) == []
+    (told,) = listed(in_ceph(cluster(), intents={"keys/mon": NEW}), **ROTATING)
+    assert told["progress"].startswith("4 of ")
+    assert listed(in_ceph(cluster(), intents={"keys/mon": NEW, "keys/osd": NEW}), **ROTATING) == []
+
+
+def test_the_last_list_stays_while_the_mons_do_not_answer():
+    before = {"overview": {"operations": [{"kind": "reboot"}]}}
+    assert operations.into_status(before, facts.spec(), in_ceph(cluster(), intents=None)) == before
