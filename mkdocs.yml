@@ -87,6 +87,7 @@ nav:
       - Moving data: moving-data.md
       - What if a part fails: what-if.md
       - Reboot hosts: reboots.md
+      - Operations that overlap: overlapping-operations.md
       - Upgrades: upgrades.md
       - Rotating keys: keys.md
       - Adoption: adoption.md
@@ -99,6 +100,7 @@ nav:
   - Kubernetes:
       - Deploy the operator: kubernetes.md
       - What the operator does: operator.md
+      - Argo CD and Flux: gitops.md
       - Its objects: kubernetes-objects.md
       - Volume claims and encryption: claims.md
       - COSI and NVMe-oF: cosi-and-nvmeof.md

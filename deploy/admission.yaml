@@ -1,6 +1,6 @@
 ---
-# Limits the accounts of rbac/daemons.yaml to their own objects, which a Role cannot do.
-# It needs Kubernetes 1.30, so kustomization.yaml does not list it.
+# Admission policies need Kubernetes 1.30, so kustomization.yaml does not list this file.
+# This one limits the accounts of rbac/daemons.yaml to their own objects, which a Role cannot do.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -40,4 +40,38 @@ metadata:
   name: rook-ceph-daemons
 spec:
   policyName: rook-ceph-daemons
+  validationActions: [Deny]
+---
+# In a foreground deletion, Kubernetes removes the daemons first and asks no finalizer.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: rook-ceph-deletions
+spec:
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [ceph.rook.io]
+        apiVersions: [v1]
+        operations: [DELETE]
+        resources: ["*"]
+  variables:
+    - name: asked
+      expression: >-
+        request.options != null && has(request.options.propagationPolicy) ? request.options.propagationPolicy : ''
+    - name: finalizers
+      expression: "has(oldObject.metadata.finalizers) ? oldObject.metadata.finalizers : []"
+  validations:
+    - message: >-
+        a foreground deletion would remove Ceph's daemons and keys before the operator has checked that nothing
+        needs them; use --cascade=background, or PrunePropagationPolicy=background in Argo CD
+      expression: >-
+        !variables.finalizers.exists(name, name.endsWith('ceph.rook.io'))
+        || (variables.asked == '' ? !('foregroundDeletion' in variables.finalizers) : variables.asked != 'Foreground')
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: rook-ceph-deletions
+spec:
+  policyName: rook-ceph-deletions
   validationActions: [Deny]

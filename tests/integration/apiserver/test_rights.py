@@ -1,11 +1,14 @@
 """The permissions in deploy/rbac are enough for everything that the controller does."""
 
+import json
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from lab.kubernetes import kubectl
 from lab.kubernetes.plane import ControlPlane
+from lab.proc import LabError
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind, connect
 from tests.contract.paths import ROOT
@@ -73,3 +76,37 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
     assert may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-a-1")
     assert not may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-b-1", image="b")
     assert not may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-osd-0-1")
+
+
+def test_the_admission_policy_refuses_only_a_foreground_deletion(
+    connection, control_plane, tmp_path
+):
+    policy = Kind("admissionregistration.k8s.io/v1", "ValidatingAdmissionPolicy")
+    if policy not in connection.served(policy.api_version):
+        pytest.skip("admission policies need Kubernetes 1.30")
+    site = Site(connection, "pruned", tmp_path).begin()
+    call = partial(kubectl.run, control_plane.kubeconfig, "--namespace=pruned")
+    call("apply", "--filename", str(ROOT / "deploy" / "admission.yaml"))
+    site.apply()
+    cluster = f"cephcluster/{site.get()['metadata']['name']}"
+
+    def refusal(*finalizers, cascade):
+        call(
+            "patch",
+            cluster,
+            "--type=merge",
+            "-p",
+            json.dumps({"metadata": {"finalizers": finalizers}}),
+        )
+        try:
+            call("delete", cluster, f"--cascade={cascade}", "--dry-run=server")
+        except LabError as error:
+            return str(error)
+        return ""
+
+    ours = "cephcluster.ceph.rook.io"
+    assert "--cascade=background" in eventually(lambda: refusal(ours, cascade="foreground"))
+    assert (refusal(ours, cascade="background"), refusal(ours, cascade="orphan")) == ("", "")
+    assert refusal(cascade="foreground") == ""
+    site.delete()
+    assert not site.get()
