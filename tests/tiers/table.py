@@ -6,8 +6,16 @@ from collections.abc import Sequence
 from tests.tiers.jobs import Job
 
 VENV = "venv"
-QUICK_LINTERS = ("mypy", "mypy-plugins", "yaml", "docs", "imports", "ruff", "format")
-WITHOUT_HOSTS = ("tests/unit", "tests/golden"), ("tests/properties",), ("tests/contract",)
+FIRST_LINTERS, OTHER_LINTERS = (
+    ("ruff", "format"),
+    ("mypy", "mypy-plugins", "yaml", "docs", "imports"),
+)
+WITHOUT_HOSTS = (
+    ("tests/unit", "tests/golden"),
+    ("tests/properties",),
+    ("tests/contract",),
+    ("tests/simulation",),
+)
 API_SERVER = "tests/integration/apiserver"
 _SPARE_CORES = (os.cpu_count() or 1) - 2
 
@@ -30,11 +38,12 @@ def fast() -> list[Job]:
     workers = [f"--numprocesses={_SPARE_CORES}"] if _SPARE_CORES > 1 else []
     return [
         make(VENV),
+        *(make(f"lint-{name}", VENV) for name in FIRST_LINTERS),  # they take seconds
         *(
             pytest(paths[0].removeprefix("tests/"), "not long", [*workers, *paths])
             for paths in WITHOUT_HOSTS
         ),
-        *(make(f"lint-{name}", VENV) for name in QUICK_LINTERS),
+        *(make(f"lint-{name}", VENV) for name in OTHER_LINTERS),
     ]
 
 

@@ -1,12 +1,12 @@
 """A simulated Ceph: its quorum, and what `ceph_host_info` reports of it."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.model.mons import endpoints
 from orchestrator.planning.users import caps
-from tests.fakes.machines.hosts import Machine, Unit
+from tests.fakes.machines.hosts import Disk, Machine, Unit
 from tests.fakes.mon_store import Store
 
 NO_DASHBOARD = {"certificate": False, "users": [], "password": ""}
@@ -107,6 +107,20 @@ class Ceph:
         for unit in running:
             unit.epoch = max(unit.epoch, 1)
             unit.monmap = self.monmap()
+
+    def stop_for_restart(self, unit: Unit) -> None:
+        if unit.type == "mon":
+            unit.active = "inactive"
+            self.lowest_quorum.append("kept" if self.quorum() else "lost")
+
+    def require_consent(self, osds: Sequence[int]) -> None:
+        assert not set(osds) & set(self.refusals), "refused, and about to be stopped"
+        assert len(osds) <= self.together, "stopped together, and not allowed to be"
+
+    def new_osd(self, machine: Machine, disk: Disk, ids: Sequence[int]) -> dict[str, Any]:
+        label = {"id": len(self.osds), "uuid": f"00000000-0000-4000-8000-{len(self.osds):012}"}
+        self.osds.append({**label, "up": True, "in": True})
+        return label
 
     def monmap(self) -> list[dict[str, Any]]:
         return [

@@ -13,9 +13,8 @@ def start(
     unit = machine.units[f"{kind}.{name}"]
     assert not unit.store, f"{kind}.{name} cannot start"
     changed = unit.record != record or bool(unit.drifted)
-    if changed and unit.active == "active" and kind == "mon":
-        unit.active = "inactive"
-        ceph.lowest_quorum.append("kept" if ceph.quorum() else "lost")
+    if changed and unit.active == "active":
+        ceph.stop_for_restart(unit)
     if unit.active != "active":
         unit.started = ceph.clock
     unit.record = record
@@ -87,10 +86,7 @@ def prepare(ceph: Ceph, machine: Machine, device: dict[str, Any], fsid: str) -> 
     if disk.osd:
         return
     assert not disk.content, f"{disk.name} holds {disk.content} and was about to be prepared"
-    number = len(ceph.osds)
-    uuid = f"00000000-0000-4000-8000-{number:012}"
-    disk.osd = {"id": number, "uuid": uuid, "fsid": fsid}
-    ceph.osds.append({"id": number, "uuid": uuid, "up": True, "in": True})
+    disk.osd = {**ceph.new_osd(machine, disk, device.get("osd_ids", ())), "fsid": fsid}
 
 
 def activate(ceph: Ceph, machine: Machine, disk: Disk, record: str, fsid: str) -> None:

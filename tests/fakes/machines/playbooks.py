@@ -182,8 +182,7 @@ def _consent(ceph: Ceph, variables: Variables) -> Iterator[Operation]:
     if not batch:
         return
     if variables.extra["osd_restarts_need_consent"]:
-        assert not set(batch) & set(ceph.refusals), "refused, and about to be stopped"
-        assert len(batch) <= ceph.together, "stopped together, and not allowed to be"
+        ceph.require_consent(batch)
     yield lambda: ceph.restarted.append(tuple(batch))
 
 

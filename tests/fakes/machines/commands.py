@@ -1,0 +1,292 @@
+"""Answers Ceph's commands from a simulated cluster, so that the real modules can run against it.
+
+A command that is not here fails the test.
+"""
+
+import errno
+import json
+from collections import Counter
+from functools import cached_property
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import crush_map
+
+from tests.fakes.machines import placement
+from tests.fakes.machines.placement import DESTROYED, MIN_SIZE, ONE, PGS, SIZE
+
+PG_BYTES = 1 << 20
+_STEPS = [
+    {"op": "take", "item": -1, "item_name": "default"},
+    {"op": "chooseleaf_firstn", "num": 0, "type": "host"},
+    {"op": "emit"},
+]
+_RULES = [{"rule_id": 0, "rule_name": "replicated_rule", "steps": _STEPS}]
+_POOL = {"pool": 1, "pool_name": "data", "type": 1, "size": SIZE, "min_size": MIN_SIZE}
+_POOL |= {"pg_num": PGS, "pg_placement_num": PGS, "crush_rule": 0, "erasure_code_profile": ""}
+
+
+class Crush(crush_map.CrushMap):
+    """Stands in for crushtool. Its compiled form is a tree as JSON."""
+
+    @cached_property
+    def hosts(self):
+        return {host: dict(osds) for host, osds in json.loads(self.compiled)}
+
+    @cached_property
+    def dump(self):
+        def bucket(number, name, kind, items):
+            listed = [{"id": item, "weight": weight} for item, weight in items.items()]
+            return {"id": number, "name": name, "items": listed} | _type(kind, "type_name")
+
+        hosts = [bucket(_bucket_id(x), x, "host", osds) for x, osds in self.hosts.items()]
+        sums = {_bucket_id(host): sum(osds.values()) for host, osds in self.hosts.items()}
+        devices = [{"id": x, "name": f"osd.{x}"} for osds in self.hosts.values() for x in osds]
+        root = bucket(-1, "default", "root", sums)
+        return {"buckets": [root, *hosts], "devices": devices, "rules": _RULES}
+
+    def with_weight(self, osd, weight):
+        return self.with_osd(osd, weight, {"host": self.parents[osd]["name"]})
+
+    def with_osd(self, osd, weight, location):
+        host = location["host"]
+        hosts = {**self.hosts, host: {**self.hosts.get(host, {}), osd: int(weight * ONE)}}
+        return Crush(json.dumps([(x, list(hosts[x].items())) for x in sorted(hosts)]).encode())
+
+    def with_classes(self, changed, order):
+        return self
+
+    def places(self, pool, seeds, reweights):
+        tree = tuple((host, tuple(osds.items())) for host, osds in self.hosts.items())
+        return [list(osds) for osds in placement.crush(tree, tuple(sorted(reweights.items())))]
+
+
+def _bucket_id(host):
+    return -1 - int(host.rpartition("-")[2])
+
+
+def _type(kind, field="type"):
+    return {field: kind, "type_id": {"osd": 0, "host": 1, "root": 11}[kind]}
+
+
+class Client:
+    """Methods that begin with `ask_` only read. Each that begins with `do_` is an act."""
+
+    def __init__(self, cluster):
+        self._cluster, self._data = cluster, cluster.data
+
+    def command(self, prefix, inbuf=b"", target="mon", **given):
+        name = prefix.replace(" ", "_").replace("-", "_")
+        if not self._cluster.quorum() or (target == "mgr" and not self._cluster.mgrs()):
+            raise CephError(errno.ETIMEDOUT, f"{prefix}: timed out")
+        if ask := getattr(self, f"ask_{name}", None):
+            return ask(**given)
+        change, content = getattr(self, f"do_{name}"), {"content": inbuf} if inbuf else {}
+
+        def act():
+            change(**given, **content)
+            self._data.changed()
+
+        return self._cluster.act(f"ceph {prefix} {given}", act)
+
+    def together(self, commands):
+        return [self.command(prefix, **given) for prefix, given in commands]
+
+    def read_bytes(self, prefix, **given):
+        return self.command(prefix, **given).encode() if prefix != "pg ls" else self._pg_table()
+
+    def _pg_table(self):
+        def text(osds):
+            return str(osds).replace(" ", "")
+
+        rows = (
+            f"{pg['pgid']} 100 {PG_BYTES} 0 {pg['state']} {text(pg['up'])} {text(pg['acting'])}"
+            for pg in self._data.reports()
+        )
+        return "\n".join(("PG OBJECTS BYTES OMAP_BYTES* STATE UP ACTING", *rows)).encode()
+
+    def ask_version(self):
+        return {"version": "ceph version 20.2.4"}
+
+    def ask_quorum_status(self):
+        mons = [{"name": name} for name in self._cluster.members_in_map]
+        return {"monmap": {"mons": mons}, "quorum_names": self._cluster.quorum()}
+
+    def ask_mon_ok_to_stop(self, ids):
+        if not self._cluster.has_quorum_without(ids):
+            raise CephError(errno.EBUSY, "not enough monitors would be available")
+
+    def ask_mgr_stat(self):
+        return {"available": bool(self._cluster.mgrs())}
+
+    def ask_config_key_dump(self, key):
+        return {name: text for name, text in self._cluster.keys.items() if name.startswith(key)}
+
+    def ask_config_dump(self):
+        return self._cluster.store.view()["config"]
+
+    def ask_osd_dump(self):
+        data = self._data
+        osds = [
+            {"osd": x, "uuid": osd.uuid, "up": osd.up, "in": bool(osd.reweight)}
+            | {"weight": osd.reweight, "up_from": osd.up_from}
+            | {"state": ["destroyed"] * (osd.uuid == DESTROYED)}
+            for x, osd in sorted(data.osds.items())
+        ]
+        return {
+            "epoch": data.epoch,
+            "crush_version": data.epoch,
+            "osds": osds,
+            "pools": [_POOL] * bool(data.copies),
+            "pg_upmap": [{"pgid": f"1.{x:x}", "osds": [*to]} for x, to in data.upmaps.items()],
+            "pg_upmap_items": [],
+            "flags_set": sorted(data.flags),
+            "crush_node_flags": {host: ["noout"] for host in data.noout},
+            "erasure_code_profiles": {},
+            "require_min_compat_client": "luminous",
+            "full_ratio": 0.95,
+            "backfillfull_ratio": 0.9,
+        }
+
+    def ask_osd_tree(self):
+        tree = dict(self._data.tree)
+        root = {"id": -1, "name": "default", "children": [_bucket_id(host) for host in tree]}
+        hosts = (
+            {"id": _bucket_id(host), "name": host, "children": list(dict(osds))} | _type("host")
+            for host, osds in tree.items()
+        )
+        osds = (
+            {"id": x, "name": f"osd.{x}", "crush_weight": osd.weight / ONE} | _type("osd")
+            for x, osd in self._data.osds.items()
+        )
+        return {"nodes": [root | _type("root"), *hosts, *osds]}
+
+    def ask_osd_getcrushmap(self):
+        return json.dumps(self._data.tree)
+
+    def ask_osd_crush_rule_dump(self):
+        return _RULES
+
+    def ask_osd_crush_class_ls(self):
+        return []
+
+    def ask_df(self):
+        stats = {"stored": PGS * PG_BYTES, "bytes_used": SIZE * PGS * PG_BYTES}
+        pools = [{"id": 1, "stats": stats}] * bool(self._data.copies)
+        return {"stats": {"num_osds": 1, "num_per_pool_osds": 1}, "pools": pools}
+
+    def ask_osd_df(self):
+        held = Counter(x for copies in self._data.copies for x in copies)
+        nodes = [
+            {"id": x, "kb": osd.size >> 10, "kb_used": held[x] * PG_BYTES >> 10, "pgs": held[x]}
+            | ({} if osd.up and osd.reweight else {"kb": 0})
+            for x, osd in self._data.osds.items()
+        ]
+        return {"nodes": nodes}
+
+    def ask_status(self):
+        states = Counter(pg["state"] for pg in self._data.reports())
+        listed = [{"state_name": state, "count": count} for state, count in states.items()]
+        return {"pgmap": {"num_pgs": len(self._data.copies), "pgs_by_state": listed}}
+
+    def ask_pg_stat(self):
+        states = Counter(pg["state"] for pg in self._data.reports())
+        return {"num_pg_by_state": [{"name": name, "num": n} for name, n in states.items()]}
+
+    def ask_pg_ls(self, states):
+        listed = [pg for pg in self._data.reports() if states[0] in pg["state"]]
+        return {"pg_ready": True, "pg_stats": listed}
+
+    def ask_pg_ls_by_osd(self, osd):
+        listed = [pg for pg in self._data.reports() if osd in (*pg["up"], *pg["acting"])]
+        return {"pg_ready": True, "pg_stats": listed}
+
+    def ask_osd_ok_to_stop(self, ids):
+        osds = set(map(int, ids))
+        touched = (pg for pg in self._data.reports() if osds & set(pg["acting"]))
+        if bad := [pg["pgid"] for pg in touched if len(set(pg["acting"]) - osds) < MIN_SIZE]:
+            raise CephError(errno.EBUSY, "unsafe", json.dumps({"bad_become_inactive": bad}))
+        return {"ok_to_stop": True, "osds": sorted(osds)}
+
+    def ask_osd_safe_to_destroy(self, ids):
+        """Of an OSD that is down, the mgr knows nothing. It then needs all PGs to be clean."""
+        pgs = self._data.reports()
+        used = {x for pg in pgs for x in (*pg["up"], *pg["acting"])}
+        is_clean = all(pg["state"] == "active+clean" for pg in pgs)
+        free = (x for x in map(int, ids) if x not in used)
+        return {"safe_to_destroy": [x for x in free if is_clean or self._data.osds[x].up]}
+
+    def do_config_key_set(self, key, content):
+        self._cluster.keys[key] = content.decode()
+
+    def do_config_key_rm(self, key):
+        self._cluster.keys.pop(key, None)
+
+    def do_config_set(self, who, name, value, force):
+        self._cluster.config[who, name] = value
+
+    def do_config_rm(self, who, name):
+        self._cluster.config.pop((who, name), None)
+
+    def do_balancer_on(self):
+        self._cluster.config["mgr", "mgr/balancer/active"] = "true"
+
+    def do_balancer_off(self):
+        self._cluster.config["mgr", "mgr/balancer/active"] = "false"
+
+    def do_auth_rm(self, entity):
+        self._cluster.users.discard(entity)
+
+    def do_osd_set(self, key):
+        self._data.flags.add(key)
+
+    def do_osd_unset(self, key):
+        self._data.flags.discard(key)
+
+    def do_osd_set_group(self, flags, who):
+        self._data.noout.update(who)
+
+    def do_osd_unset_group(self, flags, who):
+        self._data.noout.difference_update(who)
+
+    def do_osd_reweight(self, id, weight):  # noqa: A002 - as Ceph names it
+        self._data.osds[id].reweight, self._data.osds[id].out_from = weight, 0.0
+
+    def do_osd_out(self, ids):
+        for osd in map(int, ids):
+            self.do_osd_reweight(osd, 0.0)
+
+    def do_osd_in(self, ids):
+        for osd in map(int, ids):
+            self.do_osd_reweight(osd, 1.0)
+
+    def do_osd_crush_reweight(self, name, weight):
+        self._data.osds[int(name.removeprefix("osd."))].weight = int(weight * ONE)
+
+    def do_osd_setcrushmap(self, content, prior_version):
+        for osd, weight in (pair for _, osds in json.loads(content) for pair in osds):
+            self._data.osds[osd].weight = weight
+
+    def do_osd_crush_remove(self, name):
+        self._data.hosts.discard(name)
+
+    def do_osd_pg_upmap(self, pgid, id):  # noqa: A002 - as Ceph names it
+        if len(id) == SIZE:
+            self._data.upmaps[int(pgid.removeprefix("1."), 16)] = tuple(id)
+
+    def do_osd_rm_pg_upmap(self, pgid):
+        self._data.upmaps.pop(int(pgid.removeprefix("1."), 16), None)
+
+    def do_osd_down(self, ids):
+        """An OSD that still runs comes up again."""
+
+    def do_osd_destroy_actual(self, id, yes_i_really_mean_it):  # noqa: A002 - as Ceph names it
+        if self._data.osds[id].up:
+            raise CephError(errno.EBUSY, f"osd.{id} is not `down`")
+        self._data.osds[id].uuid = DESTROYED
+        self._data.forget_data(id)
+
+    def do_osd_purge_actual(self, id, yes_i_really_mean_it):  # noqa: A002 - as Ceph names it
+        self.do_osd_destroy_actual(id, yes_i_really_mean_it)
+        del self._data.osds[id]

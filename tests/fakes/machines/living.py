@@ -1,0 +1,263 @@
+"""Simulated hosts whose cluster has data and a clock, and notices when an act does harm.
+
+The real modules run against it wherever they talk only to Ceph. The other tasks are simulated.
+"""
+
+import json
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import count
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
+    intents,
+    restart_checks,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
+    retirement_checks,
+    retirement_orders,
+    stoppable,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import (
+    gentle_move,
+    placement_view,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
+
+from orchestrator.model.facts import NO_RESTARTS, Lock
+from orchestrator.model.outcome import Failure, Outcome
+from tests.fakes.machines import playbooks
+from tests.fakes.machines.commands import Client
+from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement
+from tests.fakes.machines.room import Machines
+
+_QUESTIONS = ("osd dump", "osd tree", "osd crush rule dump", "df")
+_SECTIONS = ("osds", "crush_hosts", "crush_weights", "crush_rules", "failure_domains", "pools")
+_PLAYBOOK_SECONDS, _RESTART_SECONDS = 4, 3
+
+
+class Killed(BaseException):
+    """The run ends at once, and forgets everything."""
+
+
+class TaskError(Exception):
+    """A task fails."""
+
+
+@dataclass(slots=True)
+class Living(Machines):
+    """`meanwhile` happens between the next look and its act. `kill_after` counts acts."""
+
+    data: Placement = field(default_factory=Placement)
+    keys: dict[str, str] = field(default_factory=dict)
+    boots: dict[str, int] = field(default_factory=dict)
+    meanwhile: Callable[[], None] | None = None
+    kill_after: int | None = None
+    acts: list[str] = field(default_factory=list)
+    _question: dict | None = None
+    _uuids: count = field(default_factory=count)
+
+    @property
+    def client(self):
+        return Client(self)
+
+    def mgrs(self):
+        return [x for host, x in self.units("mgr") if x.active == "active" and host.reachable]
+
+    def has_quorum_without(self, mons):
+        return 2 * len(set(self.quorum()) - set(mons)) > len(self.members_in_map)
+
+    def requests(self):
+        return {key.removeprefix(intents.PREFIX): json.loads(x) for key, x in self.keys.items()}
+
+    def in_maintenance(self):
+        return {x["host"] for x in self.requests().values() if x.get("goal") == "maintenance"}
+
+    def works_without(self, hosts):
+        """List what would still work if these hosts were switched off."""
+        osds = [x for x, osd in self.data.osds.items() if osd.host in hosts]
+        if not self.has_quorum_without(x.id for host, x in self.units("mon") if host.name in hosts):
+            return set()
+        return {"the quorum", *(f"PG 1.{seed:x}" for seed in self.data.active(osds))}
+
+    def _assets(self):
+        """A host in maintenance may be switched off at any moment."""
+        promised = self.works_without(self.in_maintenance())
+        return {
+            *self.works_without(()),
+            *(f"{name}, without the hosts in maintenance" for name in promised),
+            *(f"the last copy of PG 1.{x:x}" for x, osds in enumerate(self.data.copies) if osds),
+        }
+
+    def act(self, name, change):
+        """Let the orchestrator change something. That must cost nothing that worked before."""
+        if self.kill_after is not None:
+            self.kill_after -= 1
+            if self.kill_after < 0:
+                self.kill_after = None
+                raise Killed
+        before = self._assets()
+        self.acts.append(name)
+        change()
+        self.settle()
+        lost = sorted(before - self._assets())
+        assert not lost, f"{name} has cost {lost[-1]}"
+
+    def settle(self):
+        Machines.settle(self)
+        running = (x for host, x in self.units("osd") if host.reachable and x.active == "active")
+        if self.quorum():
+            self.data.set_running({unit.osd_uuid for unit in running}, self.clock)
+
+    def wait(self, seconds):
+        while seconds > 0:
+            part = min(seconds, max(60, seconds / 8))
+            seconds, self.clock = seconds - part, self.clock + part
+            self.settle()
+            if self.quorum():
+                self.data.pass_time(part, self.clock)
+            if self.lock:
+                left = self.lock["seconds_left"] - part
+                self.lock = {**self.lock, "seconds_left": left} if left > 0 else None
+
+    def stop_for_restart(self, unit):
+        self.act(f"the restart of {unit.type}.{unit.id}", lambda: setattr(unit, "active", ""))
+        self.wait(_RESTART_SECONDS)
+
+    def require_consent(self, osds):
+        if not (answer := stoppable.check_osds(self.client, osds)).ok:
+            raise TaskError(answer.reason)
+
+    def new_osd(self, machine, disk, ids):
+        osds, uuid = self.data.osds, f"00000000-0000-4000-8000-{next(self._uuids):012}"
+        number = ids[0] if ids else next(x for x in count() if x not in osds)
+        if ids:
+            assert osds[number].uuid == DESTROYED, f"osd.{number} is there already"
+            osds[number].uuid, osds[number].size = uuid, disk.size
+            is_held = number in self.requests().get("move/current", {}).get("replaced", ())
+            osds[number].reweight = 1 / ONE if is_held else 1.0
+        else:
+            weight = self.config.get(("osd", "osd_crush_initial_weight"), disk.size / 2**40)
+            osds[number] = Osd(uuid, machine.name, disk.size, int(round(float(weight), 4) * ONE))
+        osds[number].down_at, osds[number].out_from = self.clock, 0.0
+        self.data.hosts.add(machine.name)
+        self.data.changed()
+        self.osds.append({"uuid": uuid})
+        return {"id": number, "uuid": uuid}
+
+    def report(self, machine):
+        boot = f"{machine.name}-{self.boots.get(machine.name, 0)}"
+        return {**Machines.report(self, machine), "boot_id": boot}
+
+    def view(self):
+        client, found = self.client, Machines.view(self)
+        answers = {name: client.command(name) for name in _QUESTIONS}
+        sections, stored = cluster_view.build_sections(answers, []), intents.dump(client)
+        states = retirement_checks.request_states(client, stored, answers["osd dump"], found["mgr"])
+        waiting = self.asked.get("facts_restarting_osds", ())
+        stops = stoppable.check_until_ok(client, waiting, 1, 60)
+        return {
+            **found,
+            **{name: sections[name] for name in _SECTIONS},
+            **placement_view.sections(
+                client, self._question, is_moving="move/current" in self.requests()
+            ),
+            "status": found["status"] | client.command("status"),
+            "intents": intents.parse(stored),
+            "request_states": states,
+            "ok_to_stop": stops if waiting else None,
+        }
+
+    def observe(self, restarts=NO_RESTARTS):
+        self.wait(_PLAYBOOK_SECONDS)
+        self._question = restarts.question
+        try:
+            return Machines.observe(self, restarts)
+        finally:
+            self._question = None
+
+    def apply(self, variables, *, check=False):
+        assert not check
+        if event := self.meanwhile:
+            self.meanwhile = None
+            event()
+        self.wait(_PLAYBOOK_SECONDS)
+        extra, names = variables.extra, [str(name) for name in variables.hosts]
+        self.asked, failures = extra, ()
+        if not all(
+            self.machines[x].reachable for x in (*variables.targets, extra["ceph_admin_host"])
+        ):
+            silent = Failure(host=variables.targets[0], task="", message="down", unreachable=True)
+            return Outcome(ok=False, run="0", playbook=variables.playbook, failures=(silent,))
+        if "lock_id" in extra:
+            if self.lock and self.lock["id"] != extra["lock_id"]:
+                holder = Lock(**self.lock)
+                return Outcome(ok=False, run="0", playbook=variables.playbook, holder=holder)
+            owner = {"owner": extra["lock_owner"], "id": extra["lock_id"]}
+            self.lock = {**owner, "seconds_left": extra["lock_seconds"]}
+        try:
+            self._play(variables)
+            if extra.get("lock_release_hosts"):
+                self.lock = None
+        except (CephError, TaskError, retirement_orders.RefusedError) as error:
+            failures = (Failure(host=variables.targets[0], task="a task", message=str(error)),)
+        return self._outcome(variables.playbook, names, failures)
+
+    def _play(self, variables):
+        extra = variables.extra
+        if variables.playbook == "retirement.yml":
+            self._retire(variables)
+        elif "restart_daemon" in extra:
+            self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
+        elif "move_action" in extra:
+            self._move(extra)
+        else:
+            for name in extra.get("mon_need_consent", ()):
+                self._require_stoppable(f"mon.{name}")
+            mons = (x for own in variables.hosts.values() for x in own.get("mon_daemons", ()))
+            are_there = [
+                f"mon.{x['id']}" in self.machines[variables.targets[0]].units for x in mons
+            ]
+            if self.fsids and not (self.quorum() or any(are_there)):
+                raise TaskError("the mons do not answer")
+            for operation in playbooks.operations(self, variables):
+                self.act(f"a task of {variables.playbook}", operation)
+
+    def _require_stoppable(self, daemon):
+        if why := restart_checks.objection(self.client, daemon):
+            raise TaskError(why)
+
+    def _retire(self, variables):
+        order = partial(retirement_orders.Order, self.client, check=False)
+        if any(order(x).objection() for x in variables.extra.get("retirement_checked", ())):
+            return
+        for name, own in variables.hosts.items():
+            for unit in own.get("retirement_units", ()):
+                key, machine = f"osd.{unit['id']}", self.machines[name]
+                self.act(f"the stop of {key}", partial(machine.stop, key))
+                self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))
+        for given in variables.extra.get("retirement_orders", ()):
+            retirement_orders.ACTIONS[given["action"]](order(given))
+
+    def _restart(self, host, daemon, *, asks):
+        unit = self.machines[host].units[daemon]
+        if unit.active == "active":
+            if asks or unit.type != "osd":
+                self._require_stoppable(daemon)
+            self.stop_for_restart(unit)
+        if unit.active == "failed":
+            raise TaskError(f"{daemon} is not back after its restart")
+        unit.active = "active"
+        self.settle()
+        intents.remove(self.client, f"restart/{daemon}")
+
+    def _move(self, extra):
+        move = gentle_move.Move(self.client, check=False)
+        move.record.share, move.record.hours = extra["move_share"], extra["move_hours"]
+        if extra["move_action"] == "hold":
+            move.hold(extra["move_replaced"])
+        else:
+            move.advance()

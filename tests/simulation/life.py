@@ -1,0 +1,238 @@
+"""The life of a simulated cluster: what admins do and what fails, played by the real passes.
+
+An event is a name of a method of `Life` and a number, which picks its host, OSD or daemon. So any
+list of events is a life, and a failing one can be shortened.
+"""
+
+import json
+from contextlib import suppress
+from dataclasses import replace
+from datetime import timedelta
+from functools import partial
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+
+from orchestrator import reconcile
+from orchestrator.ansible.arguments import variables
+from orchestrator.converge import Patience, converge
+from orchestrator.model.disks.retirement import OsdGoal
+from orchestrator.model.owner import Owner
+from orchestrator.planning.retirement import host_requests, osd_requests
+from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
+from tests.fakes import clusters, stores
+from tests.fakes.machines import Disk, Machine
+from tests.fakes.machines.living import Killed, Living
+from tests.simulation import promises
+
+PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
+_MOST_HOSTS = 6
+
+
+def _pick(items, number):
+    ordered = sorted(items)
+    return ordered[number % len(ordered)] if ordered else None
+
+
+class Life:
+    def __init__(self, hosts, disks, mons, gently):
+        self.ceph = Living(machines=clusters.room(hosts, disks).machines)
+        self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}}
+        self.pace = {"ceph-orchestrator/move-share": "20%"} if gently else {}
+        self.overlaps = set()
+        self._stations = [stores.world(None, self.ceph) for _ in range(2)]
+        self._station = 0
+        assert self.run().plan.converged
+        self.ceph.data.create_pool()
+
+    def play(self, events):
+        for name, number in events:
+            self.ceph.acts.append(f"-- {name} {number}")
+            with suppress(Killed):
+                getattr(self, name)(number)
+            self.ceph.settle()
+            self.overlaps |= promises.overlaps(self)
+
+    def world(self):
+        """Each command begins with nothing but the state folder of its workstation."""
+        manifest = replace(clusters.cluster(**self.spec), annotations=self.pace)
+        kept = self._stations[self._station]
+        return replace(
+            stores.world(manifest, self.ceph),
+            statuses=kept.statuses,
+            identities=kept.identities,
+            owner=Owner(name="root@here", id=f"station-{self._station}"),
+            now=lambda: stores.NOW + timedelta(seconds=self.ceph.clock),
+        )
+
+    # Commands
+
+    def run(self, _number=0):
+        world = self.world()
+        patience = Patience(
+            seconds=PATIENCE_SECONDS,
+            sleep=lambda _seconds: self.ceph.wait(PAUSE_SECONDS),
+            clock=self.ceph.time,
+        )
+        return converge(world.specs.cluster.key, world, patience)
+
+    def waiting_run(self, _number):
+        """What cannot be done now must wait with a reason. It must not be tried, and fail."""
+        result = self.run()
+        assert not (result.failed and any(one.task for one in result.outcome.failures)), (
+            result.outcome
+        )
+
+    def status(self, _number=0):
+        world = self.world()
+        reconcile.refresh_status(world.specs.cluster.key, world)
+        if world.cache.facts[world.specs.cluster.key].cluster:
+            promises.check_status(self.ceph, world.statuses.status)
+
+    def _ask(self, propose):
+        """Store a request as `orchestrator osd` and `host` do, unless they would refuse it."""
+        world = self.world()
+        cluster = world.specs.cluster
+        facts, _ = reconcile.get_or_gather_facts(cluster.key, world, cluster)
+        with suppress(NotFoundError, RefusedError):
+            proposal = propose(facts)
+            plan = reconcile.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
+            step = plan.admin_host and not proposal.objection(plan) and proposal.step(plan, facts)
+            if step:
+                self.ceph.apply(variables.for_step(step, facts, step.fsid))
+
+    def _retire(self, goal, number):
+        self._ask(partial(osd_requests.retire, ids=[_pick(self.ceph.data.osds, number)], goal=goal))
+
+    def drain_osd(self, number):
+        self._retire(OsdGoal.DRAIN, number)
+
+    def remove_osd(self, number):
+        self._retire(OsdGoal.REMOVE, number)
+
+    def replace_osd(self, number):
+        self._retire(OsdGoal.REPLACE, number)
+
+    def cancel_osd(self, number):
+        ids = {x["id"] for x in self.ceph.requests().values() if "id" in x and not x["done"]}
+        if ids:
+            self._ask(partial(osd_requests.cancel, ids=[_pick(ids, number)]))
+
+    def drain_host(self, number):
+        self._ask(partial(host_requests.drain, name=_pick(self.ceph.machines, number)))
+
+    def maintenance(self, number):
+        self._ask(partial(host_requests.maintenance, name=_pick(self.ceph.machines, number)))
+
+    def return_host(self, number):
+        hosts = {x["host"] for key, x in self.ceph.requests().items() if key.startswith("host/")}
+        if hosts:
+            self._ask(partial(host_requests.return_to_service, name=_pick(hosts, number)))
+
+    def _store(self, name, request):
+        if self.ceph.quorum():
+            self.ceph.keys[intents.PREFIX + name] = json.dumps(request)
+
+    def _restart(self, kind, number):
+        """The request is stored unasked, as if all had been well a moment ago."""
+        if found := _pick((unit.id for _, unit in self.ceph.units(kind)), number):
+            self._store(f"restart/{kind}.{found}", {})
+
+    def restart_mon(self, number):
+        self._restart("mon", number)
+
+    def restart_osd(self, number):
+        self._restart("osd", number)
+
+    def _wish(self, wish):
+        if "move/current" in self.ceph.requests():
+            self._store("move/wish", {"wish": wish})
+
+    def pause_move(self, _number):
+        self._wish("pause")
+
+    def undo_move(self, _number):
+        self._wish("undo")
+
+    def resume_move(self, _number):
+        self._wish("resume")
+
+    def other_workstation(self, _number):
+        self._station = 1 - self._station
+
+    # Edits. Made twice, each is undone.
+
+    def _edit_limits(self, kind):
+        limits = self.spec.setdefault("resources", {})
+        if not limits.pop(kind, None):
+            limits[kind] = {"limits": {"memory": "8Gi"}}
+
+    def edit_mons(self, _number):
+        self._edit_limits("mon")
+
+    def edit_osds(self, _number):
+        self._edit_limits("osd")
+
+    def edit_mon_count(self, _number):
+        self.spec["mon"]["count"] = 5 if self.spec["mon"]["count"] == 3 else 3
+
+    # Hardware and time
+
+    def add_host(self, _number):
+        if (number := len(self.ceph.machines) + 1) <= _MOST_HOSTS:
+            name = f"store-{number}"
+            self.ceph.machines[name] = Machine(name, f"10.0.0.{number}", [Disk("sda")])
+
+    def add_disk(self, number):
+        machine = self.ceph.machines[_pick(self.ceph.machines, number)]
+        machine.disks.append(Disk(f"nvme{len(self.ceph.acts)}n1"))
+
+    def host_fails(self, number):
+        self.ceph.machines[_pick(self.ceph.machines, number)].reachable = False
+
+    def host_fails_after_look(self, number):
+        self.ceph.meanwhile = partial(self.host_fails, number)
+
+    def host_returns(self, number):
+        off = (name for name, machine in self.ceph.machines.items() if not machine.reachable)
+        if name := _pick(off, number):
+            machine = self.ceph.machines[name]
+            machine.reachable, self.ceph.boots[name] = True, self.ceph.boots.get(name, 0) + 1
+            for unit in machine.units.values():
+                if unit.active != "failed":
+                    unit.active = "active" if unit.enabled else "inactive"
+
+    def disk_fails(self, number):
+        """No orchestrator can help against the loss of a last copy, so that does not happen."""
+        osd = _pick(self.ceph.data.osds, number)
+        if all(len(copies - {osd}) > 1 for copies in self.ceph.data.copies):
+            machine = self.ceph.machines[self.ceph.data.osds[osd].host]
+            machine.disks = [x for x in machine.disks if not x.osd or x.osd["id"] != osd]
+            if unit := machine.units.get(f"osd.{osd}"):
+                unit.active = "failed"
+            self.ceph.data.forget_data(osd)
+
+    def killed_run(self, number):
+        self.ceph.kill_after = number
+        try:
+            self.run()
+        finally:
+            self.ceph.kill_after = None
+
+    def hours_pass(self, _number):
+        self.ceph.wait(3 * 3600)
+        promises.check_copies(self.ceph)
+
+    def end(self):
+        """All faults end, and the admins release their brakes."""
+        self.ceph.meanwhile = None
+        self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("hours_pass", 0)])
+        for host in sorted(self.ceph.in_maintenance()):
+            self._ask(partial(host_requests.return_to_service, name=host))
+        for dead in (unit for _, unit in self.ceph.units("osd") if unit.active == "failed"):
+            self.ceph.keys.pop(f"{intents.PREFIX}restart/osd.{dead.id}", None)
+        for _ in range(6):
+            if (result := self.run()).plan.converged and not result.failed:
+                break
+            self.ceph.wait(900)
+        promises.check_end(self.ceph, result, self.spec["mon"]["count"])
+        self.status()

@@ -1,0 +1,77 @@
+"""Makes lives from seeds, and shortens one that fails.
+
+`python -m tests.simulation.lives FIRST LAST` plays these seeds, and prints each failure as a case
+for test_lives.py.
+"""
+
+import random
+import sys
+from unittest import mock
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import maps
+
+from tests.fakes.machines.commands import Crush
+from tests.simulation.life import Life
+
+EVENTS = (
+    *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
+    *("return_host", "restart_mon", "restart_osd", "pause_move", "undo_move", "resume_move"),
+    *("other_workstation", "edit_mons", "edit_osds", "edit_mon_count", "add_host", "add_disk"),
+    *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
+)
+ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
+LENGTH = 20
+
+
+def of_seed(seed):
+    """A life has only some kinds of events, so that these meet each other often."""
+    chance = random.Random(seed)  # noqa: S311 - it must repeat
+    shape = (chance.randint(3, 5), chance.randint(1, 2), 3, chance.random() < 0.5)
+    kinds = [*chance.sample(EVENTS, 8), *ALWAYS]
+    return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
+
+
+def of_text(text):
+    """Read events such as `maintenance:2 run`."""
+    words = (word.partition(":") for word in text.split())
+    return [(name, int(number or 0)) for name, _, number in words]
+
+
+def play(shape, events):
+    """`shape` has the numbers of hosts, their disks and mons, and whether moves are gentle."""
+    with mock.patch.object(maps, "CrushMap", Crush):
+        life = Life(*shape)
+        try:
+            life.play(events)
+            life.end()
+        except AssertionError as error:
+            error.add_note("\n".join(life.ceph.acts[-40:]))
+            raise
+    return life
+
+
+def failure(shape, events):
+    try:
+        play(shape, events)
+    except AssertionError as error:
+        return str(error)
+    return None
+
+
+def shortened(shape, events):
+    """Leave out events, first many at once, as long as the life still fails."""
+    for size in (8, 4, 2, 1):
+        for start in reversed(range(0, len(events), size)):
+            fewer = events[:start] + events[start + size :]
+            if failure(shape, fewer) is not None:
+                events = fewer
+    return events
+
+
+if __name__ == "__main__":
+    for number in range(int(sys.argv[1]), int(sys.argv[2]) + 1):
+        cluster, story = of_seed(number)
+        if failure(cluster, story) is not None:
+            story = shortened(cluster, story)
+            text = " ".join(f"{name}:{pick}" for name, pick in story)
+            sys.stdout.write(f"{number}: {failure(cluster, story)}\n    {cluster, text},\n")

@@ -1,0 +1,79 @@
+"""What must hold in a simulated cluster, judged from the model alone.
+
+`Living.act` checks each act of the orchestrator. These checks are for the times in between.
+"""
+
+from itertools import combinations
+
+from tests.fakes.machines.placement import SIZE
+
+OPERATIONS = ("drain", "remove", "replace", "host drain", "maintenance", "restart", "move")
+_LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
+
+
+def overlaps(life):
+    """Return the pairs of operations that are open now."""
+    found = set()
+    for key, request in life.ceph.requests().items():
+        topic, goal = key.partition("/")[0], request.get("goal")
+        if not request.get("done"):
+            found.add("host drain" if (topic, goal) == ("host", "drain") else goal or topic)
+    return set(combinations([name for name in OPERATIONS if name in found], 2))
+
+
+def check_status(ceph, status):
+    level = status["overview"].get("survives", {}).get("level")
+    working = ceph.works_without(())
+    for host in ceph.machines if level == "host" else ():
+        assert ceph.works_without({host}) == working, f"status promises to survive {host}"
+    for osd in ceph.data.osds if level else ():
+        assert ceph.data.active([osd]) == ceph.data.active(), (
+            f"status promises to survive osd.{osd}"
+        )
+
+
+def check_copies(ceph):
+    """After hours without a run, Ceph has restored each copy for which there is a disk."""
+    data, requests = ceph.data, ceph.requests()
+    if not ceph.quorum() or data.noout:
+        return
+    move = requests.get("move/current", {})
+    leaving = {request.get("uuid") for request in requests.values()}
+    usable = {
+        osd.host
+        for number, osd in data.osds.items()
+        if osd.up and osd.uuid not in leaving
+        if _was_seen(move, number, osd)
+    }
+    for seed, (_, acting) in enumerate(data.sets()):
+        assert not acting or len(acting) >= min(SIZE, len(usable)), f"PG 1.{seed:x} lacks a copy"
+
+
+def _was_seen(move, number, osd):
+    """A run that ends right after it has made an OSD leaves it to the next run to bring it in."""
+    is_new = not int(move.get("known", "0"), 16) >> number & 1 or number in move["replaced"]
+    return not (move and is_new) or (osd.weight > 1 and osd.reweight == 1)
+
+
+def check_end(ceph, result, mons):
+    """Once faults have ended, the runs converge or give a true reason, and give all back."""
+    assert not result.failed, result.outcome.failures
+    untrue = [why for why in result.plan.blocked if not _is_true(ceph, why.code, mons)]
+    assert not untrue, untrue
+    assert (ceph.lock, ceph.data.flags, ceph.data.noout) == (None, set(), set()), "it stays"
+    if result.plan.converged:
+        assert not [key for key in ceph.requests() if key.startswith("restart/")]
+        assert len(ceph.quorum()) == len(ceph.members_in_map)
+    if "move/current" not in ceph.requests():
+        assert not ceph.data.upmaps
+        assert not {"osd_crush_initial_weight", "mgr/balancer/active"} & {x for _, x in ceph.config}
+
+
+def _is_true(ceph, code, mons):
+    requests = [one for one in ceph.requests().values() if one.get("goal") != "keep"]
+    leaving = {one["uuid"] for one in requests if "uuid" in one}
+    with_osds = {osd.host for osd in ceph.data.osds.values() if osd.up and osd.uuid not in leaving}
+    drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
+    if code in {"MonPlacement", "HostExcluded"}:
+        return len(ceph.machines.keys() - drained) < mons
+    return code in _LACK_OF_DISKS and len(with_osds) < SIZE

@@ -1,0 +1,40 @@
+"""Plays simulated lives: those that once went wrong, and those of fixed seeds."""
+
+from itertools import combinations
+
+import pytest
+
+from tests.simulation import lives, promises
+
+THREE, FOUR, GENTLE = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
+KNOWN = {
+    "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
+    "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
+    "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),
+    "a host dies during a paused move": (
+        GENTLE,
+        "add_host killed_run:14 pause_move run host_fails:0 hours_pass",
+    ),
+    "a dead host is drained after an undo": (
+        GENTLE,
+        "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
+    ),
+}
+
+
+@pytest.mark.parametrize("name", KNOWN)
+def test_a_life_that_went_wrong(name):
+    shape, text = KNOWN[name]
+    lives.play(shape, lives.of_text(text))
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_a_life_by_chance(seed):
+    lives.play(*lives.of_seed(seed))
+
+
+@pytest.mark.long
+@pytest.mark.timeout(3600)
+def test_in_many_lives_every_pair_of_operations_overlaps():
+    met = {pair for seed in range(200) for pair in lives.play(*lives.of_seed(seed)).overlaps}
+    assert met == set(combinations(promises.OPERATIONS, 2))
