@@ -4442,22 +4442,31 @@ spec:
                           cancel:
                             type: string
                             nullable: true
+                            description: The command that stops it or takes it back. Empty if there is
+                              none.
                           kind:
                             type: string
                             nullable: true
+                            description: What it does, such as `drain`, `maintenance` or `key rotation`.
                           owner:
                             type: string
                             nullable: true
+                            description: The command or the file that has asked for it.
                           progress:
                             type: string
                             nullable: true
+                            description: How far it is, in words.
                           resume:
                             type: string
                             nullable: true
+                            description: The command that goes on with it. Empty if nothing is left to
+                              do.
                           subject:
                             type: string
                             nullable: true
+                            description: The hosts or daemons that it concerns.
                       nullable: true
+                      description: All work that is open and outlasts a run.
                     recoveryBytesPerSecond:
                       type: integer
                       format: int64

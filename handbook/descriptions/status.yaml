@@ -125,7 +125,16 @@ model.crd.status.Certificate:
   expires: When it ends.
   secret: The name of its Secret.
 
+model.crd.status.Operation:
+  cancel: The command that stops it or takes it back. Empty if there is none.
+  kind: What it does, such as `drain`, `maintenance` or `key rotation`.
+  owner: The command or the file that has asked for it.
+  progress: How far it is, in words.
+  resume: The command that goes on with it. Empty if nothing is left to do.
+  subject: The hosts or daemons that it concerns.
+
 model.crd.status.Overview:
+  operations: All work that is open and outlasts a run.
   certificates: The certificates of gateways and of the dashboard.
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.
   lastBackup: When `orchestrator backup` last saved the cluster.

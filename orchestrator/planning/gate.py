@@ -10,7 +10,7 @@ The copies of each placement group are too many for the facts. The look counts t
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, partial
 
 from orchestrator.model.daemons import overview, roster
 from orchestrator.model.derived import grouped
@@ -27,8 +27,7 @@ _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
 
 
-def _waits(code: str, why: str, host: HostName | None = None) -> Reason:
-    return Reason(code=code, host=host, message=why, transient=True)
+_waits = partial(Reason, transient=True)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,12 +50,12 @@ class Gate:
         if name not in self._serving:
             return
         if kind in _PINNED and retirement.are_requests_unknown(self.facts):
-            yield _waits("RequestUnreadable", "it is not known which hosts are in maintenance")
+            yield _waits(code="RequestUnreadable", message="the stored requests are not known")
         if name in self._promised:
             yield self._promised[name]
         for daemon in self._on_claims.get(name, ()):
             if deleted_claims.endangers(self.facts, daemon):
-                yield _waits("RestartWaits", "its claim is deleted")
+                yield _waits(code="RestartWaits", message="its claim is deleted")
         if kind == DaemonType.MON:
             yield from self._to_mon_restart(daemon_id)
         elif kind == DaemonType.OSD:  # Ceph's answer assumes that these stay up
@@ -73,7 +72,7 @@ class Gate:
             yield from promises
             if away:
                 why = f"{join_limited(away)} is out of quorum: bring it back, or let it be replaced"
-                yield _waits("MonOutOfQuorum", why)
+                yield _waits(code="MonOutOfQuorum", message=why)
 
     def objection_to_monmap(
         self, added: Collection[str], removed: Collection[str]
@@ -106,7 +105,9 @@ class Gate:
         for host in self.facts.hosts.values():
             why = f"{host.name} is cordoned; end that with `kubectl uncordon {host.name}`"
             cordoned = (daemon.name for daemon in host.daemons if self._is_cordoned(host, daemon))
-            found |= dict.fromkeys(cordoned, _waits("NodeCordoned", why, host.name))
+            found |= dict.fromkeys(
+                cordoned, _waits(code="NodeCordoned", host=host.name, message=why)
+            )
         for request in retirement.maintenances(self.facts):
             if request.host in self.own_hosts:
                 continue
@@ -118,7 +119,9 @@ class Gate:
                 *(f"osd.{number}" for number in request.osds),
             )
             why = f"{host.name} is in maintenance, and may be switched off at any moment"
-            found |= dict.fromkeys(names, _waits("HostInMaintenance", why, host.name))
+            found |= dict.fromkeys(
+                names, _waits(code="HostInMaintenance", host=host.name, message=why)
+            )
         return found
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
