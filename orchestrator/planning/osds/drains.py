@@ -13,6 +13,7 @@ In a stretch cluster, the failure domain is the one inside a site, never the sit
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType, Osd
 from orchestrator.model.formats import durations
 from orchestrator.model.spec import CephClusterSpec
@@ -73,9 +74,10 @@ class Wanted:
         if self.draining in self.domains:
             return f"OSDs are down in more than one {self.level}: no OSD may be evicted"
         if self.draining:
-            return f"OSDs of {self.level} {self.draining} are down: those elsewhere have to stay"
+            domain = f"{self.level} {self.draining}"
+            return f"OSDs of {domain} are down or in maintenance: those elsewhere have to stay"
         if not self.most:
-            return "placement groups are not whole: no OSD may be evicted"
+            return "PGs lack copies, or a host is in maintenance: no OSD may be evicted"
         return f"{self.most} OSD(s) may be evicted at a time"
 
 
@@ -132,9 +134,18 @@ class _Drain:
         }
         return {self.domain(one) for one in self.down if one.host in nodes}
 
+    @property
+    def in_maintenance(self) -> list[Osd]:
+        ids = {osd for one in retirement.maintenances(self.context.facts) for osd in one.osds}
+        return [osd for osd in self.cluster.osds if osd.id in ids]
+
     def draining(self) -> str:
+        """A host in maintenance may be switched off at any moment, so it counts as drained."""
         if self.level == OSD:
             return ""
+        return self._domain_that_is_down() or min(map(self.domain, self.in_maintenance), default="")
+
+    def _domain_that_is_down(self) -> str:
         domains = {self.domain(one) for one in self.down} - {""}
         if not domains:
             return (
@@ -161,7 +172,7 @@ class _Drain:
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
 
     def most(self, draining: str) -> int:
-        if draining:
+        if draining or self.in_maintenance:
             return 0
         if self.down:
             return 1 if self.level == OSD else len(self.down) + 1

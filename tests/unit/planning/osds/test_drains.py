@@ -56,6 +56,15 @@ def test_a_lost_host_is_found_by_its_bucket_whatever_the_inventory_calls_it():
     assert (wanted(seen).draining, wanted(seen).domains) == ("ceph-1", ("ceph-2",))
 
 
+@pytest.mark.parametrize(("level", "draining"), [("host", "store-c"), ("osd", "")])
+def test_no_osd_of_another_node_may_be_evicted_during_a_maintenance(level, draining):
+    request = {"host": "store-c", "goal": "maintenance", "osds": [2]}
+    found = wanted(room(intents={"host/store-c": request}, failure_domains=(level,)))
+
+    assert (found.draining, found.most, found.noout) == (draining, 0, False)
+    assert found.domains == (("store-a", "store-b") if draining else ())
+
+
 def test_while_all_is_well_one_osd_may_be_evicted():
     found = wanted(room())
 
@@ -75,7 +84,10 @@ def test_all_osds_of_a_drained_node_may_be_evicted_and_no_others():
 
     assert (found.draining, found.noout, found.most) == ("store-a", True, 0)
     assert found.domains == ("store-b", "store-c")
-    assert found.reason == "OSDs of host store-a are down: those elsewhere have to stay"
+    assert (
+        found.reason
+        == "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
+    )
 
 
 def test_a_failed_osd_blocks_the_others_but_its_data_may_move():
@@ -217,7 +229,8 @@ def test_budgets_are_planned_once_for_a_namespace():
     drained = room(0, pgs=WEAK, cordoned=["store-a"])
     changed = with_budgets(drained, **MADE, record=service.record)
     ((line, service),) = lines(changed, managePodBudgets=True)
-    assert line == "update budgets: OSDs of host store-a are down: those elsewhere have to stay"
+    why = "OSDs of host store-a are down or in maintenance: those elsewhere have to stay"
+    assert line == f"update budgets: {why}"
     assert service.settings["domains"] == ["store-b", "store-c"]
     assert "released" in service.settings
 
