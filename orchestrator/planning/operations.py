@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.model.daemons import key_generations, overview
+from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Source
 from orchestrator.model.facts import Cluster, Facts
@@ -103,7 +103,9 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
 
 
 def _restarts(seen: _Seen) -> Iterator[Operation]:
-    if names := sorted(requested_restarts(seen.facts)):
+    """The request for a daemon that was removed meanwhile does nothing, and expires."""
+    requested = requested_restarts(seen.facts)
+    if names := requested and [x.name for x in roster.rows(seen.facts) if x.name in requested]:
         yield Operation(
             kind="restart",
             subject=join_limited(names),

@@ -49,6 +49,7 @@ def test_an_open_operation_names_its_commands_and_holds_a_release(found, kind, r
 
 
 def test_what_is_done_is_not_listed():
+    assert listed(in_ceph(cluster(), intents={"restart/mon.gone": {}})) == []
     assert listed(cluster()) == listed(purged(asked("remove"))) == []
 
 
