@@ -227,19 +227,25 @@ def test_a_host_gets_its_data_gently_and_can_give_it_back(wide):
     add(wide, 16, 8)
     add(wide, 17, 8)
     assert up(settled(wide)) == before
+    wide.run("ceph osd out 16 17")
+    assert "setcrushmap" not in str(move(wide))
+    wide.run("ceph osd in 16 17")
     eventually(lambda: all(x["kb"] for x in wide.site.ceph("osd df")["nodes"] if x["id"] > 15))
-    assert "pg-upmap" in str(move(wide, share=0.03))
+    goal, _ = predict(wide, [{"osd": osd, "weight": NEW["weight"]} for osd in (16, 17)])
+    assert "setcrushmap" in str(move(wide, share=0.03))
+    assert sets(up(settled(wide))) == sets(before)
+    assert "rm-pg-upmap" in str(move(wide, share=0.03))
     move(wide, "pause")
     assert sets(up(settled(wide))) != sets(before)
     assert move(wide, share=0.03) == []
     move(wide, "undo")
-    eventually(lambda: "weight=0.0" in str(move(wide, share=0.1)), 300)
-    assert not any({16, 17} & {*osds} for osds in up(settled(wide)).values())
-    goal, _ = predict(wide, [{"osd": osd, "weight": NEW["weight"]} for osd in (16, 17)])
+
+    def has_gone_back():
+        move(wide, share=0.1)
+        return not any({16, 17} & {*osds} for osds in up(settled(wide)).values())
+
+    eventually(has_gone_back, 300)
     move(wide, "resume")
-    wide.run("ceph osd out 16 17")
-    assert "setcrushmap" not in str(move(wide))
-    wide.run("ceph osd in 16 17")
     finish(wide)
     assert sets(up(settled(wide))) == sets(goal)
     assert traces(wide) == clean

@@ -62,7 +62,10 @@ def check_end(ceph, result, mons):
     assert not untrue, untrue
     assert (ceph.lock, ceph.data.flags, ceph.data.noout) == (None, set(), set()), "it stays"
     if result.plan.converged:
-        assert not [key for key in ceph.requests() if key.startswith("restart/")]
+        daemons = (name for machine in ceph.machines.values() for name in machine.units)
+        assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (
+            "a restart stays"
+        )
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():
         assert not ceph.data.upmaps
@@ -76,4 +79,6 @@ def _is_true(ceph, code, mons):
     drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
     if code in {"MonPlacement", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
+    if code == "OsdNotBack":
+        return any(unit.active == "failed" for _, unit in ceph.units("osd"))
     return code in _LACK_OF_DISKS and len(with_osds) < SIZE
