@@ -138,8 +138,13 @@ class Gate:
 
     @cached_property
     def _serving(self) -> dict[str, None]:
-        rolls = overview.serving(self.facts).items()
-        return {f"{kind}.{x}": None for kind, roll in rolls for x, serves in roll.items() if serves}
+        """If Ceph did not list the daemons of a type, each that runs may serve."""
+        rolls = overview.serving(self.facts)
+        for kind in set(DaemonType) - rolls.keys() if rolls else ():
+            rolls[kind] = {daemon.id: daemon.running for _, daemon in self.facts.daemons(kind)}
+        return {
+            f"{kind}.{x}": None for kind in rolls for x, serves in rolls[kind].items() if serves
+        }
 
     @cached_property
     def _rows(self) -> list[roster.Row]:

@@ -11,12 +11,12 @@ from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Source
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.keys import members
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.retirement import reboots, retiring_osd
+from orchestrator.planning.upgrades import releases
 
 RESTART = "restart/"
 """The keys of requested restarts begin with this, and end with the daemon's name."""
@@ -129,11 +129,10 @@ def _reboots(seen: _Seen) -> Iterator[Operation]:
 
 def _upgrade(seen: _Seen) -> Iterator[Operation]:
     """Only a plan knows the target. Without one, daemons of two versions show an upgrade."""
-    planned, running = seen.facts.upgrade, mapping_at(seen.cluster.versions, "overall")
+    planned = seen.facts.upgrade
+    running = releases.count_daemons_by_version(seen.cluster, "overall")
     if planned or len(running) > 1:
-        counts = (
-            f"{n} of {text.removeprefix('ceph version ').split()[0]}" for text, n in running.items()
-        )
+        counts = (f"{running[x]} of {releases.format_version(x)}" for x in sorted(running))
         yield Operation(
             kind="upgrade",
             subject=f"Ceph {planned.target}" if planned else "Ceph",

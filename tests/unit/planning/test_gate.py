@@ -85,6 +85,11 @@ def test_a_cordon_counts_unless_the_daemons_tolerate_it(name):
     assert code(cordoned(cluster()), name, spec=spec) is None
 
 
+def test_osds_that_ceph_has_not_listed_count_as_serving():
+    unlisted = in_ceph(in_maintenance(cluster()), osds=(), unanswered=("osds",))
+    assert code(unlisted, "osd.0") == "HostInMaintenance"
+
+
 def test_the_last_mgr_outside_a_maintenance_stays():
     assert code(in_maintenance(cluster(), "store-b"), "mgr.a") == "HostInMaintenance"
     assert code(in_maintenance(cluster(), "store-c"), "mgr.a") is None

@@ -53,6 +53,12 @@ def test_what_is_done_is_not_listed():
     assert listed(cluster()) == listed(purged(asked("remove"))) == []
 
 
+def test_daemons_of_two_versions_show_an_upgrade():
+    overall = {"ceph version 20.2.4 (x)": 3, "ceph version 19.2.3 (y)": 5, "": 1}
+    (told,) = listed(in_ceph(cluster(), versions={"overall": overall}))
+    assert (told["kind"], told["progress"]) == ("upgrade", "daemons: 5 of 19.2.3, 3 of 20.2.4")
+
+
 def test_a_rotation_shows_between_two_keys():
     assert listed(cluster(), **ROTATING) == []
     (told,) = listed(in_ceph(cluster(), intents={"keys/mon": NEW}), **ROTATING)
