@@ -68,8 +68,9 @@ def check_end(ceph, result, mons):
         )
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():
-        assert not ceph.data.upmaps
-        assert not {"osd_crush_initial_weight", "mgr/balancer/active"} & {x for _, x in ceph.config}
+        assert not ceph.data.upmaps, "upmaps stay"
+        borrowed = {"osd_crush_initial_weight", "mgr/balancer/active"}
+        assert not (left := borrowed & {name for _, name in ceph.config}), f"{left} stays"
 
 
 def _is_true(ceph, code, mons):

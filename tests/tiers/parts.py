@@ -144,7 +144,7 @@ ALONE = {
     ),
     "k8s-recovery": Part(files("kubernetes", "recovery"), "::(?!.*are_rebuilt)"),
     "k8s-rebuild": Part(files("kubernetes", "recovery"), "are_rebuilt"),
-    "simulation": Part(files("simulation", "lives")),
+    "simulation": Part(files("simulation", "honesty lives")),
     "without-ceph": Part(
         [
             *files("integration", "key_stores"),

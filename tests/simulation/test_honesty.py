@@ -1,0 +1,68 @@
+"""The simulation is worth something only if it notices a protection that is taken away."""
+
+from unittest import mock
+
+import pytest
+
+from tests.simulation import lives
+from tests.simulation.test_lives import GENTLE, THREE
+
+pytestmark = pytest.mark.long
+
+UTILS = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils"
+CHECKS = f"{UTILS}.cluster.osds.retirement_checks.Checks"
+MOVE = f"{UTILS}.placement.gentle_move.Move"
+GATE = "orchestrator.planning.gate.Gate"
+
+
+def answer(value):
+    return lambda *_given, **_named: value
+
+
+FAULTS = [
+    (
+        f"{GATE}.objection",
+        answer(None),
+        THREE,
+        "maintenance:2 restart_mon:0 waiting_run",
+        "in main",
+    ),
+    (
+        *(f"{UTILS}.cluster.restart_checks.objection", answer(""), THREE),
+        *("edit_mons host_fails_after_look:2 run", "has cost the quorum"),
+    ),
+    (
+        *(f"{UTILS}.cluster.osds.stoppable.check_osds", answer(mock.Mock(ok=True)), THREE),
+        *("edit_osds host_fails_after_look:2 run", "has cost PG"),
+    ),
+    (
+        *("orchestrator.planning.requested_restarts.doubtful_osd", answer(None), THREE),
+        *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
+    ),
+    (
+        *(f"{CHECKS}.objections_to_stopping", answer(()), (4, 1, 3, False)),
+        *("maintenance:0 maintenance:2", "without the hosts in maintenance"),
+    ),
+    (
+        *(f"{CHECKS}.objection_to_destroying", answer(""), (5, 1, 3, False)),
+        *("host_fails:4 remove_osd:0 run", "has cost PG"),
+    ),
+    (
+        *(f"{UTILS}.cluster.osds.retirement_orders.Order._unset_noout", answer(None), THREE),
+        *("maintenance:2 return_host run", "it stays"),
+    ),
+    (f"{MOVE}._give_back", answer(None), GENTLE, "add_host run", "balancer"),
+    (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
+    (
+        *("orchestrator.model.daemons.survival._may_stop", answer(value=False), THREE),
+        *("host_fails:2 status", "status promises"),
+    ),
+]
+
+
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault[0].rpartition(".")[2])
+def test_a_fault_that_is_put_back_is_found(fault):
+    name, broken, shape, text, words = fault
+    assert lives.failure(shape, lives.of_text(text)) is None
+    with mock.patch(name, broken):
+        assert words in (lives.failure(shape, lives.of_text(text)) or "")
