@@ -13,6 +13,7 @@ from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.placement.host_rules import UNSCHEDULABLE
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
@@ -33,6 +34,9 @@ def _messages(state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[st
         if daemon.left_alone:
             return "in maintenance, or left alone for the label ceph.rook.io/do-not-reconcile"
         if supervisor.awaits_process(host, daemon):
+            is_cordoned = any(taint.key == UNSCHEDULABLE for taint in host.taints)
+            if is_cordoned and daemon.type is DaemonType.OSD:
+                return f"{host.name} is drained, and these wait for `kubectl uncordon {host.name}`"
             return "their pods do not run yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"
 

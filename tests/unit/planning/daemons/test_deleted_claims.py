@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.disks.volume_claims import VolumeClaim
-from orchestrator.model.facts import DaemonType, Osd
+from orchestrator.model.facts import DaemonType, Osd, Taint
 from orchestrator.planning.keys import members
 from tests.fakes import facts
 from tests.unit.planning.osds.test_claim_steps import (
@@ -25,12 +25,13 @@ OF_MON = VolumeClaim(name="rook-ceph-mon-c", mon="c", template=TEMPLATE)
 NO_DEPLOYMENT = {"claim": "", "active": "missing"}
 
 
-def with_osd(*claims):
+def with_osd(*claims, **node):
     seen = running()
     view = replace(
         seen.cluster, osds=(*facts.view().osds, Osd(id=3, uuid=UUID, up=False, in_=True))
     )
     seen = facts.changed(seen, replace(seen.hosts["store-a"], claims=claims), cluster=view)
+    seen = facts.changed(seen, replace(seen.hosts["store-b"], **node))
     return planning.plan(facts.spec(storage=storage()), seen)
 
 
@@ -66,6 +67,12 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
 
 def test_an_osd_whose_pod_cannot_start_is_not_called_running():
     assert told(with_osd(USED).blocked, "OsdStarting").startswith("their pods do not run yet")
+
+
+def test_an_osd_on_a_drained_node_waits_for_the_uncordon():
+    cordon = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
+    said = told(with_osd(USED, taints=(cordon,)).blocked, "OsdStarting")
+    assert said.startswith("store-b is drained, and these wait for `kubectl uncordon store-b`")
 
 
 def test_a_mon_whose_pod_cannot_start_is_not_called_active():
