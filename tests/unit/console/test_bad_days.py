@@ -13,6 +13,7 @@ from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, 
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.plan import Plan, Reason
+from orchestrator.planning import operations
 from tests.fakes import facts, retirement
 from tests.fakes.clusters import cluster
 
@@ -70,6 +71,18 @@ def test_a_removal_is_listed_until_it_is_done():
 
     assert any(line.startswith("request remove osd.") for line in shown(look(asked)))
     assert look(retirement.noted(asked, done=True))["overview"]["requests"] == []
+
+
+def test_an_open_operation_is_shown_once_with_its_commands():
+    asked = retirement.asked(OsdGoal.REMOVE)
+
+    text = " ".join(shown(operations.into_status(look(asked), CLUSTER.spec, asked)))
+
+    assert text.count("remove osd.2") == 1
+    assert (
+        "remove osd.2 on store-c: its data moves; asked by osd remove; "
+        "to go on: `orchestrator run`; to stop: `orchestrator osd cancel 2`"
+    ) in text
 
 
 def test_the_operators_health_check_counts_again():

@@ -89,3 +89,9 @@ BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
 def test_the_status_warns_of_less_than_pools_promise(found, level, warning):
     told = survival.summary(found.cluster, survival.levels_without_quorum(found, found.cluster))
     assert (told["level"], told["warning"].rpartition("the loss of one ")[2]) == (level, warning)
+
+
+@pytest.mark.parametrize(("state", "level"), [("active+clean", "host"), ("active+undersized", "")])
+def test_the_status_promises_nothing_while_pgs_lack_copies(state, level):
+    found = in_ceph(cluster(3), status={"pgmap": {"pgs_by_state": [{"state_name": state}]}})
+    assert survival.summary(found.cluster, ())["level"] == level

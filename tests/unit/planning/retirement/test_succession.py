@@ -6,13 +6,24 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.adoption import storage
+from orchestrator.model.disks.forecast import Move
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import LvmOsd, OsdLabel
+from orchestrator.model.plan import Plan
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
-from tests.fakes.retirement import SPEC, asked, changes, cluster, destroyed, with_host, with_osd
+from tests.fakes.retirement import (
+    SPEC,
+    asked,
+    changes,
+    cluster,
+    destroyed,
+    in_ceph,
+    with_host,
+    with_osd,
+)
 
 OWN, GENERATED = "/dev/db-vg1/db-lv1", f"/dev/ceph-1/osd-db-{facts.uuid(2)}"
 LABEL = OsdLabel(id=-1, uuid=facts.uuid(2), fsid="")
@@ -118,3 +129,9 @@ def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(
     plan = planning.plan(facts.spec(storage=storage), found)
     assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
     assert proposal.is_carried_out(plan, found) is not has_new_disk
+
+
+def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
+    proposal, plan = osd_requests.cancel(asked("drain"), [2]), Plan()
+    assert proposal.is_carried_out(plan, cluster())
+    assert not proposal.is_carried_out(plan, in_ceph(cluster(), move=Move(due=True)))
