@@ -58,9 +58,12 @@ def test_the_whole_cluster() -> None:
 
 
 @pytest.mark.long
-def test_osds_are_made_on_a_host() -> None:
+def test_osds_are_made_on_a_host_after_an_aborted_run() -> None:
+    folder = ROOT / ".lab-molecule-osd"
+    lab(folder, "up", "--hosts", "2", "--disks", "1")
+    lab(folder, "kill", "ceph-1")
     seen_through("osd", molecule("test", "--scenario-name", "osd"))
-    assert not (ROOT / ".lab-molecule-osd").exists()
+    assert not folder.exists()
 
 
 @pytest.fixture(scope="module")
@@ -140,7 +143,7 @@ def storage(monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
 
 
 def test_a_users_change_of_manifests_is_tried_after_an_aborted_run(storage: Path) -> None:
-    lab(storage / ".lab-molecule-site", "up", "--hosts", "2", "--disks", "1")
+    lab(storage / ".lab-molecule-site", "up", "--hosts", "1", "--disks", "1")
     lab(storage / ".lab-molecule-site", "kill", "ceph-1")
     text = molecule(*SITE, "test", "-s", "site", "--destroy", "never", cwd=storage)
     seen_through("site", text, ("prepare", "converge", "idempotence", "verify"))
