@@ -14,7 +14,7 @@ from tests.e2e.small_clusters import SmallCluster
 pytestmark = pytest.mark.long
 
 PACKAGE = "ansible_collections/ceph_orchestrator/ceph/plugins/module_utils"
-SOURCES = ("ceph/ceph_client", "ceph/repeated_commands", "common/child", "common/redact")
+SOURCES = ("ceph/ceph_client.py", "ceph/repeated_commands.py", "common/*.py", "conf/*.py")
 PROGRAM = f"""
 import base64, io, json, sys, tempfile, zipfile
 with tempfile.TemporaryDirectory() as folder:
@@ -65,8 +65,9 @@ def sending_twice(sent):
     """Return a shell command that sends each command twice with our client, and prints errors."""
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
-        for name in SOURCES:
-            archive.write(ROOT / f"plugins/module_utils/{name}.py", f"{PACKAGE}/{name}.py")
+        folder = ROOT / "plugins/module_utils"
+        for path in (path for pattern in SOURCES for path in folder.glob(pattern)):
+            archive.write(path, f"{PACKAGE}/{path.relative_to(folder)}")
     sources = base64.b64encode(packed.getvalue()).decode()
     return shlex.join(["python3", "-c", PROGRAM, sources, json.dumps(sent)])
 
