@@ -69,7 +69,7 @@ def deployment(
     mounted = [*kubernetes_pod.mounts(), *_mounts(data)]
     amounts = _resources(cluster, daemon, node)
     pod = {
-        **kubernetes_scheduling.placement(cluster, "osd"),
+        **kubernetes_scheduling.osd_placement(cluster),
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "osd"),
         "serviceAccountName": "rook-ceph-osd",

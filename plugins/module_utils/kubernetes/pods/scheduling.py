@@ -5,16 +5,21 @@ The functions in this file do no I/O.
 
 from __future__ import annotations
 
+from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from .. import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
     from ..cluster import Cluster
 
     Object = dict[str, Any]
 
 _ARBITER = "arbiter"
+_NEEDED = "requiredDuringSchedulingIgnoredDuringExecution"
+_LIKED = "preferredDuringSchedulingIgnoredDuringExecution"
 _ZONE = "topology.kubernetes.io/zone"
 _UNREACHABLE = {
     "key": "node.kubernetes.io/unreachable",
@@ -50,6 +55,35 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
         **({"tolerations": tolerations} if tolerations else {}),
         **({"topologySpreadConstraints": spread} if spread else {}),
     }
+
+
+def osd_placement(cluster: Cluster) -> Object:
+    """Like `placement`, but a node must fit the node affinities of both `all` and `osd`."""
+    found, given = placement(cluster, "osd"), cluster.section("placement")
+    only_own = cluster.section("storage").get("onlyApplyOSDPlacement")
+    sections = (given.get(name) or {} for name in (("osd",) if only_own else ("all", "osd")))
+    affinity = {**found.pop("affinity", {}), "nodeAffinity": _all_of(sections)}
+    affinity = {name: value for name, value in affinity.items() if value}
+    return {**({"affinity": affinity} if affinity else {}), **found}
+
+
+def _all_of(sections: Iterable[Mapping[str, Any]]) -> Object:
+    """A node must fit one term of a list, and all expressions of that term."""
+    affinities = [one["nodeAffinity"] for one in sections if one.get("nodeAffinity")]
+    if len(affinities) < 2:  # noqa: PLR2004 - nothing to join
+        return affinities[0] if affinities else {}
+    lists = [(one.get(_NEEDED) or {}).get("nodeSelectorTerms") for one in affinities]
+    terms = [_joined(parts) for parts in product(*filter(None, lists)) if parts]
+    liked = [term for one in affinities for term in one.get(_LIKED) or ()]
+    return {
+        **({_NEEDED: {"nodeSelectorTerms": terms}} if terms else {}),
+        **({_LIKED: liked} if liked else {}),
+    }
+
+
+def _joined(terms: Sequence[Mapping[str, Any]]) -> Object:
+    names = [x for x in ("matchExpressions", "matchFields") if any(term.get(x) for term in terms)]
+    return {name: [one for term in terms for one in term.get(name) or ()] for name in names}
 
 
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
@@ -96,10 +130,7 @@ def with_anti_affinity(
     }
     affinity = spec.get("affinity") or {}
     own = affinity.get("podAntiAffinity") or {}
-    needed, liked = (
-        "requiredDuringSchedulingIgnoredDuringExecution",
-        "preferredDuringSchedulingIgnoredDuringExecution",
-    )
+    needed, liked = _NEEDED, _LIKED
     more: Object = (
         {needed: [*(own.get(needed) or []), term]}
         if required

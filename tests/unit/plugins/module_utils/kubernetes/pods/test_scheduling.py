@@ -1,0 +1,31 @@
+"""An OSD's node must fit both `placement.all` and `placement.osd`."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import cluster
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
+    scheduling,
+)
+
+
+def needs(*terms):
+    """Each letter of a term is a label that the node must have."""
+    listed = [
+        {"matchExpressions": [{"key": x, "operator": "Exists"} for x in one]} for one in terms
+    ]
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": listed}}
+    return {"nodeAffinity": required} if terms else {}
+
+
+@pytest.mark.parametrize(
+    ("every", "own", "only_own", "expected"),
+    [
+        (needs("a", "b"), needs("c"), False, needs("ac", "bc")),
+        (needs("a"), needs(), False, needs("a")),
+        (needs("a"), needs("c"), True, needs("c")),
+        (needs("a"), needs(), True, None),
+    ],
+)
+def test_the_node_affinities_are_joined(every, own, only_own, expected):
+    spec = {"placement": {"all": every, "osd": own}, "storage": {"onlyApplyOSDPlacement": only_own}}
+    given = cluster.parse({"metadata": {"name": "c", "namespace": "n"}, "spec": spec})
+    assert scheduling.osd_placement(given).get("affinity") == expected
