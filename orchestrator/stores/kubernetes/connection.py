@@ -296,14 +296,14 @@ def _error_class(error: Any) -> type[StoreError]:  # noqa: ANN401 - two classes 
 
 
 def retry_on_conflict(change: Callable[[], Object | None], *, times: int = 10) -> Object | None:
-    """Call a function that updates a Kubernetes object, and retry on ConflictError.
+    """Call a function that updates a Kubernetes object, and retry if that was edited or deleted.
 
     `times` is the maximum number of calls. The function must read the object again in each call.
     """
     for _ in range(times - 1):
         try:
             return change()
-        except ConflictError:
+        except (ConflictError, NotFoundError):
             continue
     return change()
 
