@@ -219,7 +219,7 @@ class Runner:
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
             limit=[str(name) for name in (*variables.hosts, *variables.if_listed)],
-            targets=variables.targets,
+            targets=(*variables.targets, *variables.if_listed),
             forks=fork_count(variables),
             check=check,
         )

@@ -70,6 +70,7 @@ class Fold:
     causes: dict[HostName, list[Cause]] = field(default_factory=dict)
     changed: int = 0
     lost: frozenset[str] = frozenset()
+    dark: frozenset[str] = frozenset()
     holder: Lock | None = None
     differences: list[Difference] = field(default_factory=list)
     told: Counter[str] = field(default_factory=Counter)
@@ -102,7 +103,8 @@ class Fold:
         The totals show which hosts failed and how many changes each host had. This number includes
         the tasks that hide their output because they handle secrets.
         """
-        self.lost = frozenset({*data.get("failures", {}), *data.get("dark", {})})
+        self.dark = frozenset(data.get("dark", {}))
+        self.lost = self.dark | frozenset(data.get("failures", {}))
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))
         for host, changes in data.get("changed", {}).items() if self.check else ():
             if changes > self.told[host]:
@@ -182,6 +184,10 @@ class Fold:
                 Failure(host=host, task=task, message=NO_RESULT)
                 for host, task in self.awaited.items()
             ]
+        failures += [
+            Failure(host=HostName(host), task="", message=NO_RESULT, unreachable=True)
+            for host in sorted(self.dark - {failure.host for failure in failures})
+        ]
         if rc != 0 and not canceled and not failures:
             failures.append(Failure(host=HostName("localhost"), task="", message=_tail(output)))
         return Outcome(

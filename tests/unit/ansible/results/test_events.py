@@ -338,3 +338,8 @@ def test_a_missing_sudo_is_named():
         "module_stderr": "/bin/sh: 1: sudo: not found\r\n",
     }
     assert "sudo: not found; remedy: install sudo" in failure_message(result)
+
+
+def test_an_unreachable_host_counts_even_if_its_event_was_lost():
+    (failure,) = folded(facts(), stats(dark={"store-b": 1}), rc=4).unreachable
+    assert failure.host == "store-b"
