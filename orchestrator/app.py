@@ -34,7 +34,7 @@ from orchestrator.model.mons import endpoints
 from orchestrator.model.names import ClusterKey, Fsid, HostName
 from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Plan, Reason, Step
+from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.recovery import whose
 from orchestrator.report.record import RunRecord, document
@@ -164,7 +164,9 @@ class Workstation:
     def _run_on_admin_host(self, plan: Plan, playbook: str, **given: object) -> Outcome:
         host = plan.admin_host or HostName("")
         extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **given}
-        found = variables.Variables(playbook=playbook, targets=(), hosts={host: {}}, extra=extra)
+        found = variables.Variables(
+            playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra
+        )
         return self._apply_unlocked(found, check=False)
 
     def _apply_unlocked(self, found: variables.Variables, *, check: bool) -> Outcome:
@@ -307,6 +309,12 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
         reads_secrets=reads_secrets,
         head_start=head_start,
     )
+
+    def on_step(plan: Plan, step: Step) -> None:
+        if isinstance(step, MoveStep) or plan.upgrade:  # their brakes then need no look
+            files.add_hints(home, cluster.key, mon_host=step.admin_host)
+        recorder.on_step(plan, step)
+
     world = reconcile.World(
         specs=files.OneSpec(cluster),
         children=lambda _cluster: manifest.children,
@@ -316,7 +324,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
         ansible=runner,
         now=lambda: datetime.now(UTC),
         owner=files.read_lock_owner(home, cluster.key),
-        on_step=recorder.on_step,
+        on_step=on_step,
         on_result=view.on_result,
         on_wait=view.on_wait,
         pause=interruption.sleep,

@@ -163,7 +163,7 @@ def _saver(target: options.Target) -> Callable[..., ClusterKey]:
 def _save_from_host(
     station: app.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
 ) -> ClusterKey:
-    from orchestrator.cli import mon_errands
+    from orchestrator.procedures import mon_errands
 
     extra = {
         "backup_file": str(file.absolute()),
@@ -172,8 +172,8 @@ def _save_from_host(
     }
     quick = mon_errands.run_on_last_host(station, "backup.yml", extra)
     if quick and (quick.canceled or file.exists()):
-        mon_errands.exit_unless_ok(station, quick)
+        mon_errands.require_ok(station, quick)
     else:
         text = "the mons do not answer; `orchestrator plan` says why"
-        mon_errands.run_or_exit(station, "backup.yml", extra, without_quorum=text)
+        mon_errands.run_after_look(station, "backup.yml", extra, without_quorum=text)
     return station.cluster.key

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from orchestrator import app
     from orchestrator.model.outcome import Outcome
     from orchestrator.model.plan import Plan
+    from orchestrator.procedures import FailedError
     from orchestrator.reconcile import Result
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
@@ -41,6 +42,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
     def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
         from orchestrator.ansible.inventories import InventoryError
         from orchestrator.model.manifest import SpecError
+        from orchestrator.procedures import BlockedError, FailedError
         from orchestrator.stores import AccessError, SilentError, StoreError
 
         try:
@@ -51,6 +53,10 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
         except click.FileError as error:  # click would exit with 1, which means a failed run
             print_to_stderr(f"Error: {error.format_message()}")
             sys.exit(USAGE)
+        except BlockedError as error:
+            stop(BLOCKED, str(error))
+        except FailedError as error:
+            _exit_after(error)
         except StoreError as error:
             print_to_stderr(f"Error: {error}")
             sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
@@ -65,6 +71,14 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             sys.exit(INTERRUPTED + signal.SIGINT)
 
     return wrapped
+
+
+def _exit_after(error: FailedError) -> NoReturn:
+    if str(error):
+        print_to_stderr(str(error))
+    if error.outcome.canceled:
+        sys.exit(INTERRUPTED + error.signal)
+    stop(FAILED, failure_text(error.outcome))
 
 
 SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "RestartWaits", "PortInUse", "TakeoverRefused")

@@ -95,14 +95,16 @@ def reboot(
 
     It stops at the first host that does not come back, and goes on when it is called again.
     """
-    from orchestrator.cli.reboot import Reboot, Wishes
+    from orchestrator.cli import reboot as rebooting
+    from orchestrator.procedures.reboot import Wishes
 
     if cancel and check:
         raise click.UsageError("--cancel has no --check")
     if not cancel and bool(wishes["names"]) == every:
         raise click.UsageError("name hosts, or use --all")
-    call = Reboot(target, Wishes(**wishes))
+    timeout = wishes.pop("timeout")
+    call = rebooting.build(target, Wishes(**wishes), timeout)
     if cancel:
         call.cancel()
     else:
-        call.carry_out(check=check, yes=yes)
+        rebooting.carry_out(call, check=check, yes=yes)

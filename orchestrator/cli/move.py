@@ -41,12 +41,16 @@ def undo(target: options.Target) -> NoReturn:
 
 
 def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
-    from orchestrator.cli import mon_errands, reading, stations
+    from orchestrator.cli import reading, stations
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
     from orchestrator.planning.moves import gentle
+    from orchestrator.procedures import mon_errands
 
     station = stations.build_workstation(target, reading.quiet_progress_view())
+    given = {"object_roles": ["move"], "move_action": wish, "facts_hosts": []}
+    if target.inventories and mon_errands.has_braked(station, "objects.yml", given):
+        ending.stop(ending.CONVERGED, last_words)
     cluster, plan = daemons.look(station).cluster, station.plan()[0]
     if not (cluster and plan.admin_host) or cluster.intents is None:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
@@ -54,6 +58,5 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
         ending.print_to_stderr("no gentle move is under way, so nothing was changed")
         sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "move of data"), reason=wish)
-    mon_errands.exit_unless_ok(station, station.request(gentle.step(plan, change, action=wish)))
-    ending.print_to_stderr(last_words)
-    sys.exit(ending.CONVERGED)
+    mon_errands.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
+    ending.stop(ending.CONVERGED, last_words)

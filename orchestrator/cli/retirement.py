@@ -4,6 +4,7 @@ A command shows a request, such as an OSD drain, and asks for confirmation. Then
 the request in the mons and reconciles the cluster.
 """
 
+import math
 import sys
 import time
 from collections.abc import Callable
@@ -17,6 +18,7 @@ from orchestrator import app, reconcile
 from orchestrator.cli import consent, ending, reading, stations
 from orchestrator.cli.request_options import Invocation
 from orchestrator.console import documents, forecasts, plans
+from orchestrator.converge import Patience
 from orchestrator.model.facts import Facts
 from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import Plan, RetirementStep
@@ -24,19 +26,11 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.retirement import succession
 from orchestrator.planning.retirement.proposal import NotFoundError, Proposal, RefusedError
+from orchestrator.procedures import requests
 from orchestrator.reconcile import Result
 from orchestrator.stores import BusyError, StoreError
 
 Propose = Callable[[Facts], Proposal]
-
-SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
-STALLED_SECONDS = 120.0
-"""How long `--wait` keeps waiting when a request, such as an OSD drain, is stuck.
-
-Stuck means that the plan has no steps to run and no temporary problem to wait for.
-"""
-
-STUCK = frozenset({"OsdDataCannotMove", "OsdNotStopped"})
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
@@ -124,26 +118,23 @@ class _Session:
             self.finish(Result(plan=Plan(), step=self.step, outcome=outcome))
 
     def work(self) -> Result:
-        """Reconcile the cluster once, and return the result.
+        """Reconcile the cluster once, or with `--wait` until the request has ended."""
+        limit = math.inf if self._call.timeout is None else self._call.timeout
+        patience = Patience(
+            seconds=limit if self._call.wait else 0, sleep=self._sleep, clock=time.monotonic
+        )
+        return requests.follow(self._proposal, self._run_or_look, patience, self._say_waiting)
 
-        With `--wait`, repeat until the request (such as an OSD drain) is done, is stuck, or
-        times out. Between two runs, the cluster lock is released while Ceph moves data.
-        """
-        began = hopeful = time.monotonic()
-        while True:
-            result, now = self._run_or_look(), time.monotonic()
-            waiting = [one for one in result.plan.blocked if one.transient]
-            hopeful = now if waiting or result.plan.steps else hopeful
-            late = self._call.timeout is not None and now - began >= self._call.timeout
-            if late or now - hopeful > STALLED_SECONDS or self._is_over(result):
-                return result
-            for reason in waiting or result.plan.blocked:
-                if self._call.output == "json":
-                    self._view.on_wait(reason)
-                else:
-                    self._call.say(f"waiting: {plans.reason_text(reason)}")
-            time.sleep(min(max(SHORTEST_PAUSE, (now - began) / 20), LONGEST_PAUSE))
-            self.station.world.cache.facts.clear()
+    def _sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+        self.station.world.cache.facts.clear()
+
+    def _say_waiting(self, plan: Plan) -> None:
+        for reason in [one for one in plan.blocked if one.transient] or plan.blocked:
+            if self._call.output == "json":
+                self._view.on_wait(reason)
+            else:
+                self._call.say(f"waiting: {plans.reason_text(reason)}")
 
     def _run_or_look(self) -> Result:
         """Reconcile the cluster. If the cluster is busy, only compute the plan.
@@ -158,11 +149,6 @@ class _Session:
                 return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)
         plan, facts = self._look()
         return Result(plan=plan, facts=facts)
-
-    def _is_over(self, result: Result) -> bool:
-        if not self._call.wait or result.failed or _is_stuck(result.plan):
-            return True
-        return self._is_carried_out(result) or self._is_overruled(result)
 
     def _is_carried_out(self, result: Result) -> bool:
         return result.facts is not None and self._proposal.is_carried_out(result.plan, result.facts)
@@ -184,7 +170,9 @@ class _Session:
         if self._is_carried_out(result):
             ending.stop(ending.CONVERGED, "done")
         ending.stop(
-            ending.BLOCKED if self._call.wait or _is_stuck(result.plan) else ending.CONVERGED,
+            ending.BLOCKED
+            if self._call.wait or requests.is_stuck(result.plan)
+            else ending.CONVERGED,
             "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
             "operator continues it, and `orchestrator plan` shows the progress",
         )
@@ -198,10 +186,6 @@ def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal
         ending.stop(ending.USAGE, f"Error: {error}")
     except RefusedError as error:
         ending.refuse(str(error))
-
-
-def _is_stuck(plan: Plan) -> bool:
-    return any(one.code in STUCK for one in plan.blocked)
 
 
 def _print_reasons(plan: Plan) -> None:

@@ -102,14 +102,15 @@ def resume(target: options.Target) -> None:
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
-    from orchestrator.cli import mon_errands, reading, stations
+    from orchestrator.cli import reading, stations
+    from orchestrator.procedures import mon_errands
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    mon_errands.run_or_exit(
-        station,
-        "upgrade_pause.yml",
-        {"upgrade_paused": paused, "upgrade_pause_before": before},
-        without_quorum="the pause is stored in the mons, and they do not answer; try again, or "
-        f"use the annotation {PAUSE_ANNOTATION}",
-    )
+    given = {"upgrade_paused": paused, "upgrade_pause_before": before}
+    if not mon_errands.has_braked(station, "upgrade_pause.yml", given):
+        why = (
+            "the pause is stored in the mons, and they do not answer; try again, or use the "
+            f"annotation {PAUSE_ANNOTATION}"
+        )
+        mon_errands.run_after_look(station, "upgrade_pause.yml", given, without_quorum=why)
     return station.cluster

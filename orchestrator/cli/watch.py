@@ -17,7 +17,7 @@ from orchestrator import app
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.backups import BackupError, automatic
-from orchestrator.cli import ending, mon_errands, passwords, reading, texts
+from orchestrator.cli import ending, passwords, reading, texts
 from orchestrator.cli.options import Target
 from orchestrator.cli.sources import Sources
 from orchestrator.console import documents
@@ -26,6 +26,7 @@ from orchestrator.model import manifest
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
+from orchestrator.procedures import mon_errands
 from orchestrator.reconcile import Result
 from orchestrator.stores import StoreError
 from orchestrator.watching.loop import Conclusion, UnusableError, Watch, Ways

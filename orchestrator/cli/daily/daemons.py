@@ -71,16 +71,11 @@ def quiet_station(target: options.Target, *, plans: bool = False) -> app.Worksta
 
 
 def look(station: app.Workstation) -> Facts:
-    from orchestrator import reconcile
     from orchestrator.model.daemons import roster
-    from orchestrator.planning.recovery import whose
+    from orchestrator.procedures import mon_errands
     from orchestrator.stores import files
 
-    key = station.cluster.key
-    with station.interruption.noticed():
-        facts, seen = reconcile.get_or_gather_facts(key, station.world, station.cluster)
-    ending.exit_if_no_facts(station, seen)
-    facts = whose.members(facts)
+    key, facts = station.cluster.key, mon_errands.look(station)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
         station.home, key, daemons=[*names, *(one.name for one in roster.addons(facts))]

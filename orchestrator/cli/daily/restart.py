@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 import time
-from contextlib import suppress
 from typing import TYPE_CHECKING, NoReturn
 
 import click
@@ -13,14 +12,11 @@ from orchestrator.cli import ending, options
 from orchestrator.cli.daily import daemons
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Collection
 
     from orchestrator import app
     from orchestrator.model.facts import Facts
-    from orchestrator.model.names import OsdId
-    from orchestrator.reconcile import Result
 
-_PAUSE_SECONDS = 3.0
 _SMALLEST_QUORUM = 2
 
 
@@ -50,10 +46,12 @@ def restart(  # noqa: PLR0913 - one for each option
     NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
     interrupted, the next run or the operator goes on.
     """
-    from orchestrator.cli import mon_errands, reading, stations
+    from orchestrator.cli import reading, stations
     from orchestrator.console import documents
-    from orchestrator.planner import Restarts
+    from orchestrator.converge import Patience
     from orchestrator.planning import requested_restarts
+    from orchestrator.procedures import mon_errands
+    from orchestrator.procedures import restart as restarting
 
     if bool(names or types) == cancel:
         raise click.UsageError("name daemons, or a --type; or use --cancel without both")
@@ -74,14 +72,13 @@ def restart(  # noqa: PLR0913 - one for each option
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
     stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
-    mon_errands.exit_unless_ok(station, stored)
+    mon_errands.require_ok(station, stored)
     if cancel:
         sys.exit(ending.CONVERGED)
-    station.world.memory.errand = Restarts()
     with view.showing():
-        result = _run(station, patience, lock_seconds) if target.inventories else None
-        if result is None or not (result.failed or result.plan.blocked):
-            result = _await(station, chosen, patience)
+        waiting = Patience(seconds=patience, sleep=time.sleep)
+        own_lock = lock_seconds if target.inventories else None
+        result = restarting.follow(station, chosen, waiting, own_lock)
     if output == "json":
         click.echo(documents.dumps_line("result", documents.result_document(result)))
     if result.failed or result.plan.blocked:
@@ -98,7 +95,8 @@ def _choose(
 ) -> list[str]:
     from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
-    from orchestrator.planning.gate import Gate
+    from orchestrator.planning.retirement.proposal import RefusedError
+    from orchestrator.procedures import restart as restarting
 
     for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
         command = supervisor.restart_command(addon.unit)
@@ -110,64 +108,13 @@ def _choose(
         raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
     for row in (row for row in chosen if row.host is None):
         ending.refuse(f"{row.name} is on no host that answers; name the others")
-    queue = requested_restarts.in_order({row.name for row in chosen}, facts)
-    spec = station.cluster.spec
-    if why := requested_restarts.refusal(Gate(spec=spec, facts=facts), queue):
-        ending.refuse(why)
-    if (osd := requested_restarts.doubtful_osd(spec, queue[0][1], facts)) is not None:
-        _check_placement_groups(station, osd)
+    try:
+        queue = restarting.admitted(station, facts, {row.name for row in chosen})
+    except RefusedError as error:
+        ending.refuse(str(error))
     for row in chosen:
         needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
         has_replicas = facts.platform.places_daemons and row.type == "rgw"
         if row.serves and not has_replicas and len(requested_restarts.peers(row, rows)) < needed:
             ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
-    return [daemon.name for _, daemon in queue]
-
-
-def _check_placement_groups(station: app.Workstation, osd: OsdId) -> None:
-    """The plan checks them too. But a refusal there leaves a request, which later runs wait for."""
-    from orchestrator.model.facts import Restarts
-
-    cache, key = station.world.cache, station.cluster.key
-    cache.restarts[key] = Restarts(waiting=(osd,))
-    cache.facts.pop(key, None)
-    cluster = daemons.look(station).cluster
-    del cache.restarts[key]
-    for answer in (cluster and cluster.ok_to_stop) or ():
-        if not answer.ok:
-            ending.refuse(f"osd.{osd} may not restart: {answer.reason}")
-
-
-def _run(station: app.Workstation, patience: float, lock_seconds: float) -> Result | None:
-    from orchestrator.stores import BusyError
-
-    with suppress(BusyError):  # then that run does it
-        return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
-    return None
-
-
-def _await(station: app.Workstation, names: Collection[str], patience: float) -> Result:
-    """Wait until each has restarted and serves. The time begins again with each one."""
-    from orchestrator.model.plan import Plan, Reason
-    from orchestrator.reconcile import Result
-
-    fewest, until = len(names) + 1, 0.0
-    while left := sorted(_unfinished(daemons.look(station), names)):
-        waits = Reason(code="RestartWaits", message=f"not back yet: {', '.join(left)}")
-        if len(left) < fewest:
-            fewest, until = len(left), time.monotonic() + patience
-            station.world.on_wait(waits)
-        if time.monotonic() >= until:
-            return Result(plan=Plan(blocked=(waits, *station.plan()[0].blocked)))
-        time.sleep(_PAUSE_SECONDS)
-        station.world.cache.facts.clear()
-    return Result(plan=Plan())
-
-
-def _unfinished(facts: Facts, names: Collection[str]) -> Iterator[str]:
-    from orchestrator.model.daemons import roster
-    from orchestrator.planning import requested_restarts
-
-    is_known = facts.cluster and facts.cluster.intents is not None
-    done = {row.name for row in roster.rows(facts) if row.serves and is_known}
-    return iter(set(names) - (done - requested_restarts.requested(facts)))
+    return queue

@@ -12,10 +12,10 @@ from pathlib import Path
 from orchestrator import app
 from orchestrator.ansible import private
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.cli import mon_errands
 from orchestrator.cli.daily import shells
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
+from orchestrator.procedures import mon_errands
 
 _PLAYBOOK = "connect.yml"
 _FIND = (
@@ -44,7 +44,7 @@ class SshShell:
         with self.station.interruption.noticed():
             outcome = self.station.world.ansible.apply(variables)
         if outcome.canceled:
-            mon_errands.exit_unless_ok(self.station, outcome)
+            mon_errands.require_ok(self.station, outcome)
         self.failures |= {failure.host: failure.message for failure in outcome.failures}
 
     def on_host(self, host: HostName, words: Sequence[str], *, as_root: bool = True) -> list[str]:
@@ -61,11 +61,11 @@ class SshShell:
         extra = {"connect_folder": str(self.folder), "connect_name": "last"}
         quick = mon_errands.run_on_last_host(self.station, _PLAYBOOK, extra)
         if quick and (quick.ok or quick.canceled):
-            mon_errands.exit_unless_ok(self.station, quick)
+            mon_errands.require_ok(self.station, quick)
         else:
             extra["connect_name"] = "mon"
             text = "the mons do not answer; `orchestrator plan` says why"
-            mon_errands.run_or_exit(self.station, _PLAYBOOK, extra, without_quorum=text)
+            mon_errands.run_after_look(self.station, _PLAYBOOK, extra, without_quorum=text)
         return self.folder / extra["connect_name"]
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:

@@ -9,6 +9,7 @@ import pytest
 from orchestrator import app, reconcile
 from orchestrator.cli import retirement
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
+from orchestrator.procedures import requests
 from orchestrator.stores import BusyError
 from tests.fakes import facts
 from tests.fakes.commands import KEY
@@ -147,7 +148,7 @@ def test_wait_ends_at_once_if_time_cannot_help(ask, script, state, text):
 
 @pytest.mark.parametrize(("state", "seconds"), [(MOVING, 10), (destroyed(asked("remove")), 6)])
 def test_only_moving_data_is_awaited_until_the_timeout(ask, script, monkeypatch, state, seconds):
-    monkeypatch.setattr(retirement, "STALLED_SECONDS", 5)
+    monkeypatch.setattr(requests, "STALLED_SECONDS", 5)
     assert (ask("osd remove 2 -y --wait --timeout 10", state).exit_code, script.now) == (3, seconds)
 
 

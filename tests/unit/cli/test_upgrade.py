@@ -22,7 +22,7 @@ def runs(built, fake, monkeypatch):
 
     def apply(_self, variables):
         seen.append(variables.extra)
-        return Outcome(ok=True, run="1", playbook=variables.playbook)
+        return Outcome(ok=True, run="1", playbook=variables.playbook, changed=1)
 
     monkeypatch.setattr(fake, "apply", apply)
     return seen
@@ -39,6 +39,7 @@ def test_a_pause_is_stored_while_another_run_works(built, runs, tmp_path):
     assert built("upgrade", "resume", *HOSTS).exit_code == 0
     stored = [(one["upgrade_paused"], one["upgrade_pause_before"]) for one in runs]
     assert stored == [(True, "osd"), (False, "")]
+    assert runs[1]["ceph_targets"] == "all", "the host is known by now, so no look is needed"
 
 
 def test_without_mons_nothing_is_called_paused(orchestrator):

@@ -1,42 +1,48 @@
 """Runs a short playbook on the host of one mon in quorum, without the cluster's lock."""
 
-import sys
 from collections.abc import Mapping
 
-from orchestrator import app, reconcile
+from orchestrator import reconcile
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.cli import ending
+from orchestrator.app import Workstation
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.outcome import Outcome
+from orchestrator.planning.recovery import whose
+from orchestrator.procedures import BlockedError, FailedError
 from orchestrator.stores import files
 
 
-def run_or_exit(
-    station: app.Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
-) -> None:
-    """`without_quorum` is the error for the user if no such mon answers."""
+def look(station: Workstation) -> Facts:
+    """Return the facts of the cluster's own hosts. They may come from the cache."""
     with station.interruption.noticed():
         facts, seen = reconcile.get_or_gather_facts(
             station.cluster.key, station.world, station.cluster
         )
-        ending.exit_if_no_facts(station, seen)
+    if seen and (seen.canceled or reconcile.failed_before_any_result(seen)):
+        raise FailedError(seen, station.interruption.number)
+    return whose.members(facts)
+
+
+def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None:
+    if outcome.canceled or not outcome.ok:
+        raise FailedError(outcome, station.interruption.number, advice)
+
+
+def run_after_look(
+    station: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
+) -> Outcome:
+    """`without_quorum` is the error for the user if no such mon answers."""
+    facts = look(station)
+    with station.interruption.noticed():
         outcome = run(station, facts, playbook, extra)
     if outcome is None:
-        ending.print_to_stderr(f"Error: {without_quorum}")
-        sys.exit(ending.BLOCKED)
-    exit_unless_ok(station, outcome)
-
-
-def exit_unless_ok(station: app.Workstation, outcome: Outcome) -> None:
-    if outcome.canceled:
-        sys.exit(ending.INTERRUPTED + station.interruption.number)
-    if not outcome.ok:
-        ending.print_to_stderr(ending.failure_text(outcome))
-        sys.exit(ending.FAILED)
+        raise BlockedError(f"Error: {without_quorum}")
+    require_ok(station, outcome)
+    return outcome
 
 
 def run(
-    station: app.Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
+    station: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Return None if no such mon answers."""
     cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
@@ -57,16 +63,24 @@ def run(
 
 
 def run_on_last_host(
-    station: app.Workstation, playbook: str, extra: Mapping[str, object]
+    station: Workstation, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
     """Try the host that answered last, without a look at all hosts. The modules check the fsid."""
     host = files.hints(station.home, station.cluster.key).get("mon_host")
     identity = station.world.identities.remembered(station.cluster.key)
     if not (host and identity):
         return None
-    where = {"ceph_targets": "all", "ceph_fsid": str(identity.fsid)}
+    where = {"ceph_targets": "all", "ceph_admin_host": host, "ceph_fsid": str(identity.fsid)}
     variables = Variables(
         playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
     )
     with station.interruption.noticed():
         return station.world.ansible.apply(variables)
+
+
+def has_braked(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
+    """Store a brake through the host that answered last. Only a change proves that it is set."""
+    outcome = run_on_last_host(station, playbook, extra)
+    if outcome and outcome.canceled:
+        require_ok(station, outcome)
+    return bool(outcome and outcome.ok and outcome.changed)
