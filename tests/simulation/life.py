@@ -5,20 +5,25 @@ list of events is a life, and a failing one can be shortened.
 """
 
 import json
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from pathlib import Path
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 
 from orchestrator import reconcile
 from orchestrator.ansible.arguments import variables
+from orchestrator.app import Interruption, Workstation
 from orchestrator.converge import Patience, converge
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.owner import Owner
 from orchestrator.planning.retirement import host_requests, osd_requests
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
+from orchestrator.procedures import BlockedError, FailedError
+from orchestrator.procedures.reboot import Reboot, Wishes
+from orchestrator.stores import files
 from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
 from tests.fakes.machines.living import Killed, Living
@@ -26,6 +31,8 @@ from tests.simulation import promises
 
 PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
 _MOST_HOSTS = 6
+_NO_HOME = files.Home(Path("/dev/null"))
+"""Hints are lost there, as they may be."""
 
 
 def _pick(items, number):
@@ -68,12 +75,14 @@ class Life:
 
     def run(self, _number=0):
         world = self.world()
-        patience = Patience(
+        return converge(world.specs.cluster.key, world, self._patience())
+
+    def _patience(self):
+        return Patience(
             seconds=PATIENCE_SECONDS,
             sleep=lambda _seconds: self.ceph.wait(PAUSE_SECONDS),
             clock=self.ceph.time,
         )
-        return converge(world.specs.cluster.key, world, patience)
 
     def waiting_run(self, _number):
         """What cannot be done now must wait with a reason. It must not be tried, and fail."""
@@ -143,6 +152,34 @@ class Life:
     def restart_osd(self, number):
         self._restart("osd", number)
 
+    def _rebooting(self, *names):
+        world = self.world()
+        station = Workstation(
+            cluster=world.specs.cluster,
+            home=_NO_HOME,
+            world=world,
+            interruption=Interruption(),
+            recorder=None,
+        )
+        wishes = Wishes(names=names, before=None, after=None, if_needed=False, force=False)
+        return Reboot(station, wishes, self._patience(), say=self.ceph.acts.append)
+
+    def _reboot(self, *names):
+        with suppress(BlockedError, FailedError, RefusedError):
+            reboot = self._rebooting(*names)
+            reboot.carry_out(reboot.propose())
+
+    def reboot_host(self, number):
+        self._reboot(_pick(self.ceph.machines, number))
+
+    def killed_reboot(self, number):
+        with self._killed_after(3 + number):
+            self._reboot()
+
+    def cancel_reboot(self, _number):
+        with suppress(BlockedError, FailedError):
+            self._rebooting().cancel()
+
     def _wish(self, wish):
         if "move/current" in self.ceph.requests():
             self._store("move/wish", {"wish": wish})
@@ -195,11 +232,7 @@ class Life:
     def host_returns(self, number):
         off = (name for name, machine in self.ceph.machines.items() if not machine.reachable)
         if name := _pick(off, number):
-            machine = self.ceph.machines[name]
-            machine.reachable, self.ceph.boots[name] = True, self.ceph.boots.get(name, 0) + 1
-            for unit in machine.units.values():
-                if unit.active != "failed":
-                    unit.active = "active" if unit.enabled else "inactive"
+            self.ceph.boot(name)
 
     def disk_fails(self, number):
         """No orchestrator can help against the loss of a last copy, so that does not happen."""
@@ -211,12 +244,17 @@ class Life:
                 unit.active = "failed"
             self.ceph.data.forget_data(osd)
 
-    def killed_run(self, number):
-        self.ceph.kill_after = number
+    @contextmanager
+    def _killed_after(self, acts):
+        self.ceph.kill_after = acts
         try:
-            self.run()
+            yield
         finally:
             self.ceph.kill_after = None
+
+    def killed_run(self, number):
+        with self._killed_after(number):
+            self.run()
 
     def hours_pass(self, _number):
         self.ceph.wait(3 * 3600)
@@ -226,6 +264,8 @@ class Life:
         """All faults end, and the admins release their brakes."""
         self.ceph.meanwhile = None
         self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("hours_pass", 0)])
+        if any(key.startswith("reboot/") for key in self.ceph.requests()):
+            self.cancel_reboot(0)
         for host in sorted(self.ceph.in_maintenance()):
             self._ask(partial(host_requests.return_to_service, name=host))
         for dead in (unit for _, unit in self.ceph.units("osd") if unit.active == "failed"):

@@ -18,6 +18,7 @@ EVENTS = (
     *("return_host", "restart_mon", "restart_osd", "pause_move", "undo_move", "resume_move"),
     *("other_workstation", "edit_mons", "edit_osds", "edit_mon_count", "add_host", "add_disk"),
     *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
+    *("reboot_host", "killed_reboot", "cancel_reboot"),
 )
 ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
 LENGTH = 20

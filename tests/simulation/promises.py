@@ -7,7 +7,16 @@ from itertools import combinations
 
 from tests.fakes.machines.placement import SIZE
 
-OPERATIONS = ("drain", "remove", "replace", "host drain", "maintenance", "restart", "move")
+OPERATIONS = (
+    "drain",
+    "remove",
+    "replace",
+    "host drain",
+    "maintenance",
+    "restart",
+    "reboot",
+    "move",
+)
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
 
@@ -61,6 +70,7 @@ def check_end(ceph, result, mons):
     untrue = [why for why in result.plan.blocked if not _is_true(ceph, why.code, mons)]
     assert not untrue, untrue
     assert (ceph.lock, ceph.data.flags, ceph.data.noout) == (None, set(), set()), "it stays"
+    assert not [key for key in ceph.requests() if key.startswith("reboot/")], "a reboot stays"
     if result.plan.converged:
         daemons = (name for machine in ceph.machines.values() for name in machine.units)
         assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (

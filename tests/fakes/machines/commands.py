@@ -120,6 +120,17 @@ class Client:
     def ask_mgr_stat(self):
         return {"available": bool(self._cluster.mgrs())}
 
+    def ask_mgr_dump(self):
+        mgrs = self._cluster.view()["mgr"]
+        standbys = [{"name": name} for name in mgrs["standbys"]]
+        return {"active_name": mgrs["active"], "active_gid": 1, "standbys": standbys}
+
+    def do_mgr_fail(self, who):
+        """In the model, the first mgr that runs is active, and a standby takes over at once."""
+
+    def ask_fs_dump(self):
+        return {"standbys": [], "filesystems": []}
+
     def ask_config_key_dump(self, key):
         return {name: text for name, text in self._cluster.keys.items() if name.startswith(key)}
 

@@ -36,7 +36,7 @@ from tests.fakes.machines.room import Machines
 
 _QUESTIONS = ("osd dump", "osd tree", "osd crush rule dump", "df")
 _SECTIONS = ("osds", "crush_hosts", "crush_weights", "crush_rules", "failure_domains", "pools")
-_PLAYBOOK_SECONDS, _RESTART_SECONDS = 4, 3
+_PLAYBOOK_SECONDS, _RESTART_SECONDS, _BOOT_SECONDS = 4, 3, 30
 
 
 class Killed(BaseException):
@@ -54,6 +54,7 @@ class Living(Machines):
     data: Placement = field(default_factory=Placement)
     keys: dict[str, str] = field(default_factory=dict)
     boots: dict[str, int] = field(default_factory=dict)
+    booting: dict[str, float] = field(default_factory=dict)
     meanwhile: Callable[[], None] | None = None
     kill_after: int | None = None
     acts: list[str] = field(default_factory=list)
@@ -116,6 +117,8 @@ class Living(Machines):
         while seconds > 0:
             part = min(seconds, max(60, seconds / 8))
             seconds, self.clock = seconds - part, self.clock + part
+            for name in [name for name, end in self.booting.items() if end <= self.clock]:
+                self.boot(name)
             self.settle()
             if self.quorum():
                 self.data.pass_time(part, self.clock)
@@ -187,10 +190,9 @@ class Living(Machines):
         self.wait(_PLAYBOOK_SECONDS)
         extra, names = variables.extra, [str(name) for name in variables.hosts]
         self.asked, failures = extra, ()
-        if not all(
-            self.machines[x].reachable for x in (*variables.targets, extra["ceph_admin_host"])
-        ):
-            silent = Failure(host=variables.targets[0], task="", message="down", unreachable=True)
+        needed = (*variables.targets, *filter(None, [extra.get("ceph_admin_host")]))
+        if not all(self.machines[name].reachable for name in needed):
+            silent = Failure(host=needed[0], task="", message="down", unreachable=True)
             return Outcome(ok=False, run="0", playbook=variables.playbook, failures=(silent,))
         if "lock_id" in extra:
             if self.lock and self.lock["id"] != extra["lock_id"]:
@@ -203,13 +205,18 @@ class Living(Machines):
             if extra.get("lock_release_hosts"):
                 self.lock = None
         except (CephError, TaskError, retirement_orders.RefusedError) as error:
-            failures = (Failure(host=variables.targets[0], task="a task", message=str(error)),)
+            failures = (Failure(host=needed[0], task="a task", message=str(error)),)
         return self._outcome(variables.playbook, names, failures)
 
     def _play(self, variables):
         extra = variables.extra
         if variables.playbook == "retirement.yml":
             self._retire(variables)
+        elif variables.playbook == "request.yml":
+            self._request(extra["requests_stored"], extra["requests_removed"])
+        elif variables.playbook == "reboot.yml":
+            for name in variables.targets:
+                self.act(f"the reboot of {name}", partial(self._go_down, name))
         elif "restart_daemon" in extra:
             self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
         elif "move_action" in extra:
@@ -225,6 +232,23 @@ class Living(Machines):
                 raise TaskError("the mons do not answer")
             for operation in playbooks.operations(self, variables):
                 self.act(f"a task of {variables.playbook}", operation)
+
+    def _request(self, stored, removed):
+        for name, request in stored.items():
+            intents.put(self.client, name, request)
+        for name in removed:
+            intents.remove(self.client, name)
+
+    def _go_down(self, name):
+        self.machines[name].reachable, self.booting[name] = False, self.clock + _BOOT_SECONDS
+
+    def boot(self, name):
+        machine = self.machines[name]
+        machine.reachable, self.boots[name] = True, self.boots.get(name, 0) + 1
+        self.booting.pop(name, None)
+        for unit in machine.units.values():
+            if unit.active != "failed":
+                unit.active = "active" if unit.enabled else "inactive"
 
     def _require_stoppable(self, daemon):
         if why := restart_checks.objection(self.client, daemon):
