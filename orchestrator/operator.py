@@ -19,6 +19,7 @@ from orchestrator.ansible.run import Callbacks, OnProgress
 from orchestrator.controller import logs, server
 from orchestrator.controller.announcements import Tell, announce_plan
 from orchestrator.controller.backups import Backups
+from orchestrator.controller.budget_loop import BudgetLoop
 from orchestrator.controller.guard import Beside, ClusterAnsible, Guarded, UntilCanceled
 from orchestrator.controller.informers import RESYNC_SECONDS
 from orchestrator.controller.leadership import Leadership
@@ -38,6 +39,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Plan, Step
+from orchestrator.planner import Memory
 from orchestrator.reconcile import World
 from orchestrator.stores import StoreError, files
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
@@ -92,7 +94,7 @@ def runner_for(
 
     def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
-            cluster=lambda: source.latest,
+            cluster=lambda: source.counts_as(source.latest),
             connection=source.connection,
             kubeconfig=settings.kubeconfig,
             artifacts=settings.home.runs(source.key),
@@ -168,6 +170,7 @@ def manager_inputs(
             connection=connection, tell=event_writer(connection), profiles=drivers
         ).run,
         make_object_pass=beside.run,
+        make_budget_loop=lambda managed: BudgetLoop(managed=managed, tell=event_writer(connection)),
         release_orphans=beside.objects.release_orphans,
         awaited_namespaces=beside.objects.awaited_namespaces,
         environment=settings.environment,
@@ -253,13 +256,13 @@ class ManagedClusters:
     def managed(self, raw: Raw) -> ManagedCluster:
         key, uid = key_of(raw), uid_of(raw)
         applied = operator_settings.read(self.settings.environment).applied
-        source = OneCluster(self.connection, key, uid, latest=dict(raw), counts_as=applied)
+        source = OneCluster(self.connection, key, uid, latest=dict(raw), with_settings=applied)
         statuses = StatusSubresource(self.connection, uid)
         rights = Rights()
         callbacks = Callbacks(
             on_progress=self.listeners.on_progress,
             canceled=rights.canceled,
-            on_detection=lambda: _report_version_detection(statuses, key),
+            on_detection=lambda: _report_version_detection(statuses, key, world.memory),
         )
         ansible = self.ansible_for(source, callbacks)
         tell = event_writer(self.connection)
@@ -307,7 +310,9 @@ class ManagedClusters:
             raise CanceledError("the Lease is not held")
 
 
-def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> None:
+def _report_version_detection(statuses: StatusSubresource, key: ClusterKey, memory: Memory) -> None:
+    if memory.unusable_image:
+        return  # the status keeps the error while the image is tried again
     found = status.detecting_version_condition()
     statuses.change(
         key, lambda before: {**before, **condition_times.status_fields(found, before, _now())}

@@ -18,12 +18,20 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
-from orchestrator.planning import gate, operations, requested_restarts, skipped_steps
+from orchestrator.planning import (
+    budgets,
+    gate,
+    operations,
+    requested_restarts,
+    skipped_steps,
+    stretch,
+)
 from orchestrator.planning.adoption import from_cephadm, release
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.moves import consequences, gentle
 from orchestrator.planning.packages import conversions, demands, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
+from orchestrator.planning.recovery import census
 from orchestrator.planning.retirement import in_service
 from orchestrator.planning.skipped_steps import ChangeKey
 from orchestrator.planning.upgrades import upgrade_reasons
@@ -46,6 +54,13 @@ class Restarts:
     """Do only the requested restarts. Edits of the manifest wait for `orchestrator run`."""
 
 
+@dataclass(frozen=True, slots=True)
+class Resources:
+    """Plan only the resources and the removal of `deleted`, for the operator's lane of them."""
+
+    deleted: Children = ()
+
+
 @dataclass(slots=True, kw_only=True)
 class Memory:
     """What a run knows, and neither the manifests nor the hosts can tell.
@@ -54,16 +69,22 @@ class Memory:
     - `failed_hosts`: hosts that are skipped because a task failed there
     - `given_up`: changes that are not tried again, and why
     - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
+    - `unusable_image`: why the manifest's image was refused, and the one that runs is used instead
+    - `has_budget_loop`: the operator keeps the disruption budgets in a loop of its own
     """
 
-    errand: ObjectDeletion | Release | Restarts | None = None
+    errand: ObjectDeletion | Release | Resources | Restarts | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
+    unusable_image: Reason | None = None
+    has_budget_loop: bool = False
 
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages and images first, then the cluster, then its resources."""
+    if isinstance(memory.errand, Resources):
+        return _plan_resources(objects, upgrading.mark_daemons(objects, facts), memory.errand)
     objects = images.with_default_image(addons.with_options(objects, facts), facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
@@ -82,9 +103,31 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     whole = packages.prepend_to(pulls.prepend_to(whole))
     if not cluster.deleting:
         whole = _with_resources(whole, objects, facts, memory)
+    if not (cluster.deleting or memory.errand or memory.has_budget_loop):
+        whole = budgets.prepend_to(whole, cluster.spec, facts)
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
     whole = gate.admit(whole, cluster.spec, facts)
     return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
+
+
+def _plan_resources(objects: Objects, facts: Facts, errand: Resources) -> Plan:
+    """The plan has no admin host while the resources must wait for the cluster.
+
+    What holds up the CephCluster's own work does not hold them up.
+    """
+    spec = objects.cluster.spec
+    is_lost = any(census.blank_quorum_reasons(facts))
+    if (
+        facts.cluster is None
+        or is_lost
+        or (objects.children and stretch.holds_resources(spec, facts))
+    ):
+        return Plan()
+    cluster_plan = planning.propose(spec, facts, deleting=False, despite=())
+    admin_host = cluster_plan.admin_host or next(iter(facts.hosts), None)
+    place = Plan(fsid=facts.cluster.fsid, mons=cluster_plan.mons, admin_host=admin_host)
+    facts = in_service.hide_out_of_service(facts)
+    return gate.admit(resources.plan_alone(objects, errand.deleted, facts, place), spec, facts)
 
 
 def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
@@ -124,6 +167,8 @@ def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason
 def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
     if objects.cluster.deleting or memory.errand:
         return images.ImagePlan()
+    if memory.unusable_image:
+        return images.ImagePlan(blocked=(memory.unusable_image,))
     if failed := _failures(memory, ImageStep):
         return replace(images.without_packages(facts), blocked=failed)
     return images.plan_images(objects, facts, held=held)

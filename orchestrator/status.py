@@ -103,6 +103,7 @@ MESSAGES: Mapping[type[Step], str] = {
 """The status message for each type of step. Rook's wording is used where Rook has a message."""
 
 DELETING = "Deleting the CephCluster"
+_OUTAGES = frozenset({"NodeDrained", "NotServing"})
 
 
 def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
@@ -170,7 +171,7 @@ def end_of_pass_condition(
     condition = replace(condition, lost=losses.planned(plan.changes))
     # If the plan has no step, the condition's message already has all that is blocked.
     untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
-    outages = [format_reason(reason) for reason in untold if reason.code == "NotServing"]
+    outages = [format_reason(reason) for reason in untold if reason.code in _OUTAGES]
     if not outages:
         return condition
     rest = (

@@ -57,6 +57,12 @@ class ClusterAnsible(Ansible, Protocol):
         Raises StoreError, OSError or ValueError if Ceph doesn't answer.
         """
 
+    def pulse(self) -> Mapping[str, Any] | None:
+        """Like `health`, with only `osds`, `pgmap` and `hosts`. It is cheap enough to poll."""
+
+    def image_trouble(self, image: str) -> str:
+        """Return why this image must not replace the one that runs, or "" if it may."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guarded:

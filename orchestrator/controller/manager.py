@@ -11,6 +11,7 @@ from functools import partial
 
 from orchestrator.controller import csi_drivers, object_changes, wakes
 from orchestrator.controller.backups import Backups
+from orchestrator.controller.budget_loop import WATCHED, BudgetLoop
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
@@ -109,6 +110,7 @@ class ManagerInputs:
     managed: MakeManagedCluster
     make_pass: Pass
     make_object_pass: ObjectPass
+    make_budget_loop: Callable[[ManagedCluster], BudgetLoop]
     release_orphans: Callable[[str], None]
     environment: Mapping[str, str]
     namespace: str = ""
@@ -131,6 +133,7 @@ class Manager:
     queue: WorkQueue = field(default_factory=WorkQueue)
     managed_clusters: dict[ClusterKey, ManagedCluster] = field(default_factory=dict)
     lanes: dict[str, ObjectLane] = field(default_factory=dict)
+    budget_loops: dict[ClusterKey, BudgetLoop] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
     _stopped: threading.Event = field(default_factory=threading.Event)
@@ -295,6 +298,7 @@ class Manager:
             if known.edited(raw):
                 log.info("the CephCluster was edited: its run is cancelled", cluster=str(key))
             self.worker.backoff.succeeded(key)
+            self._wake_budget_loop(key)
             if is_thorough(raw):
                 self._wake_child_reconcilers(key.namespace)
         if change is not News.CHANGED:
@@ -305,6 +309,8 @@ class Manager:
     def _start_managing(self, key: ClusterKey, raw: Raw) -> None:
         log.info("a CephCluster is in charge", cluster=str(key), uid=uid_of(raw))
         managed = self.inputs.managed(raw)
+        self.budget_loops[key] = self.inputs.make_budget_loop(managed)
+        self.budget_loops[key].start()
         with self._lock:
             before = self.managed_clusters.get(key)
             self.managed_clusters[key] = managed
@@ -332,6 +338,7 @@ class Manager:
         log.info("a CephCluster is gone", cluster=str(key), uid=uid)
         known.stop("the CephCluster is gone")
         self.lanes.pop(uid).wake()
+        del self.budget_loops[key]
         self.queue.forget(key)
         self.worker.backoff.succeeded(key)
         self.inputs.metrics.forget(key)
@@ -350,6 +357,11 @@ class Manager:
         del change, raw
         for key in tuple(self.managed_clusters):
             self.queue.wake(key, NODE_SECONDS)
+            self._wake_budget_loop(key)
+
+    def _wake_budget_loop(self, key: ClusterKey) -> None:
+        if loop := self.budget_loops.get(key):
+            loop.wake()
 
     def _on_drivers(self) -> None:
         for key in tuple(self.managed_clusters):
@@ -386,6 +398,8 @@ class Manager:
         owner = object_changes.owner_of(raw)
         if owner in self.managed_clusters and owner:
             self.queue.nudge(owner)
+            if raw["metadata"]["name"].startswith(WATCHED):
+                self._wake_budget_loop(owner)
         elif object_changes.is_owned_by(raw, wakes.APART_FROM_CLAIMS):
             self._wake_child_reconcilers(key_of(raw).namespace, frozenset())
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):

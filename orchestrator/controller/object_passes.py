@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from orchestrator import planning
+from orchestrator import planner
 from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.announcements import Tell, announce
@@ -32,13 +32,12 @@ from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Failure, Outcome, causes_of
-from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan
+from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
-from orchestrator.planning import stretch
+from orchestrator.planner import Memory
 from orchestrator.planning.keys import members
-from orchestrator.planning.moves import consequences, edits
-from orchestrator.planning.recovery import census
+from orchestrator.planning.moves import consequences
 from orchestrator.reconcile import Result
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
@@ -230,32 +229,36 @@ class ObjectPasses:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
-        facts = upgrading.mark_daemons(wanted, managed.beside.facts(self.look))
+        seen = managed.beside.facts(self.look)
+        facts = upgrading.mark_daemons(wanted, seen)
         _write_replication(managed, replicated.collect(wanted, facts))
-        is_lost = facts.cluster is None or any(census.blank_quorum_reasons(facts))
-        if is_lost or (valid and stretch.holds_resources(cluster.spec, facts)):
+        plan, free = self._plan_what_may_go(managed, wanted, free, seen)
+        if plan.admin_host is None:
             return WAITING_SECONDS
-        free = [one for one in free if self._may_go(managed, cluster, one, facts)]
         failures: tuple[Failure, ...] = ()
         untried: set[ObjectKey] = set()
-        plans, own = self._plan_and_announce(managed, valid, wanted, facts)
-        step = _plan_step(cluster, plans, free, facts)
-        shown = self._show(managed, wanted, facts, plans, step)
-        if step:
+        own = plan.resources
+        self._show(managed, wanted, facts, plan)
+        self._announce(managed, valid, wanted, facts, plan)
+        if step := plan.first:
             if self.view:
-                self.view.on_step(shown, step)
+                self.view.on_step(plan, step)
             self._warn_of_risks(managed, step)
             self._warn_of_losses(valid, own)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
-            facts = upgrading.mark_daemons(wanted, managed.beside.facts(self.look))
+            seen = managed.beside.facts(self.look)
+            facts = upgrading.mark_daemons(wanted, seen)
             changed = [*(one for one in valid if own[one.child.key].changes), *free]
             valid, free = self._with_fresh_context(cluster, changed, valid, free)
             wanted = replace(wanted, children=tuple(one.child for one in valid))
-            plans, own = self._plan_and_announce(managed, valid, wanted, facts)
-            due = _plan_step(cluster, plans, free, facts)
-            self._show(managed, wanted, facts, plans, due, ran=(step, outcome))
+            plan = self._plan(managed, wanted, free, seen)
+            if plan.admin_host is None:
+                return WAITING_SECONDS
+            own, due = plan.resources, plan.first
+            self._show(managed, wanted, facts, plan, ran=(step, outcome))
+            self._announce(managed, valid, wanted, facts, plan)
             upgraded = before and before != facts.upgrade
             tried = {change.subject for change in step.changes}
             if not failures and (upgraded or _is_new_work(due, tried)):
@@ -273,24 +276,46 @@ class ObjectPasses:
             if one.child.key not in untried
         }
         gone = [self._release_if_removed(one, facts, failures) for one in free]
-        if untried or Phase.PROGRESSING in phases:  # for example, a pool waits for the first OSD
+        # No event tells that a pool has its first OSD, or that a rotation has ended.
+        waits = Phase.PROGRESSING in phases or key_generations.is_rotating(
+            facts, *members.OF_RESOURCES
+        )
+        if untried or waits:
             return NEXT_PART_SECONDS if untried else WAITING_SECONDS
-        if key_generations.is_rotating(facts, *members.OF_RESOURCES):  # no event reports its end
-            return WAITING_SECONDS
         polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
         again = min(polls, default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
 
-    def _show(  # noqa: PLR0913 - a look, and what was planned from it
+    def _plan_what_may_go(
+        self, managed: ManagedCluster, wanted: Objects, deleted: Sequence[Found], facts: Facts
+    ) -> tuple[Plan, Sequence[Found]]:
+        """Return the plan, and the deleted resources that have passed their checks."""
+        plan = self._plan(managed, wanted, deleted, facts)
+        free = [x for x in deleted if plan.admin_host and self._may_go(managed, plan, x, facts)]
+        return plan if len(free) == len(deleted) else self._plan(managed, wanted, free, facts), free
+
+    def _plan(
+        self, managed: ManagedCluster, wanted: Objects, deleted: Sequence[Found], facts: Facts
+    ) -> Plan:
+        """Ask Ceph for a forecast if the plan moves data."""
+        memory = Memory(errand=planner.Resources(tuple(one.child for one in deleted)))
+        plan = planner.plan(wanted, facts, memory)
+        if not plan.edits:
+            return plan
+        told = managed.beside.facts(replace(self.look, question=consequences.question(plan)))
+        return planner.plan(
+            wanted, consequences.with_answer(facts, plan.edits, told.cluster), memory
+        )
+
+    def _show(
         self,
         managed: ManagedCluster,
         wanted: Objects,
         facts: Facts,
-        kind_plans: Sequence[ObjectPlan],
-        due: ObjectStep | None,
+        plan: Plan,
         *,
-        ran: tuple[ObjectStep, Outcome] | None = None,
-    ) -> Plan:
+        ran: tuple[Step, Outcome] | None = None,
+    ) -> None:
         """Tell the CephCluster's status and the command line what a look has found."""
         counts, stamp = overview.wanted_by_resources(wanted), timestamp(managed.world.now())
 
@@ -299,26 +324,18 @@ class ObjectPasses:
             return old if overview.numbers(new) == overview.numbers(old) else new
 
         managed.statuses.change(managed.key, counted)
-        plan = Plan(steps=(due,) if due else ())
         if self.view:
             step, outcome = ran or (None, None)
-            plan = replace(beside.plan(wanted, facts, Plan(), kind_plans), steps=plan.steps)
             self.view.on_result(Result(plan=plan, facts=facts, step=step, outcome=outcome))
-        return plan
 
-    def _may_go(
-        self, managed: ManagedCluster, cluster: CephCluster, resource: Found, facts: Facts
-    ) -> bool:
+    def _may_go(self, managed: ManagedCluster, known: Plan, resource: Found, facts: Facts) -> bool:
         """Run the checks of a deleted resource, and warn of what it will leave in Ceph.
 
         The checks get a run of their own, so that its result says something about this resource.
         """
         remove = resource.kind.remove
         plan = remove(resource.child, facts) if remove else ObjectPlan()
-        if plan.checks:
-            known = _where_to_run(cluster, facts)
-            if known.admin_host is None:
-                return False
+        if plan.checks and known.admin_host:
             step = ObjectStep(
                 changes=(),
                 fsid=known.fsid,
@@ -340,24 +357,23 @@ class ObjectPasses:
             self.tell(resource.raw, WARNING, notice.code, notice.message)
         return True
 
-    def _plan_and_announce(
-        self, managed: ManagedCluster, resources: Sequence[Found], wanted: Objects, facts: Facts
-    ) -> tuple[list[ObjectPlan], dict[ObjectKey, ObjectPlan]]:
-        """Return the plan of each kind and of each resource, and write their notes as Events."""
-        plans = beside.plan_each_kind(wanted, facts)
-        if asked := [edit for plan in plans for edit in edits.of_pools(plan.roles, facts)]:
-            told = managed.beside.facts(replace(self.look, question={"edits": asked})).cluster
-            plans = beside.plan_each_kind(wanted, consequences.with_answer(facts, asked, told))
-        own = beside.by_object(plans, wanted)
+    def _announce(
+        self,
+        managed: ManagedCluster,
+        resources: Sequence[Found],
+        wanted: Objects,
+        facts: Facts,
+        plan: Plan,
+    ) -> None:
+        """Write the plan's notes as Events."""
         stuck = grouped(replicated.notices(wanted, facts), lambda notice: notice.object)
         for resource in resources:
             key = resource.child.key
-            announce(self.tell, resource.raw, (*own[key].notices, *stuck.get(key, ())))
-        if excess := beside.placement_group_excess(plans, facts):
-            announce(self.tell, managed.source.latest, excess)
-        return plans, own
+            announce(self.tell, resource.raw, (*plan.resources[key].notices, *stuck.get(key, ())))
+        shared = (x for x in plan.notices if x.code == "TooManyPlacementGroups" and not x.object)
+        announce(self.tell, managed.source.latest, shared)
 
-    def _warn_of_risks(self, managed: ManagedCluster, step: ObjectStep) -> None:
+    def _warn_of_risks(self, managed: ManagedCluster, step: Step) -> None:
         key = managed.key
         text = "; ".join(change.warning for change in step.changes if change.risk)
         if text and (raw := self.objects.connection.get(CEPH_CLUSTER, key.namespace, key.name)):
@@ -539,32 +555,13 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
     return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
 
 
-def _is_new_work(due: ObjectStep | ObjectPlan | None, tried: set[Subject]) -> bool:
+def _is_new_work(due: Step | ObjectPlan | None, tried: set[Subject]) -> bool:
     """Return whether something is due, and the last run has tried none of it.
 
     For example, the run created a bucket, and now its notification is due. The failures of
     that run say nothing about such work.
     """
     return bool(due and due.changes and tried.isdisjoint(one.subject for one in due.changes))
-
-
-def _plan_step(
-    cluster: CephCluster, kind_plans: Sequence[ObjectPlan], to_remove: Sequence[Found], facts: Facts
-) -> ObjectStep | None:
-    """Plan all work on child resources as one step. Return None if there is nothing to do."""
-    known = _where_to_run(cluster, facts)
-    removals = [one.kind.remove(one.child, facts) for one in to_remove if one.kind.remove]
-    return beside.merge_into_step([*kind_plans, *removals], known)
-
-
-def _where_to_run(cluster: CephCluster, facts: Facts) -> Plan:
-    """Ceph commands run on the admin host of the CephCluster's plan, or else on the first node."""
-    found = planning.plan(cluster.spec, facts)
-    return Plan(
-        fsid=facts.cluster.fsid if facts.cluster else None,
-        mons=found.mons,
-        admin_host=found.admin_host or next(iter(facts.hosts), None),
-    )
 
 
 def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:

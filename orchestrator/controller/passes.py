@@ -10,14 +10,14 @@ Then the pass calls `converge`, as the command line does, and reports the result
 also adds and removes the finalizer.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import structlog
 
 from orchestrator import condition_times, status
 from orchestrator.condition_times import Condition
 from orchestrator.controller import external, verdict
-from orchestrator.controller.announcements import Tell, announce_plan
+from orchestrator.controller.announcements import Tell, announce, announce_plan
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import (
@@ -41,11 +41,22 @@ from orchestrator.stores.kubernetes.client_profiles import (
     CLIENT_PROFILE,
     ClientProfiles,
 )
-from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
+from orchestrator.stores.kubernetes.clusters import (
+    is_being_deleted,
+    key_of,
+    new_image,
+    running_image,
+    uid_of,
+)
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
 from orchestrator.stores.kubernetes.identities import owns_ceph_cluster, owns_daemons
+
+DAEMONS_REMOVED = (
+    "Kubernetes removes the daemons in a foreground deletion, so clients stop. The data stays on "
+    "the disks; docs/gitops.md says how to bring the cluster back"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,6 +200,9 @@ class Passes:
         held = self._dependents(cluster)
         if held:
             blocked = condition_times.deletion_blocked_condition(managed.key, held)
+            if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):  # it stays to the end
+                blocked = replace(blocked, message=f"{blocked.message}. {DAEMONS_REMOVED}")
+                self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
             again = verdict.DEPENDENTS_SECONDS
@@ -227,6 +241,7 @@ class Passes:
 
     def _converge_and_report(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
         managed.world.cache.facts.pop(managed.key, None)
+        self._check_new_image(managed, raw, token)
         result = converge(
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
@@ -234,6 +249,22 @@ class Passes:
         found = verdict.from_result(result)
         self._write_result_events(managed, raw, found)
         return found
+
+    def _check_new_image(self, managed: ManagedCluster, raw: Object, token: Token) -> None:
+        """Until a new image has passed its check, all other work goes on with the one that runs."""
+        source, memory, image = managed.source, managed.world.memory, new_image(raw)
+        if image != source.unchecked_image:
+            source.unchecked_image, memory.unusable_image = image, None
+        if not image or is_being_deleted(raw):
+            return
+        why = managed.beside.inner.image_trouble(image)
+        token.check()
+        if why:
+            text = f"{why}. Meanwhile the cluster keeps {running_image(raw)}"
+            memory.unusable_image = Reason(code="ImageUnusable", message=text)
+            announce(self.tell, raw, [memory.unusable_image])
+        else:
+            source.unchecked_image, memory.unusable_image = "", None
 
     def _write_result_events(
         self, managed: ManagedCluster, raw: Object, pass_result: Verdict

@@ -19,22 +19,35 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
 from orchestrator.planning import stretch
+from orchestrator.planning.moves import edits
 
 
-def plan(
-    wanted: Objects, facts: Facts, cluster: Plan, kind_plans: Sequence[ObjectPlan] = ()
-) -> Plan:
+def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     """Return the cluster's plan with an added step for CephBlockPools and other resources.
 
     The step is not added if no host can run `ceph` commands. The cluster's plan already reports
-    that problem. A caller that has the result of `plan_each_kind` passes it as `kind_plans`.
+    that problem.
     """
     if facts.cluster is None and cluster.admin_host is None:
         return cluster  # what exists is unknown, so each resource would get false advice
     if stretch.holds_resources(wanted.cluster.spec, facts):
         return cluster  # the cluster's plan reports that the resources wait
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
-    found = [rule, *(kind_plans or plan_each_kind(wanted, facts))]
+    return _add_to_plan([rule, *plan_each_kind(wanted, facts)], wanted, facts, cluster)
+
+
+def plan_alone(wanted: Objects, deleted: Children, facts: Facts, place: Plan) -> Plan:
+    """Plan the resources without the cluster's own work, and say what belongs to each."""
+    found, kinds = plan_each_kind(wanted, facts), {kind.name: kind for kind in CHILDREN}
+    removals = [remove(one, facts) for one in deleted if (remove := kinds[one.key.kind].remove)]
+    return replace(
+        _add_to_plan([*found, *removals], wanted, facts, place),
+        resources=by_object(found, wanted),
+        edits=tuple(edit for one in found for edit in edits.of_pools(one.roles, facts)),
+    )
+
+
+def _add_to_plan(found: Sequence[ObjectPlan], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     work = merge_into_step(found, cluster)
     blocked = (*cluster.blocked, *dict.fromkeys(why for one in found for why in one.blocked))
     return replace(

@@ -35,6 +35,7 @@ from orchestrator.model.platform import Platform
 from orchestrator.model.subjects import Subject
 
 NO_FSID = Fsid("")
+UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 
 
 class Store(StrEnum):
@@ -534,6 +535,11 @@ class Host:
     @property
     def platform(self) -> Platform:
         return Platform.KUBERNETES if self.pods else Platform.HOSTS
+
+    @property
+    def cordon(self) -> tuple[Taint, ...]:
+        """The taints of `kubectl cordon`; empty if the node is not cordoned."""
+        return tuple(taint for taint in self.taints if taint.key == UNSCHEDULABLE)
 
     @property
     def failed_in_run(self) -> bool:

@@ -664,6 +664,7 @@ class Plan:
     - `package_queries`: hosts whose package repositories we must query before we can plan an
       installation
     - `edits`, `forecast`: the changes that move data, and their consequences once Ceph was asked
+    - `resources`: the changes and reasons of each resource, if only resources were planned
     - `again`: plan again after this many seconds, even if nothing changes; None if unknown
     - `mons`, `admin_host`: the mons, and the host on which `ceph` commands run. The steps for pools
       and other resources also use these two values. Both are empty if unknown.
@@ -681,6 +682,7 @@ class Plan:
     package_queries: Mapping[HostName, Order] = field(default_factory=dict)
     edits: tuple[Edit, ...] = ()
     forecast: Forecast | None = None
+    resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
     again: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None

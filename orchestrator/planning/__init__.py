@@ -14,6 +14,7 @@ from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import (
+    budgets,
     facts_after_steps,
     firewall,
     gate,
@@ -26,7 +27,12 @@ from orchestrator.planning import (
 from orchestrator.planning.adoption import first_step
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import deleted_claims, mon_release, readiness, upgrade_restarts
+from orchestrator.planning.daemons import (
+    deleted_claims,
+    mon_release,
+    readiness,
+    upgrade_restarts,
+)
 from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.disks.unmatched import unmatched
@@ -240,6 +246,7 @@ def _plan_steps_in_order(
     begun = Plan(
         steps=(*mon_claims.steps(context), *mon_steps),
         blocked=(
+            *budgets.drained_node_reasons(spec, facts),
             *mon_claims.blocking_reasons(context, forming=mon_layout.forming),
             *deleted_claims.lost_osd_reasons(facts),
             *mon_layout.blocked,
@@ -333,7 +340,6 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
         later=disks.later,
         restarts=disks.restarts,
         asks=disks.asks,
-        again=host_services.budget_recheck_seconds(context),
     )
 
 

@@ -21,7 +21,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import AbsentStep, Action, KeyStep, MonStep, Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import deleted_claims
-from orchestrator.planning.placement import host_rules, placing, tolerations
+from orchestrator.planning.placement import placing, tolerations
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
@@ -44,6 +44,10 @@ class Gate:
     def objection(self, name: str) -> Reason | None:
         """Say why this daemon must not restart now. One that does not serve always may."""
         return next(self._objections(name), None)
+
+    def objection_to_rescue(self, name: str) -> Reason | None:
+        """Like `objection`, for the restart of a mon that lets another into the quorum."""
+        return next((why for why in self._objections(name) if why.code != "MonOutOfQuorum"), None)
 
     def _objections(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
@@ -126,11 +130,10 @@ class Gate:
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
         """Return whether a new pod of the daemon would stay Pending."""
-        taints = [taint for taint in host.taints if taint.key == host_rules.UNSCHEDULABLE]
-        if not taints or daemon.type not in _PINNED:
+        if not host.cordon or daemon.type not in _PINNED:
             return False
         placement = placing.for_daemon_type(self.spec, daemon.type)
-        return bool(tolerations.blocking_taints(taints, placement.tolerations))
+        return bool(tolerations.blocking_taints(host.cordon, placement.tolerations))
 
     @cached_property
     def _mons(self) -> overview.Roll:
@@ -164,6 +167,8 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
     waiting: dict[Reason, list[str]] = {}
     for step in plan.steps:
         objections = {name: why for name in step.stops if (why := gate.objection(name))}
+        rescuers = (f"mon.{name}" for name in step.restarts) if isinstance(step, MonStep) else ()
+        objections |= {name: why for name in rescuers if (why := gate.objection_to_rescue(name))}
         if mons := _mons_changed_by(step):
             (removed if isinstance(step, AbsentStep) else added).update(mons)
             if why := gate.objection_to_monmap(added, removed):

@@ -108,6 +108,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file
 from ..module_utils.kubernetes import api as kubernetes_api
+from ..module_utils.kubernetes import budgets as kubernetes_budgets
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes import identity as kubernetes_identity
@@ -185,7 +186,9 @@ class Keeper:
         daemons = [self._with_store(self._with_certificate_type(one)) for one in descriptions]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
-        for body in kubernetes_desired.shared_objects(self._cluster, kinds, version):
+        drains = self._api.get("ConfigMap", kubernetes_budgets.STATE) if "mon" in kinds else None
+        away = kubernetes_budgets.mons_away(drains)
+        for body in kubernetes_desired.shared_objects(self._cluster, kinds, version, away):
             self._ensure_object(body)
         for name in kubernetes_desired.unwanted_services(self._cluster, kinds):
             self._delete("Service", name)

@@ -13,8 +13,8 @@ extends_documentation_fragment: [ceph_orchestrator.ceph.kubernetes, ceph_orchest
 description:
   - For a node, writes the Deployment of Ceph's crash collector or of its metrics exporter, and the
     Service of all exporters. Deletes such Deployments of nodes that no longer exist.
-  - For the namespace, writes the mons' addresses for CSI drivers, the OSDs' disruption budgets, the
-    ServiceMonitors for Prometheus, or the CronJob that removes old crash reports.
+  - For the namespace, writes the mons' addresses for CSI drivers, the disruption budgets of OSDs
+    and mons, the ServiceMonitors for Prometheus, or the CronJob that removes old crash reports.
   - The CephCluster has all settings for these objects, except for the disruption budgets.
   - A Deployment with the label or annotation C(ceph.rook.io/do-not-reconcile) is left alone.
 options:
@@ -63,6 +63,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import budgets as kubernetes_budgets
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes import identity as kubernetes_identity
 from ..module_utils.kubernetes import monitors as kubernetes_monitors
 from ..module_utils.kubernetes.clients import csi as kubernetes_csi
@@ -144,14 +145,15 @@ class Keeper:
         self._ensure_object(kubernetes_csi.config_map(self._cluster, listed, record, live))
 
     def _ensure_osd_budgets(self, drain_settings: Mapping[str, Any], record: str) -> None:
-        """Write the wanted PodDisruptionBudgets for OSDs, then delete the obsolete ones.
+        """Write the PodDisruptionBudgets of OSDs and mons, then delete the obsolete ones.
 
         The drain state ConfigMap is written last, because its `record` annotation marks the work as
         done. So after an interruption, the next run repeats the work.
         """
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, drain_settings)
-        for one in wanted:
+        away = drain_settings.get("mons_away") or ()
+        for one in (*wanted, *kubernetes_desired.budgets(self._cluster, {"mon"}, version, away)):
             self._ensure_object(one)
         self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
         live = self._api.get("ConfigMap", kubernetes_budgets.STATE)
@@ -190,6 +192,8 @@ class Keeper:
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(set())
+            if kubernetes_budgets.mons_away(self._api.get("ConfigMap", kubernetes_budgets.STATE)):
+                self._delete_object(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
             self._delete_object("ConfigMap", kubernetes_budgets.STATE)
             return
         if name == kubernetes_monitors.NAME:

@@ -94,6 +94,12 @@ class Scripted:
             raise ValueError(self.unhealthy)
         return self.machines.view() if self.machines.quorum() else self.answer
 
+    def pulse(self) -> Mapping[str, Any] | None:
+        return None
+
+    def image_trouble(self, image: str) -> str:
+        return f"no version of Ceph can be read from the image {image}" if "typo" in image else ""
+
     def _cut_off(self) -> bool:
         """Wait while the test pauses the run. Return whether the run was cancelled."""
         self.busy.set()

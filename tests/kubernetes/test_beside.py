@@ -9,6 +9,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys
 
 from lab.kubernetes import demo
+from lab.proc import LabError
 from tests.integration.apiserver import drivers
 from tests.kubernetes import plugin, workstation
 from tests.kubernetes.deletion import apply
@@ -18,6 +19,7 @@ pytestmark = pytest.mark.kubernetes
 
 NODES = ("node-1", "node-2", "node-3")
 DRAINED = "node-2"
+ONE = {"rook-ceph-osd": 1}
 
 
 def available(site: Site, name: str) -> bool:
@@ -120,29 +122,78 @@ def test_the_mons_are_behind_one_name(built: Site):
 
 @pytest.fixture
 def budgeted(built: Site) -> Iterator[Site]:
-    """Enable disruption budgets and a short interval for OSD health checks."""
-    change(built, {"managePodBudgets": True}, {"daemonHealth": {"osd": {"interval": "5s"}}})
+    spec = built.get(demo.NAME)["spec"]
+    selection = spec["storage"].get("deviceFilter")
+    built.patch({"disruptionManagement": {"managePodBudgets": True}})
+    until(lambda: allowed(built) == ONE, 120, "one OSD may go")
     yield built
     built.kubectl("uncordon", DRAINED)
-    change(built, {"managePodBudgets": None}, {"daemonHealth": {"osd": {"interval": None}}})
+    kept = {"cephVersion": spec["cephVersion"], "storage": {"deviceFilter": selection}}
+    built.patch({"disruptionManagement": {"managePodBudgets": None}, **kept})
+    until(lambda: not allowed(built), 120, "the budgets are gone")
+    built.healthy()
 
 
-def change(site: Site, budgets: dict[str, Any], checks: dict[str, Any]) -> None:
-    site.patch({"disruptionManagement": budgets, "healthCheck": checks})
+def test_a_node_is_drained_of_all_its_osds_while_the_image_is_mistyped(budgeted: Site):
+    image = budgeted.status()["version"]["image"]
+    budgeted.patch({"cephVersion": {"image": f"{image}-typo"}})
+    until(lambda: f"the cluster keeps {image}" in budgeted.status()["message"], 120, "it is named")
+    budgeted.kubectl("delete", "service", "rook-ceph-mgr")
+
+    drain(budgeted)
+    said = f"{DRAINED} is drained: osd.{min(on(budgeted, DRAINED))}"
+    until(lambda: said in budgeted.status()["message"], 60, "the status names the drain")
+    assert "rook-ceph-mgr" in budgeted.names("services")
+    assert budgeted.status()["version"]["image"] == image
+    uncordon(budgeted)
 
 
-def test_a_node_is_drained_of_all_its_osds_and_the_others_keep_theirs(budgeted: Site):
-    until(lambda: allowed(budgeted) == {"rook-ceph-osd": 1}, 120, "one OSD may go")
-    drain = ("drain", DRAINED, "--pod-selector", "app=rook-ceph-osd", "--timeout=540s")
-    budgeted.kubectl(*drain, "--ignore-daemonsets", "--force", timeout=600)
+@pytest.mark.long
+def test_the_budgets_follow_a_drain_while_the_manifest_is_invalid(budgeted: Site):
+    budgeted.patch({"storage": {"deviceFilter": "(unclosed"}})
+    until(lambda: budgeted.status()["state"] == "Error", 60, "the manifest is refused")
+    drain(budgeted)
+    uncordon(budgeted)
+
+
+@pytest.mark.long
+def test_no_other_node_is_drained_during_a_maintenance(budgeted: Site):
+    def evictable() -> set[str]:
+        pods = budgeted.get("pods", "--selector", "app in (rook-ceph-mon,rook-ceph-osd)")["items"]
+        return {pod["spec"]["nodeName"] for pod in pods if may_evict(budgeted, pod)}
+
+    budgeted.orchestrator("host", "maintenance", DRAINED, "--yes")
+    until(lambda: evictable() == {DRAINED}, 30, "only its pods may go")
+    budgeted.orchestrator("host", "return", DRAINED, "--yes")
+    until(lambda: evictable() == set(NODES) and allowed(budgeted) == ONE, 60, "any one may go")
+
+
+def may_evict(site: Site, pod: dict[str, Any]) -> bool:
+    name = pod["metadata"]["name"]
+    body = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
+    path = f"/api/v1/namespaces/{site.namespace}/pods/{name}/eviction?dryRun=All"
+    try:
+        site.kubectl("create", "--raw", path, "--filename", "-", stdin=json.dumps(body))
+    except LabError as error:
+        if "disruption budget" not in str(error):
+            raise
+        return False
+    return True
+
+
+def drain(site: Site) -> None:
+    words = ("drain", DRAINED, "--pod-selector", "app=rook-ceph-osd", "--timeout=540s")
+    site.kubectl(*words, "--ignore-daemonsets", "--force", timeout=600)
     others = {f"rook-ceph-osd-host-{node}": 0 for node in NODES if node != DRAINED}
-    until(lambda: allowed(budgeted) == others, 60, "no other OSD may go")
-    assert down(budgeted) == on(budgeted, DRAINED)
-    assert budgeted.ceph("osd", "dump")["crush_node_flags"] == {DRAINED: ["noout"]}
-    budgeted.kubectl("uncordon", DRAINED)
-    until(lambda: allowed(budgeted) == {"rook-ceph-osd": 1}, 180, "one OSD may go again")
-    assert budgeted.ceph("osd", "dump")["crush_node_flags"] == {}
-    budgeted.healthy()
+    until(lambda: allowed(site) == others, 60, "no other OSD may go")
+    assert down(site) == on(site, DRAINED)
+    assert site.ceph("osd", "dump")["crush_node_flags"] == {DRAINED: ["noout"]}
+
+
+def uncordon(site: Site) -> None:
+    site.kubectl("uncordon", DRAINED)
+    until(lambda: allowed(site) == ONE, 180, "one OSD may go again")
+    assert site.ceph("osd", "dump")["crush_node_flags"] == {}
 
 
 def on(site: Site, node: str) -> set[int]:

@@ -23,6 +23,7 @@ from typing import Any
 from orchestrator.ansible import content
 
 MODULE = "module_utils.views.kubernetes_view"
+PULSE = "module_utils.views.pulse"
 GRACE_SECONDS = 45.0
 """The extra time that the subprocess gets in addition to the timeouts of Ceph.
 

@@ -30,7 +30,7 @@ from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.jobs import Purpose
-from orchestrator.ansible.kubernetes.looking import Looker, LookError
+from orchestrator.ansible.kubernetes.looking import PULSE, Looker, LookError
 from orchestrator.ansible.kubernetes.mon_search import MonData, MonSearch, recorded_fsid
 from orchestrator.ansible.kubernetes.reports import LOOK
 from orchestrator.ansible.kubernetes.versions import Detector
@@ -245,6 +245,14 @@ class ClusterRunner:
         """
         return self._disks.staying()
 
+    def image_trouble(self, image: str) -> str:
+        """Return why this image must not replace the one that runs, or "" if it may."""
+        cluster = self._cluster_object()
+        version = {**cluster["spec"]["cephVersion"], "image": image}
+        return self._images.trouble(
+            {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
+        )
+
     def _image_error(self) -> str:
         """Return the reason why the manifest's image must not be used, or "" if there is none.
 
@@ -271,6 +279,13 @@ class ClusterRunner:
         A subprocess queries Ceph, so no Job is needed. This method reads the mon addresses and
         the Ceph key for the subprocess, because the subprocess would read them more slowly.
         """
+        return self._ask_mons(only_claims=())
+
+    def pulse(self) -> Raw | None:
+        """Like `health`, for the little that changes with the disruption budgets."""
+        return self._ask_mons(module=PULSE)
+
+    def _ask_mons(self, **question: object) -> Raw | None:
         secret = self._api.secret(mon_objects.SECRET)
         endpoints = self._api.config_map(mon_objects.ENDPOINTS)
         if secret is None or endpoints is None:
@@ -282,7 +297,7 @@ class ClusterRunner:
         if "ceph-secret" not in (secret.get("data") or {}):
             credentials = self._api.secret(mon_objects.CREDENTIALS) or {}
             stored[f"Secret/{mon_objects.CREDENTIALS}"] = credentials
-        asked = {"stored": stored, "timeout": self._settings.command_seconds, "only_claims": ()}
+        asked = {"stored": stored, "timeout": self._settings.command_seconds, **question}
         found = self._looker.look(asked)["cluster"]
         if isinstance(found, Mapping):
             return found

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
-from orchestrator.model.formats.raw import Raw
+from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
 
 NAME = "rook-ceph-detect-version"
@@ -166,19 +166,24 @@ class Detector:
     ) -> None:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
 
-    def trouble(self) -> str:
-        """Return the reason to reject the manifest's image, or "" if the image is acceptable.
+    def trouble(self, cluster: Raw | None = None) -> str:
+        """Return the reason to reject a CephCluster's image, or "" if the image is acceptable.
 
         This needs the image's Ceph version. If the version is not cached, a Job detects it first.
+        A refused image is not cached, because it would displace the one that runs.
         """
-        version = self._ceph_version_spec()
+        cluster = cluster or self._cluster()
+        version = mapping_at(cluster, "spec", "cephVersion")
         image = str(version.get("image") or "")
         if not image:
             return "spec.cephVersion.image is empty; name an image of Ceph"
         known = self._cached_result(image)
-        told = str(known.get("stdout", "")) if "programs" in known else ""
-        told = told or self._run_detection_job(image)
-        return image_error(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
+        cached = str(known.get("stdout", "")) if "programs" in known else ""
+        told = cached or self._run_detection_job(cluster)
+        why = image_error(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
+        if not (cached or why):
+            self._cache_result(self._api(), image, told)
+        return why
 
     def found(self) -> Image:
         """Return the cached version and programs of the manifest's image. This starts no Job."""
@@ -214,18 +219,15 @@ class Detector:
         known = (self._api().config_map(NAME) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
-    def _run_detection_job(self, image: str) -> str:
-        api, cluster = self._api(), self._cluster()
+    def _run_detection_job(self, cluster: Raw) -> str:
+        api = self._api()
         self._begun()
         self._delete_job_and_pods(api)
         try:
             api.create_job(detection_job(cluster), SECONDS, self._canceled)
-            told = self._wait_for_output(api)
+            return self._wait_for_output(api)
         finally:
             self._delete_job_and_pods(api)
-        if _VERSION.search(told):
-            self._cache_result(api, image, told)
-        return told
 
     def _wait_for_output(self, api: Api) -> str:
         until, last = time.monotonic() + SECONDS, "its pod did not come up"

@@ -12,8 +12,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import deleted_claims
-from orchestrator.planning.placement.host_rules import UNSCHEDULABLE
+from orchestrator.planning.daemons import deleted_claims, drained_nodes
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
@@ -34,10 +33,7 @@ def _messages(state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[st
         if daemon.left_alone:
             return "in maintenance, or left alone for the label ceph.rook.io/do-not-reconcile"
         if supervisor.awaits_process(host, daemon):
-            is_cordoned = any(taint.key == UNSCHEDULABLE for taint in host.taints)
-            if is_cordoned and daemon.type is DaemonType.OSD:
-                return f"{host.name} is drained, and these wait for `kubectl uncordon {host.name}`"
-            return "their pods do not run yet, and `kubectl describe pod` says why"
+            return "these have no running pod yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"
 
     for text, same in grouped(daemons, lambda pair: cause(*pair)).items():
@@ -59,5 +55,6 @@ def _starting_osds(facts: Facts, cluster: Cluster) -> Iterator[tuple[Host, Daemo
             osd.running
             and (osd.id, osd.osd_uuid) in down
             and not deleted_claims.lost_by(facts, osd)
+            and not drained_nodes.waits(host, osd)
         ):
             yield host, osd

@@ -8,9 +8,10 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model.facts import Facts
+from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.mons import mon_faults, mon_places
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import PAIR, Add, Transition
@@ -53,7 +54,9 @@ def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
         moves = ", then ".join(map(_describe, then.moves))
         yield Reason(code="MonFailoverPending", message=f"{start}, a run will {moves}")
     elif _lacks_a_host(then) and not _lacks_a_host(now):
-        text = f"{start}, a new mon is needed, but no other host may hold one; add a host"
+        drained = drained_nodes.names(facts, DaemonType.MON)
+        remedy = f"uncordon {drained}" if drained else "add a host"
+        text = f"{start}, a new mon is needed, but no other host may hold one; {remedy}"
         yield Reason(code="MonFailoverPending", message=text)
 
 

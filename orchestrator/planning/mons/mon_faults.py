@@ -60,7 +60,11 @@ class Judge:
         at = next((one for one in self.facts.hosts.values() if one.address == mon.address), None)
         if at is not None:
             return self.evicted(at)
-        return "" if silent or not mon.address else f"no host of the inventory has {mon.address}"
+        if silent or not mon.address:
+            return ""
+        if self.facts.platform.places_daemons:
+            return "its node is gone"
+        return f"no host of the inventory has {mon.address}"
 
     def _address_fault(self, mon: PlacedMon) -> str:
         family = self.spec.network.ip_family

@@ -12,21 +12,25 @@ In a stretch cluster, the failure domain is the one inside a site, never the sit
 
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
+from functools import cached_property
+from typing import Any
 
 from orchestrator.model.disks import retirement
-from orchestrator.model.facts import Cluster, DaemonType, Osd
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Osd
 from orchestrator.model.formats import durations
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.context import Context
 from orchestrator.planning.crush import topology
+from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.osds import stop_consent
 
-CORDONED = "node.kubernetes.io/unschedulable"
 SETTLING = 60.0
 """How many seconds we give Ceph to notice the evicted OSDs after a node drain starts."""
 
 LOOK_SECONDS = 60.0
 """Rook's default interval between two health checks of OSDs, in seconds."""
+
+UNKNOWN_SECONDS = 5.0
+"""When to look again if Ceph has not told enough."""
 
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
@@ -50,6 +54,7 @@ class Wanted:
     - `most`: how many OSDs may be evicted at a time, while nothing is drained
     - `domains`: the domains whose OSDs must keep running during the drain
     - `released`: the domains from which we remove the `noout` flag
+    - `mons_away`: the mons of hosts in maintenance, which count as evicted already
     """
 
     level: str
@@ -58,6 +63,7 @@ class Wanted:
     most: int = 0
     domains: tuple[str, ...] = ()
     released: tuple[str, ...] = ()
+    mons_away: tuple[str, ...] = ()
 
     @property
     def is_temporary(self) -> bool:
@@ -66,8 +72,9 @@ class Wanted:
 
     @property
     def settings(self) -> dict[str, object]:
-        found = asdict(self)
-        return {**found, "domains": list(self.domains), "released": list(self.released)}
+        found = {**asdict(self), "domains": list(self.domains), "released": list(self.released)}
+        del found["mons_away"]  # so the hash of an earlier release still holds
+        return found | ({"mons_away": list(self.mons_away)} if self.mons_away else {})
 
     @property
     def reason(self) -> str:
@@ -81,7 +88,7 @@ class Wanted:
         return f"{self.most} OSD(s) may be evicted at a time"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class _Drain:
     """The cluster state that decides which OSDs may be evicted.
 
@@ -89,7 +96,8 @@ class _Drain:
     `seconds` is the duration of that drain so far.
     """
 
-    context: Context
+    spec: CephClusterSpec
+    facts: Facts
     cluster: Cluster
     level: str
     noted: str
@@ -97,7 +105,7 @@ class _Drain:
 
     @property
     def clean(self) -> bool:
-        pattern = self.context.spec.disruption_management.pg_healthy_regex
+        pattern = self.spec.disruption_management.pg_healthy_regex
         return stop_consent.are_pgs_healthy(stop_consent.pgmap(self.cluster), pattern)
 
     def domain(self, osd: Osd) -> str:
@@ -105,17 +113,15 @@ class _Drain:
             return osd.host
         return self.cluster.crush_hosts.get(osd.host, {}).get(self.level, "")
 
-    @property
+    @cached_property
     def down(self) -> tuple[Osd, ...]:
         """OSDs that should run but are down.
 
         An OSD should run if it has a Deployment. On a node that does not answer, we assume that
         every OSD should run.
         """
-        facts = self.context.facts
-        made = {daemon.id for _, daemon in facts.daemons(DaemonType.OSD)}
-        hosts = facts.hosts.values()
-        buckets = self.context.survey.buckets
+        made = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
+        hosts, buckets = self.facts.hosts.values(), Buckets(facts=self.facts)
         silent = (host for host in hosts if not host.reachable and not host.failed_in_run)
         lost = {buckets.of(host) for host in silent}
         return tuple(
@@ -127,16 +133,13 @@ class _Drain:
     @property
     def cordoned(self) -> set[str]:
         """The failure domains in which an OSD is down because its node is being drained."""
-        nodes = {
-            self.context.survey.buckets.of(host)
-            for host in self.context.facts.hosts.values()
-            if any(taint.key == CORDONED for taint in host.taints)
-        }
+        buckets = Buckets(facts=self.facts)
+        nodes = {buckets.of(host) for host in self.facts.hosts.values() if host.cordon}
         return {self.domain(one) for one in self.down if one.host in nodes}
 
     @property
     def in_maintenance(self) -> list[Osd]:
-        ids = {osd for one in retirement.maintenances(self.context.facts) for osd in one.osds}
+        ids = {osd for one in retirement.maintenances(self.facts) for osd in one.osds}
         return [osd for osd in self.cluster.osds if osd.id in ids]
 
     def draining(self) -> str:
@@ -163,11 +166,11 @@ class _Drain:
     @property
     def _has_pg_wait_timed_out(self) -> bool:
         """Whether the wait for healthy placement groups has exceeded `pgHealthCheckTimeout`."""
-        minutes = self.context.spec.disruption_management.pg_health_check_timeout
+        minutes = self.spec.disruption_management.pg_health_check_timeout
         return minutes > 0 and self.seconds >= 60 * minutes
 
     def noout(self, draining: str) -> bool:
-        minutes = self.context.spec.disruption_management.osd_maintenance_timeout
+        minutes = self.spec.disruption_management.osd_maintenance_timeout
         seconds = self.seconds if draining == self.noted else 0.0
         return bool(draining) and draining in self.cordoned and seconds < 60 * minutes
 
@@ -184,25 +187,32 @@ def is_whole(cluster: Cluster) -> bool:
 
     This is also true if Ceph does not list any placement groups.
     """
-    states = stop_consent.pgmap(cluster).get("pgs_by_state")
+    return have_all_copies(stop_consent.pgmap(cluster))
+
+
+def have_all_copies(pgmap: Mapping[str, Any]) -> bool:
+    states = pgmap.get("pgs_by_state")
     listed = states if isinstance(states, list) else []
     names = [str(one.get("state_name", "")) for one in listed if isinstance(one, Mapping)]
     return not any(word in name for name in names for word in WEAK)
 
 
-def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
+def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]) -> Wanted | None:
     """Return the rules for the PodDisruptionBudgets.
 
     Return None if the state of the cluster is unknown. `notes` is the state that the
     previous pass saved: `draining` (the drained failure domain), `seconds` (the duration of
     the drain), and `noout` (whether that flag was set).
     """
-    cluster = context.facts.cluster
+    cluster = facts.cluster
     if cluster is None or {"osds", "status", "failure_domains"} & set(cluster.unanswered):
+        return None
+    if retirement.are_requests_unanswered(facts):
         return None
     noted = notes.get("draining", "")
     drain = _Drain(
-        context=context,
+        spec=spec,
+        facts=facts,
         cluster=cluster,
         level=smallest_failure_domain(cluster.failure_domains),
         noted=noted,
@@ -218,6 +228,7 @@ def eviction_rules(context: Context, notes: Mapping[str, str]) -> Wanted | None:
         most=drain.most(draining),
         domains=tuple(_protected_domains(drain, draining)),
         released=(set_before,) if set_before and not (noout and set_before == draining) else (),
+        mons_away=tuple(sorted(mon for one in retirement.maintenances(facts) for mon in one.mons)),
     )
 
 

@@ -222,7 +222,6 @@ def _scale_min_max(values: Sequence[int]) -> list[int]:
     return [BEST * (value - low) // (high - low) if high > low else 0 for value in values]
 
 
-UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
 """The taint of a cordoned node. It is ignored with `storage.scheduleAlways`."""
 
 
@@ -238,7 +237,7 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
         sites = " or ".join(zones.with_data)
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     always = spec.storage.schedule_always
-    taints = [one for one in host.taints if not (always and one.key == UNSCHEDULABLE)]
+    taints = [one for one in host.taints if not (always and one in host.cordon)]
     for name, placement in (
         ("osd", placing.for_daemon_type(spec, DaemonType.OSD)),
         ("prepareosd", placing.for_osd_preparation(spec)),

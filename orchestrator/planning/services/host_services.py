@@ -29,8 +29,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import records, resources
-from orchestrator.planning.options.records import config_hash, describe
-from orchestrator.planning.osds import drains
+from orchestrator.planning.options.records import describe
 from orchestrator.planning.users import caps, csi_users
 
 CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
@@ -45,7 +44,7 @@ FIELDS = {
     PRUNER: "spec.crashCollector",
 }
 WITH_KEYRING = (CRASH, EXPORTER)
-NAMESPACED = (CSI, BUDGETS, MONITORS, PRUNER)
+NAMESPACED = (CSI, MONITORS, PRUNER)
 """The services that exist once per Kubernetes namespace, instead of once per node."""
 
 OF_IMAGE = (CRASH, EXPORTER, PRUNER)
@@ -108,13 +107,14 @@ def _work_by_host(
         work = tuple(
             (change, one)
             for service in host.services
+            if service.name != BUDGETS  # see planning/budgets.py
             if not (
                 context.facts.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
             )
             for here in [host.name in busy or service.name in NAMESPACED]
-            for one in _wanted_state(context, service, present=here)
+            for one in [_wanted_state(context, service, present=here)]
             for seen in [_with_lost_users(context, service, one)]
-            if (change := _change(host, seen, one, forbidden=off and host.name in busy))
+            if (change := change_of(host, seen, one, forbidden=off and host.name in busy))
         )
         if work:
             yield host.name, work
@@ -127,18 +127,10 @@ def _with_lost_users(context: Context, service: Service, desired: WantedService)
     return replace(service, drifted=(*service.drifted, *faults)) if lost else service
 
 
-def _wanted_state(context: Context, service: Service, *, present: bool) -> Iterator[WantedService]:
-    """Yield the state that the manifest wants for this service.
-
-    For the PodDisruptionBudgets, yield nothing while the state of the cluster is unknown,
-    because the budgets depend on that state.
-    """
+def _wanted_state(context: Context, service: Service, *, present: bool) -> WantedService:
     if service.name == CSI:
-        yield _wanted_csi_state(context, present=present)
-    elif service.name != BUDGETS or not context.spec.disruption_management.manage_pod_budgets:
-        yield service_from_spec(context.spec, service.name, present=present)
-    elif drain := drains.eviction_rules(context, service.notes):
-        yield _wanted_budget_state(drain)
+        return _wanted_csi_state(context, present=present)
+    return service_from_spec(context.spec, service.name, present=present)
 
 
 def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
@@ -153,44 +145,6 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
         return one
     own = {**one.settings, **csi_users.settings(spec, cluster)}
     return replace(one, settings=own, reason=csi_users.describe_difference(spec, cluster))
-
-
-def budget_recheck_seconds(context: Context) -> float | None:
-    """Return the seconds until the next check of the PodDisruptionBudgets.
-
-    Return None if no check is needed. An OSD that stops or starts triggers a reconcile at once,
-    but other changes do not. The timed check finds these other changes. Without the check, an
-    outdated budget could block pod evictions forever.
-    """
-    if not context.spec.disruption_management.manage_pod_budgets:
-        return None
-    found = (
-        drains.eviction_rules(context, service.notes)
-        for host in context.facts.hosts.values()
-        for service in host.services
-        if service.name == BUDGETS
-    )
-    return (
-        drains.recheck_seconds(context.spec)
-        if any(one and one.is_temporary for one in found)
-        else None
-    )
-
-
-def _wanted_budget_state(drain: drains.Wanted) -> WantedService:
-    """Return the desired state of the PodDisruptionBudgets.
-
-    `drain.released` lists the failure domains that must lose their `noout` flag. This is a
-    one-time action and not a lasting setting, so it is left out of the configuration hash.
-    """
-    lasting = {name: value for name, value in drain.settings.items() if name != "released"}
-    return WantedService(
-        name=BUDGETS,
-        present=True,
-        record=config_hash(service=BUDGETS, **lasting),
-        settings=drain.settings,
-        reason=drain.reason,
-    )
 
 
 def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
@@ -263,20 +217,11 @@ def _pruner(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
     return spec.crash_collector.days_to_retain > 0 and not spec.crash_collector.disable, {}
 
 
-def _no_budgets(_spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
-    """Return `(False, {})`, which means that the PodDisruptionBudgets are disabled.
-
-    This is used only if `managePodBudgets` is off.
-    """
-    return False, {}
-
-
 _ASKED = {
     CRASH: _crash,
     LOGROTATE: _logrotate,
     EXPORTER: _exporter,
     CSI: _csi,
-    BUDGETS: _no_budgets,
     MONITORS: _monitors,
     PRUNER: _pruner,
 }
@@ -289,8 +234,8 @@ def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
     return {"resources": amounts} if amounts else {}
 
 
-def _change(
-    host: Host, service: Service, desired: WantedService, *, forbidden: bool
+def change_of(
+    host: Host, service: Service, desired: WantedService, *, forbidden: bool = False
 ) -> Change | None:
     found = (
         _setup_action(service, desired)

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
@@ -40,6 +40,16 @@ def is_being_deleted(raw: Mapping[str, Any]) -> bool:
     return bool(metadata(raw).get("deletionTimestamp"))
 
 
+def running_image(raw: Mapping[str, Any]) -> str:
+    return text_at(raw, "status", "version", "image")
+
+
+def new_image(raw: Mapping[str, Any]) -> str:
+    """Return the manifest's image if the cluster runs another one, or else ""."""
+    image = text_at(raw, "spec", "cephVersion", "image")
+    return "" if running_image(raw) in {"", image} else image
+
+
 def reference(raw: Mapping[str, Any]) -> dict[str, Any]:
     """Return a reference to a Kubernetes object, for the `involvedObject` field of an Event."""
     key = key_of(raw)
@@ -60,15 +70,24 @@ class OneCluster:
     The object is read again for each step of the plan.
 
     - `latest`: the object as it was last read
-    - `counts_as`: a function that applies the operator's settings to the spec. Its result is
-      never written to the API server.
+    - `with_settings`: a function that applies the operator's settings to the spec
+    - `unchecked_image`: an image that must not replace the one that runs, or not yet
     """
 
     connection: Connection
     key: ClusterKey
     uid: str
     latest: Object = field(default_factory=dict)
-    counts_as: Callable[[Object], Object] = dict
+    with_settings: Callable[[Object], Object] = dict
+    unchecked_image: str = ""
+
+    def counts_as(self, raw: Object) -> Object:
+        """Return the CephCluster as it is planned. This is never written to the API server."""
+        raw = self.with_settings(raw)
+        if not self.unchecked_image or new_image(raw) != self.unchecked_image:
+            return raw
+        version = {**raw["spec"]["cephVersion"], "image": running_image(raw)}
+        return {**raw, "spec": {**raw["spec"], "cephVersion": version}}
 
     def get(self, key: ClusterKey) -> CephCluster | None:
         """Read and parse the CephCluster. Return None if the object no longer exists.

@@ -29,7 +29,8 @@ _DRAINING, _SINCE, _NOOUT = (
     "draining-failure-domain-duration",
     "set-no-out",
 )
-_MADE = "budgets"
+_MADE, _AWAY = "budgets", "mons-in-maintenance"
+OF_MONS = "rook-ceph-mon-pdb"
 _LONGEST = 253
 
 
@@ -116,22 +117,40 @@ def drain_config_map(
             _SINCE: since if draining else "",
             _NOOUT: "true" if drain_settings.get("noout") else "",
             _MADE: ",".join(made),
+            **({_AWAY: ",".join(away)} if (away := drain_settings.get("mons_away")) else {}),
         },
     }
 
 
+def mons_away(live: Mapping[str, Any] | None) -> list[str]:
+    """Return the mons that the drain state ConfigMap lists as in maintenance."""
+    return [name for name in ((live or {}).get("data") or {}).get(_AWAY, "").split(",") if name]
+
+
+def _uncovered_mons(budget: Mapping[str, Any]) -> list[str]:
+    expressions = (budget["spec"].get("selector") or {}).get("matchExpressions") or ()
+    return [name for expression in expressions for name in expression.get("values") or ()]
+
+
 def report_state(
-    live: Mapping[str, Any] | None, budgets: Mapping[str, Mapping[str, Any]], now: float
+    live: Mapping[str, Any] | None,
+    budgets: Mapping[str, Mapping[str, Any]],
+    now: float,
+    *,
+    of_mons: bool = False,
 ) -> Object:
     """Report the state of the OSDs' PodDisruptionBudgets.
 
     `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
+    `of_mons` says whether the mons are to have one.
     """
     held = (live or {}).get("data") or {}
     names = [name for name in str(held.get(_MADE) or "").split(",") if name]
     complaints = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, budgets
     )
+    if of_mons and OF_MONS in budgets and _uncovered_mons(budgets[OF_MONS]) != mons_away(live):
+        complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
     drifted = complaints if kubernetes_cluster.record(live) else []
     notes = {
         "draining": str(held.get(_DRAINING) or ""),

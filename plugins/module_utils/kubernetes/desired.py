@@ -123,20 +123,28 @@ def _unknown_type_error(daemon: Mapping[str, Any]) -> HostError:
 
 
 def shared_objects(
-    cluster: kubernetes_cluster.Cluster, kinds: set[str], api_version: str
+    cluster: kubernetes_cluster.Cluster,
+    kinds: set[str],
+    api_version: str,
+    mons_away: Sequence[str] = (),
 ) -> list[Object]:
     """Return the shared Services and PodDisruptionBudgets for the daemon types in `kinds`."""
     services = kubernetes_mgr.services(cluster) if "mgr" in kinds else []
-    return [*services, *budgets(cluster, kinds, api_version)]
+    return [*services, *budgets(cluster, kinds, api_version, mons_away)]
 
 
-def budgets(cluster: kubernetes_cluster.Cluster, kinds: set[str], version: str) -> list[Object]:
+def budgets(
+    cluster: kubernetes_cluster.Cluster,
+    kinds: set[str],
+    version: str,
+    mons_away: Sequence[str] = (),
+) -> list[Object]:
     """Return the PodDisruptionBudgets of mons and mgrs, if the manifest enables them."""
     if not cluster.section("disruptionManagement").get("managePodBudgets"):
         return []
     found: list[Object] = []
     if "mon" in kinds:
-        budget = kubernetes_mon.quorum_budget(cluster, version, cluster.count("mon", 3))
+        budget = kubernetes_mon.quorum_budget(cluster, version, cluster.count("mon", 3), mons_away)
         found += [budget] if budget else []
     if "mgr" in kinds and cluster.count("mgr", 1) > 1:
         found.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))

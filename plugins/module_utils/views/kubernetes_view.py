@@ -22,6 +22,7 @@ from ..kubernetes import api as kubernetes_api
 from ..kubernetes import budgets as kubernetes_budgets
 from ..kubernetes import cluster as kubernetes_cluster
 from ..kubernetes import daemons as kubernetes_daemons
+from ..kubernetes import desired as kubernetes_desired
 from ..kubernetes import identity as kubernetes_identity
 from ..kubernetes import monitors as kubernetes_monitors
 from ..kubernetes import workloads as kubernetes_workloads
@@ -378,7 +379,12 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
         kubernetes_csi.report_state(
             snapshot.cluster, mons, snapshot.csi, snapshot.keyrings, others
         ),
-        kubernetes_budgets.report_state(snapshot.drains, snapshot.budgets, snapshot.now),
+        kubernetes_budgets.report_state(
+            snapshot.drains,
+            snapshot.budgets,
+            snapshot.now,
+            of_mons=bool(kubernetes_desired.budgets(snapshot.cluster, {"mon"}, "")),
+        ),
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]

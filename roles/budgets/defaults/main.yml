@@ -18,3 +18,6 @@ budgets_released: []
 
 # The number of OSDs that may be evicted together while no bucket is drained.
 budgets_most: 1
+
+# The mons that are in maintenance. They may be evicted, and the others that much less.
+budgets_mons_away: []

@@ -47,3 +47,8 @@ argument_specs:
         description: The number of OSDs that may be evicted together while no bucket is drained.
         type: int
         default: 1
+      budgets_mons_away:
+        description: The mons that are in maintenance. They may be evicted, and the others that much less.
+        type: list
+        elements: str
+        default: []

@@ -11,3 +11,4 @@ _budgets_service:
     domains: "{{ budgets_domains }}"
     noout: "{{ budgets_noout }}"
     most: "{{ budgets_most }}"
+    mons_away: "{{ budgets_mons_away }}"

@@ -35,6 +35,7 @@ def inputs(**more):
         managed=None,
         make_pass=None,
         make_object_pass=None,
+        make_budget_loop=None,
         release_orphans=lambda _namespace: None,
         environment={},
         **more,

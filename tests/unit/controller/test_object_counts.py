@@ -4,11 +4,9 @@ from datetime import UTC, datetime
 from types import SimpleNamespace
 
 from orchestrator.controller.object_passes import ObjectPasses
-from orchestrator.kinds import planning
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Plan
 from tests.fakes import facts
 from tests.fakes.commands import KEY, MANIFEST
 
@@ -20,7 +18,7 @@ RESOURCES = {
 }
 
 
-def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan(monkeypatch):
+def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan():
     text = MANIFEST + "".join(
         f"---\napiVersion: ceph.rook.io/v1\nkind: {kind}\n"
         f"metadata: {{name: mine, namespace: rook-ceph}}\nspec: {spec}\n"
@@ -36,12 +34,9 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan(m
     )
     passes = ObjectPasses(objects=None, tell=None, view=SimpleNamespace(on_result=results.append))
 
-    plans = planning.plan_each_kind(wanted, facts.healthy())
-    due = planning.merge_into_step(plans, Plan(admin_host="store-a"))
-    monkeypatch.delattr(planning, "plan_each_kind")  # nothing is planned again
-
+    plan = passes._plan(managed, wanted, (), facts.healthy())
     for _ in range(2):
-        passes._show(managed, wanted, facts.healthy(), plans, due)
+        passes._show(managed, wanted, facts.healthy(), plan)
 
     rows = stored[1]["overview"]["daemons"]
     counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}

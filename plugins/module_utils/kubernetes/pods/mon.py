@@ -11,7 +11,7 @@ from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from ..cluster import Cluster
 
@@ -220,15 +220,23 @@ def _ports(cluster: Cluster) -> list[Object]:
     return [{"name": name, "containerPort": port, "protocol": "TCP"} for name, port in ports]
 
 
-def quorum_budget(cluster: Cluster, api_version: str, mon_count: int) -> Object | None:
+def quorum_budget(
+    cluster: Cluster, api_version: str, mon_count: int, away: Sequence[str] = ()
+) -> Object | None:
     """Return the PodDisruptionBudget that protects the mon quorum during node drains.
 
+    The mons in `away` are in maintenance: they may be evicted, and count as if they had been.
     Return None if managePodBudgets is off, or if there are fewer than three mons.
     """
     managed = cluster.section("disruptionManagement").get("managePodBudgets")
     if not managed or mon_count <= 2:  # noqa: PLR2004 - two mons can lose none
         return None
-    return disruption_budget(cluster, api_version, "mon", 2 if mon_count >= _FIVE else 1)
+    most = max(0, (2 if mon_count >= _FIVE else 1) - len(away))
+    budget = disruption_budget(cluster, api_version, "mon", most)
+    if away:
+        others = {"key": "mon", "operator": "NotIn", "values": list(away)}
+        budget["spec"]["selector"]["matchExpressions"] = [others]
+    return budget
 
 
 def disruption_budget(

@@ -66,13 +66,17 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
 
 
 def test_an_osd_whose_pod_cannot_start_is_not_called_running():
-    assert told(with_osd(USED).blocked, "OsdStarting").startswith("their pods do not run yet")
+    assert told(with_osd(USED).blocked, "OsdStarting").startswith("these have no running pod yet")
 
 
 def test_an_osd_on_a_drained_node_waits_for_the_uncordon():
     cordon = Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule")
-    said = told(with_osd(USED, taints=(cordon,)).blocked, "OsdStarting")
-    assert said.startswith("store-b is drained, and these wait for `kubectl uncordon store-b`")
+    blocked = with_osd(USED, taints=(cordon,)).blocked
+    assert blocked[0].message == (
+        "store-b is drained: mon.b, osd.1, osd.3 wait for `kubectl uncordon store-b`. "
+        "Nothing stops a second drain, because managePodBudgets is off"
+    )
+    assert "OsdStarting" not in {reason.code for reason in blocked}
 
 
 def test_a_mon_whose_pod_cannot_start_is_not_called_active():

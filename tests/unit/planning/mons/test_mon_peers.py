@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.facts import DaemonType, Outage
+from orchestrator.model.facts import UNSCHEDULABLE, DaemonType, Outage, Taint
 from orchestrator.model.plan import MonStep
 from tests.fakes import facts
 
@@ -198,3 +198,12 @@ def test_no_mon_restarts_for_one_whose_node_may_just_have_died(out, expected):
     found = restarts(facts.changed(seen, *hosts))
 
     assert [step.restarts for step in found] == expected
+
+
+def test_a_mon_is_not_restarted_on_a_cordoned_node_even_to_let_another_in():
+    seen = kept_out()
+    cordon = Taint(key=UNSCHEDULABLE, effect="NoSchedule")
+    seen = facts.changed(seen, replace(seen.hosts["store-c"], taints=(cordon,)))
+
+    assert restarts(seen) == []
+    assert "NodeCordoned" in {reason.code for reason in plan(seen).blocked}

@@ -4,17 +4,16 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
-from orchestrator.model.facts import Osd, Service, Taint
+from orchestrator.model.facts import UNSCHEDULABLE, Osd, Service, Taint
 from orchestrator.model.names import OsdId
+from orchestrator.planning import budgets
 from orchestrator.planning.osds import drains
-from orchestrator.planning.services import host_services
 from tests.fakes import crush, facts
 
 CLEAN = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+clean", "count": 9}]}
 WEAK = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+undersized+degraded", "count": 9}]}
 MOVING = {"num_pgs": 9, "pgs_by_state": [{"state_name": "active+remapped+backfilling", "count": 9}]}
-CORDON = (Taint(key=drains.CORDONED, effect="NoSchedule"),)
+CORDON = (Taint(key=UNSCHEDULABLE, effect="NoSchedule"),)
 RACKS = {"store-a": {"rack": "r1"}, "store-b": {"rack": "r1"}, "store-c": {"rack": "r2"}}
 
 
@@ -32,7 +31,7 @@ def room(*down, pgs=CLEAN, cordoned=(), **cluster):
 
 def wanted(found, notes=None, **asked):
     spec = {"disruptionManagement": {"managePodBudgets": True, **asked}}
-    return drains.eviction_rules(facts.context(found, **spec), notes or {})
+    return drains.eviction_rules(facts.spec(**spec), found, notes or {})
 
 
 def noted(domain, seconds=0, noout="true"):
@@ -205,10 +204,10 @@ def test_nothing_is_planned_while_the_state_is_unknown(section):
 
 
 def lines(found, **asked):
-    context = facts.context(found, **({"disruptionManagement": asked} if asked else {}))
+    spec = facts.spec(**({"disruptionManagement": asked} if asked else {}))
     return [
         (f"{one.action} {one.subject}: {one.reason}", step.services[0].services[0])
-        for step in host_services.add_to_steps(context, ())
+        for step in budgets.plan(spec, found).steps
         for one in step.changes
     ]
 
@@ -242,6 +241,17 @@ def test_unwanted_budgets_are_removed():
     assert not service.present
 
 
+def test_noout_goes_with_the_budgets():
+    drained = with_budgets(room(), **MADE, record="r", notes=noted("store-a"))
+    assert lines(drained)[0][1].settings == {"released": ["store-a"]}
+
+
+def test_the_mon_of_a_host_in_maintenance_counts_as_evicted():
+    request = {"host": "store-c", "goal": "maintenance", "mons": ["c"]}
+    assert wanted(room(intents={"host/store-c": request})).settings["mons_away"] == ["c"]
+    assert "mons_away" not in wanted(room()).settings
+
+
 def test_a_changed_note_alone_is_no_change():
     drained = room(0, pgs=WEAK, cordoned=["store-a"])
     first = lines(with_budgets(drained), managePodBudgets=True)[0][1]
@@ -271,8 +281,8 @@ def test_a_temporary_state_is_looked_at_again(found, notes, seconds):
     }
     made = with_budgets(found, **MADE, notes=notes)
 
-    assert planning.plan(facts.spec(**asked), made).again == seconds
-    assert planning.plan(facts.spec(), made).again is None
+    assert budgets.plan(facts.spec(**asked), made).again == seconds
+    assert budgets.plan(facts.spec(), made).again is None
 
 
 @pytest.mark.parametrize(("interval", "seconds"), [("1m30s", 90.0), ("0s", 60.0)])

@@ -1,11 +1,13 @@
 """Test the OSDs' disruption budgets, and Rook's ConfigMap about the drained domain."""
 
+import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     budgets as kubernetes_budgets,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import desired
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     drift as kubernetes_drift,
 )
@@ -102,3 +104,23 @@ def test_missing_or_edited_budgets_are_reported():
         "PodDisruptionBudget rook-ceph-osd-host-node-2 was edited: spec.maxUnavailable",
         "PodDisruptionBudget rook-ceph-osd-host-node-3: missing",
     ]
+
+
+@pytest.mark.parametrize(("count", "most"), [(3, 0), (5, 1)])
+def test_a_mon_in_maintenance_may_go_and_uses_up_its_part_of_the_budget(count, most):
+    spec = {"mon": {"count": count}, "disruptionManagement": {"managePodBudgets": True}}
+    cluster = kubernetes_cluster.parse({**RAW, "spec": spec})
+    (usual,), (found,) = (desired.budgets(cluster, {"mon"}, "policy/v1", x) for x in ((), ["b"]))
+    assert found["spec"]["maxUnavailable"] == most
+    assert found["spec"]["selector"]["matchExpressions"] == [
+        {"key": "mon", "operator": "NotIn", "values": ["b"]}
+    ]
+
+    asked = {**USUAL, "draining": "node-2", "mons_away": ["b"]}
+    state = kubernetes_budgets.drain_config_map(cluster, asked, "r", None, NOON)
+
+    def drift(budget):
+        live = {kubernetes_budgets.OF_MONS: budget}
+        return kubernetes_budgets.report_state(state, live, 0, of_mons=True)["drifted"]
+
+    assert (len(drift(usual)), drift(found)) == (1, [])

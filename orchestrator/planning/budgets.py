@@ -1,0 +1,87 @@
+"""Plans the disruption budgets of OSDs and mons, and the flag `noout` of a drained domain.
+
+They protect against what others do, so they must not wait for other work. The operator runs this
+step in a loop of its own. Any other run begins with it.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model.facts import Facts, Host, Service
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.plan import HostServices, HostStep, Plan, Reason, WantedService
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.daemons import drained_nodes
+from orchestrator.planning.options.records import config_hash
+from orchestrator.planning.osds import drains
+from orchestrator.planning.retirement import in_service
+from orchestrator.planning.services.host_services import BUDGETS, change_of
+
+
+def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
+    """Plan at most one step. While Ceph's state is unknown, the budgets stay as they are."""
+    host, service = next(_reported(facts), (None, None))
+    if host is None or service is None or facts.cluster is None:
+        return Plan()
+    wanted, again = WantedService(name=BUDGETS, present=False), None
+    if spec.disruption_management.manage_pod_budgets:
+        rules = drains.eviction_rules(spec, in_service.hide_out_of_service(facts), service.notes)
+        if rules is None:
+            return Plan(again=drains.UNKNOWN_SECONDS)
+        wanted = _service(rules)
+        again = drains.recheck_seconds(spec) if rules.is_temporary else None
+    elif service.notes.get("noout") == "true":
+        wanted = replace(wanted, settings={"released": [service.notes["draining"]]})
+    if (change := change_of(host, service, wanted)) is None:
+        return Plan(again=again)
+    step = HostStep(
+        changes=(change,),
+        fsid=facts.cluster.fsid,
+        mons=(),
+        admin_host=host.name,
+        services=(HostServices(host=host.name, services=(wanted,)),),
+    )
+    return Plan(steps=(step,), again=again)
+
+
+def prepend_to(rest: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
+    """A plan without an admin host is one for a cluster that must not be changed."""
+    own = plan(spec, facts) if rest.admin_host else Plan()
+    again = min(filter(None, (own.again, rest.again)), default=None)
+    return replace(rest, steps=(*own.steps, *rest.steps), again=again)
+
+
+def _reported(facts: Facts) -> Iterator[tuple[Host, Service]]:
+    """One node reports the budgets of the namespace. Hosts have none."""
+    return ((x, one) for x in facts.hosts.values() for one in x.services if one.name == BUDGETS)
+
+
+def _service(rules: drains.Wanted) -> WantedService:
+    """`released` is done once, so the hash leaves it out."""
+    lasting = {name: value for name, value in rules.settings.items() if name != "released"}
+    return WantedService(
+        name=BUDGETS,
+        present=True,
+        record=config_hash(service=BUDGETS, **lasting),
+        settings=rules.settings,
+        reason=rules.reason,
+    )
+
+
+def drained_node_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        if waiting := [daemon.name for daemon in host.daemons if drained_nodes.waits(host, daemon)]:
+            verb = "wait" if len(waiting) > 1 else "waits"
+            text = (
+                f"{host.name} is drained: {join_limited(waiting)} {verb} for "
+                f"`kubectl uncordon {host.name}`. {_allowance(spec, facts)}"
+            )
+            yield Reason(code="NodeDrained", message=text, transient=True)
+
+
+def _allowance(spec: CephClusterSpec, facts: Facts) -> str:
+    if not spec.disruption_management.manage_pod_budgets:
+        return "Nothing stops a second drain, because managePodBudgets is off"
+    notes = next((service.notes for _, service in _reported(facts)), {})
+    rules = drains.eviction_rules(spec, facts, notes)
+    return f"Budgets: {rules.reason}" if rules else "The budgets stay until Ceph answers"

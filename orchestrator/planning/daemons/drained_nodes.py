@@ -1,0 +1,17 @@
+"""Says which nodes `kubectl drain` has emptied, and which daemons wait for them."""
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.formats.wording import join_limited
+
+
+def waits(host: Host, daemon: Daemon) -> bool:
+    """Kubernetes starts the other types of daemons on another node."""
+    is_pinned = daemon.type in {DaemonType.MON, DaemonType.OSD} and not daemon.left_alone
+    is_evicted = daemon.running and supervisor.awaits_process(host, daemon)
+    return is_pinned and is_evicted and bool(host.cordon)
+
+
+def names(facts: Facts, kind: DaemonType) -> str:
+    """Name the drained nodes for which daemons of this type wait."""
+    return join_limited([*dict.fromkeys(x.name for x, one in facts.daemons(kind) if waits(x, one))])
