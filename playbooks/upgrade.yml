@@ -23,6 +23,15 @@
         msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_consent.reason }}"
       when: upgrade_consent_osds | length > 0 and not _upgrade_consent.ok
 
+    - name: Wait until the quorum can do without the mon
+      ceph_orchestrator.ceph.ceph_restart:
+        fsid: "{{ ceph_fsid }}"
+        daemon: "mon.{{ item }}"
+        state: begun
+        wait: 60
+      loop: "{{ mon_need_consent | default([]) }}"
+      delegate_to: "{{ ceph_admin_host }}"
+
     - name: Restart the daemons
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon

@@ -290,8 +290,8 @@ def _losses(step: ObjectStep) -> dict[str, Any]:
 
 
 def _mon_consent_variables(step: PlainStep, facts: Facts) -> dict[str, Any]:
-    """Without a quorum nobody can be asked. The playbook of upgrades asks by itself."""
-    asks = isinstance(step, MonStep) and step.stops and facts.cluster and not step.only_restarts
+    """Without a quorum nobody can be asked."""
+    asks = isinstance(step, MonStep) and step.stops and facts.cluster
     return {"mon_need_consent": [name.removeprefix("mon.") for name in step.stops]} if asks else {}
 
 
