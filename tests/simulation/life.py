@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
+from types import MappingProxyType
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 
@@ -30,20 +31,23 @@ from tests.fakes.machines.living import Killed, Living
 from tests.simulation import promises
 
 PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
+NEW_VERSION = "20.2.5"
 _MOST_HOSTS = 6
 _NO_HOME = files.Home(Path("/dev/null"))
 """Hints are lost there, as they may be."""
 
 
-def _pick(items, number):
+def pick(items, number):
     ordered = sorted(items)
     return ordered[number % len(ordered)] if ordered else None
 
 
 class Life:
+    MODEL, SPEC = Living, MappingProxyType({})
+
     def __init__(self, hosts, disks, mons, gently):
-        self.ceph = Living(machines=clusters.room(hosts, disks).machines)
-        self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}}
+        self.ceph = self.MODEL(machines=clusters.room(hosts, disks).machines)
+        self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}, **self.SPEC}
         self.pace = {"ceph-orchestrator/move-share": "20%"} if gently else {}
         self.overlaps = set()
         self._stations = [stores.world(None, self.ceph) for _ in range(2)]
@@ -110,7 +114,7 @@ class Life:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))
 
     def _retire(self, goal, number):
-        self._ask(partial(osd_requests.retire, ids=[_pick(self.ceph.data.osds, number)], goal=goal))
+        self._ask(partial(osd_requests.retire, ids=[pick(self.ceph.data.osds, number)], goal=goal))
 
     def drain_osd(self, number):
         self._retire(OsdGoal.DRAIN, number)
@@ -124,18 +128,18 @@ class Life:
     def cancel_osd(self, number):
         ids = {x["id"] for x in self.ceph.requests().values() if "id" in x and not x["done"]}
         if ids:
-            self._ask(partial(osd_requests.cancel, ids=[_pick(ids, number)]))
+            self._ask(partial(osd_requests.cancel, ids=[pick(ids, number)]))
 
     def drain_host(self, number):
-        self._ask(partial(host_requests.drain, name=_pick(self.ceph.machines, number)))
+        self._ask(partial(host_requests.drain, name=pick(self.ceph.machines, number)))
 
     def maintenance(self, number):
-        self._ask(partial(host_requests.maintenance, name=_pick(self.ceph.machines, number)))
+        self._ask(partial(host_requests.maintenance, name=pick(self.ceph.machines, number)))
 
     def return_host(self, number):
         hosts = {x["host"] for key, x in self.ceph.requests().items() if key.startswith("host/")}
         if hosts:
-            self._ask(partial(host_requests.return_to_service, name=_pick(hosts, number)))
+            self._ask(partial(host_requests.return_to_service, name=pick(hosts, number)))
 
     def _store(self, name, request):
         if self.ceph.quorum():
@@ -143,7 +147,7 @@ class Life:
 
     def _restart(self, kind, number):
         """The request is stored unasked, as if all had been well a moment ago."""
-        if found := _pick((unit.id for _, unit in self.ceph.units(kind)), number):
+        if found := pick((unit.id for _, unit in self.ceph.units(kind)), number):
             self._store(f"restart/{kind}.{found}", {})
 
     def restart_mon(self, number):
@@ -170,7 +174,7 @@ class Life:
             reboot.carry_out(reboot.propose())
 
     def reboot_host(self, number):
-        self._reboot(_pick(self.ceph.machines, number))
+        self._reboot(pick(self.ceph.machines, number))
 
     def killed_reboot(self, number):
         with self._killed_after(3 + number):
@@ -212,31 +216,45 @@ class Life:
     def edit_mon_count(self, _number):
         self.spec["mon"]["count"] = 5 if self.spec["mon"]["count"] == 3 else 3
 
+    def upgrade(self, _number):
+        """This one is not undone. The admin installs the packages, on hosts that are off too."""
+        self.spec["cephVersion"] = {"image": f"example.test/ceph:v{NEW_VERSION}"}
+        for machine in self.ceph.machines.values():
+            machine.version = NEW_VERSION
+
+    def pause_upgrade(self, _number):
+        self._store("upgrade/pause", {"before": ""})
+
+    def resume_upgrade(self, _number):
+        if self.ceph.quorum():
+            self.ceph.keys.pop(f"{intents.PREFIX}upgrade/pause", None)
+
     # Hardware and time
 
     def add_host(self, _number):
         if (number := len(self.ceph.machines) + 1) <= _MOST_HOSTS:
             name = f"store-{number}"
             self.ceph.machines[name] = Machine(name, f"10.0.0.{number}", [Disk("sda")])
+            self.ceph.machines[name].version = self.ceph.machines["store-1"].version
 
     def add_disk(self, number):
-        machine = self.ceph.machines[_pick(self.ceph.machines, number)]
+        machine = self.ceph.machines[pick(self.ceph.machines, number)]
         machine.disks.append(Disk(f"nvme{len(self.ceph.acts)}n1"))
 
     def host_fails(self, number):
-        self.ceph.machines[_pick(self.ceph.machines, number)].reachable = False
+        self.ceph.machines[pick(self.ceph.machines, number)].reachable = False
 
     def host_fails_after_look(self, number):
         self.ceph.meanwhile = partial(self.host_fails, number)
 
     def host_returns(self, number):
         off = (name for name, machine in self.ceph.machines.items() if not machine.reachable)
-        if name := _pick(off, number):
+        if name := pick(off, number):
             self.ceph.boot(name)
 
     def disk_fails(self, number):
         """No orchestrator can help against the loss of a last copy, so that does not happen."""
-        osd = _pick(self.ceph.data.osds, number)
+        osd = pick(self.ceph.data.osds, number)
         if all(len(copies - {osd}) > 1 for copies in self.ceph.data.copies):
             machine = self.ceph.machines[self.ceph.data.osds[osd].host]
             machine.disks = [x for x in machine.disks if not x.osd or x.osd["id"] != osd]
@@ -263,7 +281,8 @@ class Life:
     def end(self):
         """All faults end, and the admins release their brakes."""
         self.ceph.meanwhile = None
-        self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("hours_pass", 0)])
+        self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("resume_upgrade", 0)])
+        self.play([("hours_pass", 0)])
         if any(key.startswith("reboot/") for key in self.ceph.requests()):
             self.cancel_reboot(0)
         for host in sorted(self.ceph.in_maintenance()):

@@ -12,14 +12,16 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
 
 from tests.fakes.machines.commands import Crush
 from tests.simulation.life import Life
+from tests.simulation.on_nodes import LifeOnNodes
 
 EVENTS = (
     *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
     *("return_host", "restart_mon", "restart_osd", "pause_move", "undo_move", "resume_move"),
-    *("other_workstation", "edit_mons", "edit_osds", "edit_mon_count", "add_host", "add_disk"),
+    *("edit_mons", "edit_osds", "edit_mon_count", "add_host", "add_disk"),
     *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
-    *("reboot_host", "killed_reboot", "cancel_reboot"),
 )
+ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")
+ON_NODES = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
 ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
 LENGTH = 20
 
@@ -28,7 +30,11 @@ def of_seed(seed):
     """A life has only some kinds of events, so that these meet each other often."""
     chance = random.Random(seed)  # noqa: S311 - it must repeat
     shape = (chance.randint(3, 5), chance.randint(1, 2), 3, chance.random() < 0.5)
-    kinds = [*chance.sample(EVENTS, 8), *ALWAYS]
+    if seed % 3 == 2:
+        shape, own = (*shape, "nodes"), ON_NODES
+    else:
+        own = chance.sample((*ON_HOSTS, "upgrade", "upgrade"), 3)
+    kinds = [*chance.sample(EVENTS, 6), *own, *ALWAYS]
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 
 
@@ -39,9 +45,11 @@ def of_text(text):
 
 
 def play(shape, events):
-    """`shape` has the numbers of hosts, their disks and mons, and whether moves are gentle."""
+    """`shape` has the numbers of hosts, their disks and mons, whether moves are gentle, and
+    for Kubernetes the word "nodes".
+    """
     with mock.patch.object(maps, "CrushMap", Crush):
-        life = Life(*shape)
+        life = (LifeOnNodes if "nodes" in shape else Life)(*shape[:4])
         try:
             life.play(events)
             life.end()

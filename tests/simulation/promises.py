@@ -16,18 +16,24 @@ OPERATIONS = (
     "restart",
     "reboot",
     "move",
+    "upgrade",
 )
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
 
 def overlaps(life):
     """Return the pairs of operations that are open now."""
-    found = set()
+    is_upgrading = any(x.version not in {"", host.version} for host, x in _units(life.ceph))
+    found = {"upgrade"} if is_upgrading else set()
     for key, request in life.ceph.requests().items():
         topic, goal = key.partition("/")[0], request.get("goal")
-        if not request.get("done"):
+        if not request.get("done") and topic != "upgrade":
             found.add("host drain" if (topic, goal) == ("host", "drain") else goal or topic)
     return set(combinations([name for name in OPERATIONS if name in found], 2))
+
+
+def _units(ceph):
+    return [(host, unit) for host in ceph.machines.values() for unit in host.units.values()]
 
 
 def check_status(ceph, status):
@@ -76,6 +82,9 @@ def check_end(ceph, result, mons):
         assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (
             "a restart stays"
         )
+        assert all(x.version in {"", host.version} for host, x in _units(ceph)), (
+            "it is not upgraded"
+        )
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():
         assert not ceph.data.upmaps, "upmaps stay"
@@ -90,6 +99,6 @@ def _is_true(ceph, code, mons):
     drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
     if code in {"MonPlacement", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
-    if code == "OsdNotBack":
+    if code in {"OsdNotBack", "OsdStarting"}:
         return any(unit.active == "failed" for _, unit in ceph.units("osd"))
     return code in _LACK_OF_DISKS and len(with_osds) < SIZE

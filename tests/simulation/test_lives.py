@@ -7,9 +7,13 @@ import pytest
 from tests.simulation import lives, promises
 
 THREE, FOUR, GENTLE = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
+NODES = (*THREE, "nodes")
 KNOWN = {
     "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
+    "a mon fails before another is upgraded": (THREE, "upgrade host_fails_after_look:2 run"),
+    "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
+    "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
     "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),
     "a host dies during a paused move": (
         GENTLE,

@@ -46,6 +46,7 @@ class Unit:
     epoch: int = -1
     monmap: list[dict[str, Any]] = field(default_factory=list)
     started: float = 0.0
+    version: str = ""
     store: str = ""
     """Why Ceph does not open this mon's store: "refused" or "broken"."""
 
@@ -64,6 +65,7 @@ class Unit:
             "monmap_epoch": self.epoch,
             "monmap": list(self.monmap),
             "store": self.store,
+            "version": self.version if self.active == "active" else "",
         }
 
 
@@ -81,13 +83,14 @@ class Machine:
     keyrings: dict[str, dict[str, str]] = field(default_factory=dict)
     put_aside: list[dict[str, str]] = field(default_factory=list)
     crash_dumps: int = 0
+    version: str = "20.2.4"
     services: list[dict[str, Any]] = field(default_factory=list)
 
     def report(self) -> dict[str, Any]:
         return {
             "hostname": self.name,
             "addresses": [f"{self.address}/24"],
-            "ceph_version": "20.2.4",
+            "ceph_version": self.version,
             "binaries": ["ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
             "conf": {"present": bool(self.conf), "crush_location": "", **self.conf},
             "secrets": dict(self.secrets),

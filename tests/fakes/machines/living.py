@@ -4,8 +4,9 @@ The real modules run against it wherever they talk only to Ceph. The other tasks
 """
 
 import json
+from collections import Counter
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import count
 
@@ -27,6 +28,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 
+from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import NO_RESTARTS, Lock
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import playbooks
@@ -64,6 +66,10 @@ class Living(Machines):
     @property
     def client(self):
         return Client(self)
+
+    def members(self):
+        """The admin installs the packages."""
+        return tuple(replace(x, package_policy=Policy.UNMANAGED) for x in Machines.members(self))
 
     def mgrs(self):
         return [x for host, x in self.units("mgr") if x.active == "active" and host.reachable]
@@ -108,6 +114,10 @@ class Living(Machines):
         assert not lost, f"{name} has cost {lost[-1]}"
 
     def settle(self):
+        for machine in self.machines.values():
+            for unit in machine.units.values():  # a process keeps the version that it began with
+                runs = machine.reachable and unit.active == "active"
+                unit.version = (unit.version or machine.version) if runs else ""
         Machines.settle(self)
         running = (x for host, x in self.units("osd") if host.reachable and x.active == "active")
         if self.quorum():
@@ -168,11 +178,31 @@ class Living(Machines):
             **placement_view.sections(
                 client, self._question, is_moving="move/current" in self.requests()
             ),
-            "status": found["status"] | client.command("status"),
+            "status": found["status"] | client.command("status") | {"health": self._health()},
+            "versions": self._versions(),
+            "required_osd_release": "tentacle",
             "intents": intents.parse(stored),
             "request_states": states,
             "ok_to_stop": stops if waiting else None,
         }
+
+    def _health(self):
+        failed = {
+            "MON_DOWN": len(self.quorum()) < len(self.members_in_map),
+            "PG_AVAILABILITY": len(self.data.active()) < len(self.data.copies),
+        }
+        checks = {code: {"severity": "HEALTH_WARN"} for code in failed if failed[code]}
+        return {"status": "HEALTH_WARN" if checks else "HEALTH_OK", "checks": checks}
+
+    def _versions(self):
+        def counted(*kinds):
+            units = (unit for kind in kinds for _, unit in self.units(kind))
+            return dict(
+                Counter(f"ceph version {unit.version} (x)" for unit in units if unit.version)
+            )
+
+        kinds = ("mon", "mgr", "osd")
+        return {**{kind: counted(kind) for kind in kinds}, "overall": counted(*kinds)}
 
     def observe(self, restarts=NO_RESTARTS):
         self.wait(_PLAYBOOK_SECONDS)
@@ -210,33 +240,61 @@ class Living(Machines):
 
     def _play(self, variables):
         extra = variables.extra
-        if variables.playbook == "retirement.yml":
-            self._retire(variables)
-        elif variables.playbook == "request.yml":
-            self._request(extra["requests_stored"], extra["requests_removed"])
-        elif variables.playbook == "reboot.yml":
-            for name in variables.targets:
-                self.act(f"the reboot of {name}", partial(self._go_down, name))
+        own = {
+            "retirement.yml": self._retire,
+            "request.yml": self._request,
+            "reboot.yml": self._reboot,
+            "upgrade.yml": self._upgrade,
+        }
+        if variables.playbook in own:
+            own[variables.playbook](variables)
         elif "restart_daemon" in extra:
             self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
         elif "move_action" in extra:
             self._move(extra)
         else:
-            for name in extra.get("mon_need_consent", ()):
-                self._require_stoppable(f"mon.{name}")
-            mons = (x for own in variables.hosts.values() for x in own.get("mon_daemons", ()))
-            are_there = [
-                f"mon.{x['id']}" in self.machines[variables.targets[0]].units for x in mons
-            ]
-            if self.fsids and not (self.quorum() or any(are_there)):
-                raise TaskError("the mons do not answer")
-            for operation in playbooks.operations(self, variables):
-                self.act(f"a task of {variables.playbook}", operation)
+            self._run_roles(variables)
 
-    def _request(self, stored, removed):
-        for name, request in stored.items():
+    def _run_roles(self, variables):
+        for name in variables.extra.get("mon_need_consent", ()):
+            self._require_stoppable(f"mon.{name}")
+        mons = (x for own in variables.hosts.values() for x in own.get("mon_daemons", ()))
+        are_there = [f"mon.{x['id']}" in self.machines[variables.targets[0]].units for x in mons]
+        if self.fsids and not (self.quorum() or any(are_there)):
+            raise TaskError("the mons do not answer")
+        for operation in playbooks.operations(self, variables):
+            self.act(f"a task of {variables.playbook}", operation)
+        for name in variables.extra.get("upgrade_daemons", ()):
+            for machine in (self.machines[host] for host in variables.targets):
+                if (unit := machine.units.get(name)) and unit.version not in {"", machine.version}:
+                    self._start_again(unit)
+
+    def _upgrade(self, variables):
+        extra = variables.extra
+        if extra["upgrade_consent_osds"]:
+            self.require_consent(extra["upgrade_consent_osds"])
+        for name in extra.get("mon_need_consent", ()):
+            self._require_stoppable(f"mon.{name}")
+        for host, names in extra["upgrade_daemons_by_host"].items():
+            for name in names:
+                self._start_again(self.machines[host].units[name])
+
+    def _start_again(self, unit):
+        if unit.active == "active":
+            self.stop_for_restart(unit)
+        if unit.active == "failed":
+            raise TaskError(f"{unit.type}.{unit.id} is not back after its restart")
+        unit.active = "active"
+        self.settle()
+
+    def _reboot(self, variables):
+        for name in variables.targets:
+            self.act(f"the reboot of {name}", partial(self._go_down, name))
+
+    def _request(self, variables):
+        for name, request in variables.extra["requests_stored"].items():
             intents.put(self.client, name, request)
-        for name in removed:
+        for name in variables.extra["requests_removed"]:
             intents.remove(self.client, name)
 
     def _go_down(self, name):
@@ -259,23 +317,21 @@ class Living(Machines):
         if any(order(x).objection() for x in variables.extra.get("retirement_checked", ())):
             return
         for name, own in variables.hosts.items():
-            for unit in own.get("retirement_units", ()):
-                key, machine = f"osd.{unit['id']}", self.machines[name]
-                self.act(f"the stop of {key}", partial(machine.stop, key))
-                self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))
+            self.stop_osds(self.machines[name], own)
         for given in variables.extra.get("retirement_orders", ()):
             retirement_orders.ACTIONS[given["action"]](order(given))
 
+    def stop_osds(self, machine, given):
+        for unit in given.get("retirement_units", ()):
+            key = f"osd.{unit['id']}"
+            self.act(f"the stop of {key}", partial(machine.stop, key))
+            self.act(f"the removal of {key}", partial(machine.forget, key, unit["data"]))
+
     def _restart(self, host, daemon, *, asks):
         unit = self.machines[host].units[daemon]
-        if unit.active == "active":
-            if asks or unit.type != "osd":
-                self._require_stoppable(daemon)
-            self.stop_for_restart(unit)
-        if unit.active == "failed":
-            raise TaskError(f"{daemon} is not back after its restart")
-        unit.active = "active"
-        self.settle()
+        if unit.active == "active" and (asks or unit.type != "osd"):
+            self._require_stoppable(daemon)
+        self._start_again(unit)
         intents.remove(self.client, f"restart/{daemon}")
 
     def _move(self, extra):

@@ -1,0 +1,116 @@
+"""The simulated hosts as nodes of Kubernetes: cordons, and evictions that ask the budgets.
+
+Pods use the host's network, and a mgr stays on its node. This file follows Kubernetes' rules.
+"""
+
+from dataclasses import dataclass, field, replace
+from functools import partial
+
+from orchestrator.model.facts import Taint
+from tests.fakes.machines.living import Living, TaskError
+
+_CORDON = (Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule"),)
+_PENDING = "pending"
+
+
+@dataclass(slots=True)
+class Nodes(Living):
+    """`budgets` has the variables of the role that wrote them last, without its prefix."""
+
+    cordoned: set[str] = field(default_factory=set)
+    budgets: dict = field(default_factory=dict)
+    stages: dict[str, str] = field(default_factory=dict)
+    draining_since: float = 0.0
+    _evicted: list = field(default_factory=list)
+
+    def members(self):
+        return tuple(
+            replace(node, pods=True, taints=_CORDON * (node.name in self.cordoned))
+            for node in Living.members(self)
+        )
+
+    def report(self, machine):
+        found = Living.report(self, machine)
+        for told, unit in zip(found["daemons"], machine.units.values(), strict=True):
+            told["running_seconds"] = self.clock - unit.started if unit.active == "active" else -1
+            told["active"] = "active" if unit.enabled else told["active"]
+            told["replace_stage"] = self.stages.get(unit.osd_uuid, "").replace(
+                "stopped", "in-progress"
+            )
+        is_first = machine is next(one for one in self.machines.values() if one.reachable)
+        return {**found, "admin_keyring": True, "services": [self._state()] * is_first}
+
+    def _state(self):
+        notes = {
+            "draining": self.budgets.get("draining", ""),
+            "seconds": str(self.clock - self.draining_since),
+            "noout": "true" if self.budgets.get("noout") else "",
+        }
+        made = {"installed": True, "enabled": True, "active": "active", "keyring": True}
+        return {"name": "budgets", **made, "record": self.budgets.get("record", ""), "notes": notes}
+
+    def settle(self):
+        for unit in self._evicted:
+            unit.active = _PENDING if unit.active == "active" else unit.active
+        Living.settle(self)
+
+    def stop_for_restart(self, unit):
+        node = next(host.name for host, one in self.units(unit.type) if one is unit)
+        assert unit.type == "mgr" or node not in self.cordoned, f"{unit.id} cannot start on {node}"
+        Living.stop_for_restart(self, unit)
+
+    def _play(self, variables):
+        if variables.playbook == "hosts.yml":
+            self.write_budgets(variables)
+        else:
+            Living._play(self, variables)
+
+    def stop_osds(self, machine, given):
+        """The Deployment of a replaced OSD stays, and shows how far the replacement is."""
+        Living.stop_osds(self, machine, given)
+        for deployment in given.get("retirement_deployments", ()):
+            key, stage = f"osd.{deployment['id']}", deployment["stage"]
+            self.stages[machine.units[key].osd_uuid] = "" if stage == "none" else stage
+            if stage in {"stopped", "ready-for-swap"}:
+                self.act(f"the stop of {key}", partial(machine.stop, key))
+
+    def write_budgets(self, variables):
+        if not self.quorum():
+            raise TaskError("the mons do not answer")
+        (given,) = (own for own in variables.hosts.values() if "budgets_state" in own)
+        new = {name.removeprefix("budgets_"): value for name, value in given.items()}
+        self.data.noout |= {new["draining"]} if new["noout"] else set()
+        self.data.noout -= set(new["released"])
+        if new["draining"] != self.budgets.get("draining"):
+            self.draining_since = self.clock
+        self.budgets = new
+
+    def evict_one(self, node):
+        """Evict a mon or an OSD of the node that the budgets let go. Return whether there is one."""
+        machine = self.machines[node]
+        running = (unit for unit in machine.units.values() if unit.active == "active")
+        unit = next((x for x in running if machine.reachable and self._may_evict(node, x)), None)
+        if unit:
+            self.act(f"the eviction of {unit.type}.{unit.id}", partial(self._evicted.append, unit))
+        return unit is not None
+
+    def _may_evict(self, node, unit):
+        pods = [(host, one) for host, one in self.units(unit.type) if one.enabled]
+        away = self.budgets.get("mons_away", ()) if unit.type == "mon" else ()
+        missing = sum(
+            not (host.reachable and one.active == "active")
+            for host, one in pods
+            if one.id not in away
+        )
+        if unit.type == "mon":
+            return unit.id in away or missing < (len(pods) - 1) // 2 - len(away)
+        if unit.type == "osd" and self.budgets["draining"]:
+            return node not in self.budgets["domains"]
+        return unit.type == "osd" and missing < self.budgets["most"]
+
+    def uncordon(self, node):
+        self.cordoned.discard(node)
+        own = self.machines[node].units.values()
+        self._evicted = [unit for unit in self._evicted if not any(unit is one for one in own)]
+        for unit in (unit for unit in own if unit.active == _PENDING):
+            unit.active = "active"
