@@ -92,11 +92,11 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         facts = replace(facts, identity=memory.wiped)
     if refused := tuple(_refusals(objects, facts, memory)):
         return Plan(blocked=refused)
-    facts = upgrading.mark_daemons(objects, gentle.hide_resting_balancer(facts))
+    facts = upgrading.mark_daemons(objects, facts)
     packages = _packages(objects, facts, memory)
     facts = packages.predict_facts(facts)
     pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
-    facts = conversions.mark_daemons(pulls.predict_facts(facts))
+    facts = conversions.with_turns(pulls.predict_facts(facts))
 
     despite = consent.tolerated_fsids(cluster.annotations)
     whole = planning.propose(cluster.spec, facts, deleting=cluster.deleting, despite=despite)

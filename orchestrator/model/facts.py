@@ -962,7 +962,7 @@ class Facts:
 
     - `owner`: this orchestrator's id. A lock with this id is our own, so it does not stop us.
     - `restarts`: the progress of OSD restarts in this run; optional for planning
-    - `upgrade`, `turns`: decided by planning.upgrades.turns for one plan, and never cached
+    - `upgrade`, `turns`: what upgrades and conversions ask; decided for one plan, never cached
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys

@@ -207,7 +207,7 @@ class Daemons:
         waiting = ", ".join(change.subject for change in self.plan.later)
         for host, daemon in self.present.values() if waiting else ():
             if daemon.id not in self.wanted or not did_not_come_back(
-                daemon, self._entry(daemon.id)["record"]
+                daemon, self._entry(daemon.id)["record"], self.facts.turn(host, daemon)
             ):
                 continue
             text = f"{daemon.name} is not running with its new configuration; the restart of "

@@ -16,6 +16,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 
 from orchestrator.model.deltas import Delta
+from orchestrator.model.disks import pace
 from orchestrator.model.facts import Cluster, DaemonType, Owned
 from orchestrator.model.plan import (
     Action,
@@ -275,7 +276,16 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
 
 
 def _current_values(cluster: Cluster | None) -> Current:
-    return {(one.who, one.name): one.value for one in cluster.config} if cluster else {}
+    """An option of ours that a gentle move has borrowed counts with the value that it gets back."""
+    if cluster is None:
+        return {}
+    borrowed = pace.record(cluster).get("options", {})
+    return {(one.who, one.name): one.value for one in cluster.config} | {
+        (who, name): value
+        for who, options in cluster.owned.settings.items()
+        for name, value in options.items()
+        if value and borrowed.get(f"{who}/{name}") == value
+    }
 
 
 def _has_wanted_value(current: str | None, setting: ConfigSetting, owned: Owned) -> bool:

@@ -63,7 +63,7 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if turn.upgrade_to:
         own = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
     elif not daemon.left_alone:
-        own = _unit_fault(daemon) or _file_fault(daemon, record)
+        own = _unit_fault(daemon) or _file_fault(daemon, record, turn)
     found = (
         own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
     )
@@ -79,8 +79,10 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
-    differs = _differences(daemon, record)[1] if action is Action.UPDATE and daemon.record else ()
-    changed = bool(daemon.drifted or turn.upgrade_to) or daemon.record != record
+    differs = (
+        _differences(daemon, record, turn)[1] if action is Action.UPDATE and daemon.record else ()
+    )
+    changed = bool(daemon.drifted or turn.upgrade_to or turn.renewal) or daemon.record != record
     restarts = own is not None and not taken and daemon.running and changed
     stops = daemon.name if restarts else ""
     return Repair(
@@ -107,7 +109,7 @@ def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
             yield replace(change, reason="; ".join(found))
 
 
-def did_not_come_back(daemon: Daemon, record: str) -> bool:
+def did_not_come_back(daemon: Daemon, record: str, turn: Turn) -> bool:
     """Return whether `daemon` is down after we tried to start it with a new configuration.
 
     In that case, restarts of other daemons must wait.
@@ -118,7 +120,7 @@ def did_not_come_back(daemon: Daemon, record: str) -> bool:
     - The host has the new hash: the daemon started, but stopped later.
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
-    tried = daemon.record == record or bool(daemon.drifted)
+    tried = (daemon.record == record and not turn.renewal) or bool(daemon.drifted)
     return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
 
 
@@ -135,22 +137,22 @@ def missing_keyring(lost_secrets: Sequence[str]) -> str:
     return "; ".join(f"Secret {name}: missing" for name in lost_secrets) or "its keyring is missing"
 
 
-def _file_fault(daemon: Daemon, record: str) -> tuple[Action, str] | None:
+def _file_fault(daemon: Daemon, record: str, turn: Turn) -> tuple[Action, str] | None:
     if not daemon.keyring:
         return Action.REPAIR, missing_keyring(daemon.lost_secrets)
     if daemon.drifted:
         return Action.REPAIR, "; ".join(daemon.drifted)
     if not daemon.record:
         return Action.UPDATE, NOT_SET_UP
-    if daemon.record != record:
-        return Action.UPDATE, _differences(daemon, record)[0]
+    if daemon.record != record or turn.renewal:
+        return Action.UPDATE, _differences(daemon, record, turn)[0]
     return None
 
 
-def _differences(daemon: Daemon, record: str) -> tuple[str, tuple[Delta, ...]]:
+def _differences(daemon: Daemon, record: str, turn: Turn) -> tuple[str, tuple[Delta, ...]]:
     text, own = records.compare(record, daemon.described)
-    if daemon.outdated:
-        return daemon.outdated, own if daemon.described else ()
+    if turn.renewal:
+        return turn.renewal, own if daemon.described else ()
     if not daemon.stale:
         return text, own
     of_pod = records.between(*map(records.as_texts, daemon.pod_settings or ({}, {})))

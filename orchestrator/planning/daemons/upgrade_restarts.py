@@ -37,8 +37,9 @@ def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
     host = facts.hosts[change.host or step.admin_host]
     daemon = next(one for one in host.daemons if one.subject == change.subject)
     record = dict(_wanted_records(step)).get(daemon.id, "")
+    besides = Turn(renewal=facts.turn(host, daemon).renewal)
     other_repair = needed_repair(
-        host, daemon, Turn(), record=record, fsid=step.fsid, mons=step.mons
+        host, daemon, besides, record=record, fsid=step.fsid, mons=step.mons
     )
     return not supervisor.runs_image(host) and other_repair is None
 

@@ -83,7 +83,9 @@ def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     return tuple(
         (host, mgr)
         for host, mgr in _existing_mgrs(context.facts)
-        if did_not_come_back(mgr, _target(context, mgr.id, host.name).record)
+        if did_not_come_back(
+            mgr, _target(context, mgr.id, host.name).record, context.facts.turn(host, mgr)
+        )
     )
 
 

@@ -213,8 +213,11 @@ def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
     This is also checked on hosts where a task has failed in this run.
     """
     host = facts.hosts.get(mon.host) if mon.host else None
-    own = (one for one in (host.daemons_of(DaemonType.MON) if host else ()) if one.id == mon.name)
-    return any(did_not_come_back(one, mon_record(mon, mons.limits)) for one in own)
+    return host is not None and any(
+        did_not_come_back(one, mon_record(mon, mons.limits), facts.turn(host, one))
+        for one in host.daemons_of(DaemonType.MON)
+        if one.id == mon.name
+    )
 
 
 def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:

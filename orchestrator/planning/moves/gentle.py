@@ -18,17 +18,6 @@ UNFINISHED = Reason(
     code="DataHeld", message="no other tool would end the gentle move; let a run end it first"
 )
 _LOOK_SECONDS = 30.0
-_BALANCER = "mgr/balancer/active"
-
-
-def hide_resting_balancer(facts: Facts) -> Facts:
-    """Show the value that the move will give back, so that no step turns the balancer on."""
-    cluster = facts.cluster
-    former = cluster and pace.record(cluster).get("options", {}).get(f"mgr/{_BALANCER}")
-    if not (cluster and former) or cluster.owned.settings.get("mgr", {}).get(_BALANCER) != former:
-        return facts
-    config = (replace(x, value=former) if x.name == _BALANCER else x for x in cluster.config)
-    return replace(facts, cluster=replace(cluster, config=tuple(config)))
 
 
 def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:

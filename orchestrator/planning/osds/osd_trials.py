@@ -33,7 +33,7 @@ def startup_options_hash(record: str) -> str:
 def needs_restart(daemon: Daemon, turn: Turn, expected: str) -> bool:
     """Return whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(startup_options_hash, (daemon.record, expected))
-    changed = bool(turn.upgrade_to) or (bool(daemon.record) and known != wanted)
+    changed = bool(turn.upgrade_to or turn.renewal) or (bool(daemon.record) and known != wanted)
     return daemon.running and changed and not daemon.left_alone
 
 
@@ -98,14 +98,15 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
             continue
         if parts.died_before_upgrade(osd, context.facts):
             continue
-        record = expected(host, daemon)
+        record, turn = expected(host, daemon), context.facts.turn(host, daemon)
         wanted[osd.id] = startup_options_hash(record)
         tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
-        if context.facts.upgrade and daemon.version not in {"", context.facts.upgrade.target}:
-            tried = False  # it proves nothing about the new version
+        upgrade = context.facts.upgrade
+        if turn.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
+            tried = False  # it proves nothing about the new programs
         if tried and osd.up:
             proven.add(wanted[osd.id])
-        elif not osd.up and (tried or did_not_come_back(daemon, record)):
+        elif not osd.up and (tried or did_not_come_back(daemon, record, turn)):
             lost[osd.id] = host.name
     hosts = context.facts.hosts
     return Trials(

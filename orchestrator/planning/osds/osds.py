@@ -387,7 +387,7 @@ def _needs(
         restarts = osd_trials.needs_restart(daemon, turn, expected) or osd_growth.is_due(daemon)
         if (
             restarts
-            and not (turn.upgrade_to or daemon.outdated)
+            and not (turn.upgrade_to or turn.renewal)
             and context.survey.selector(host) is None
         ):
             continue  # only new programs restart an OSD that the manifest omits

@@ -1,7 +1,7 @@
 """Lets daemons follow their host's runtime and image.
 
-Such a daemon is shown to the other planners as one whose settings have changed. So each restarts it
-by its usual rules, and none needs to know about containers.
+Such a daemon gets a turn with a `renewal`. Each planner restarts it by its usual rules, and none
+needs to know about containers.
 """
 
 from collections.abc import Iterator, Mapping
@@ -14,19 +14,23 @@ from orchestrator.model.plan import Action, Change, OsdStep, Plan, Reason, Step
 from orchestrator.planning.upgrades import releases
 
 
-def mark_daemons(facts: Facts) -> Facts:
-    hosts = {
-        host.name: replace(host, daemons=tuple(_marked(host, one, facts) for one in host.daemons))
-        for host in facts.hosts.values()
-        if host.containers.in_use or host.containers.image
+def with_turns(facts: Facts) -> Facts:
+    turns = {
+        (host.name, daemon.name): replace(facts.turn(host, daemon), renewal=why)
+        for host, daemon in _ours_near_containers(facts)
+        if (why := _renewal(host, daemon, facts))
     }
-    return facts.merged(hosts, facts.cluster) if hosts else facts
+    return replace(facts, turns={**facts.turns, **turns}) if turns else facts
 
 
 def waiting_daemons(facts: Facts) -> list[str]:
     """List our daemons that do not run from their host's runtime yet."""
+    return [daemon.name for host, daemon in _ours_near_containers(facts) if _move(host, daemon)]
+
+
+def _ours_near_containers(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
     hosts = (x for x in facts.hosts.values() if x.containers.in_use or x.containers.image)
-    return [x.name for host in hosts for x in host.daemons if x.record and _move(host, x)]
+    return ((host, daemon) for host in hosts for daemon in host.daemons if daemon.record)
 
 
 def _move(host: Host, daemon: Daemon) -> str:
@@ -35,22 +39,23 @@ def _move(host: Host, daemon: Daemon) -> str:
     return "it restarts from the packages" if daemon.unit else "it restarts as a container"
 
 
-def _marked(host: Host, daemon: Daemon, facts: Facts) -> Daemon:
+def _renewal(host: Host, daemon: Daemon, facts: Facts) -> str:
     why = _move(host, daemon) or ("" if facts.upgrade else daemon.outdated)
     keeps_version = releases.parse_version(daemon.version) in {
         None,
         releases.parse_version(host.ceph_version),
     }
-    may_stop = (facts.cluster is not None and keeps_version) or not daemon.running
-    if why and daemon.record and (may_stop or facts.turn(host, daemon).upgrade_to):
-        return replace(daemon, record=f"{daemon.record}.outdated", outdated=why)
-    return replace(daemon, outdated="")
+    is_known = facts.cluster is not None and "osds" not in facts.cluster.unanswered
+    may_stop = (is_known and keeps_version) or not daemon.running
+    return why if may_stop or facts.turn(host, daemon).upgrade_to else ""
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
-    """Tell each step which of its daemons are meant. `facts` are those of `mark_daemons`."""
+    """Tell each step which of its daemons are meant. `facts` are those of `with_turns`."""
     placed = [(host, one) for host in facts.hosts.values() for one in host.daemons]
-    marked = {(host.name, str(one.name)): one for host, one in placed if one.outdated}
+    marked = {
+        (host.name, str(one.name)): one for host, one in placed if facts.turn(host, one).renewal
+    }
     steps = (
         replace(step, renewed=tuple(_renewed(step, marked))) if marked else step
         for step in plan.steps

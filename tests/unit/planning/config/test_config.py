@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.model.facts import Setting
+from orchestrator.model.facts import Owned, Setting
 from orchestrator.planning.config import config
 from tests.fakes import facts
 
@@ -89,3 +89,12 @@ def test_options_are_not_set_while_ceph_does_not_tell_them(cluster):
     context = facts.context(seen, cephConfig={"mon": {"mon_data_avail_warn": "5"}})
 
     assert list(config.steps(context)) == []
+
+
+def test_the_balancer_stays_off_while_a_gentle_move_has_borrowed_it():
+    wanted = {"mgr": {"mgr/balancer/active": "true"}}
+    off = Setting(section="mgr", name="mgr/balancer/active", value="false")
+    move = {"move/current": {"options": {"mgr/mgr/balancer/active": "true"}}}
+
+    assert planned(wanted, off, owned=Owned(settings=wanted)) != []
+    assert planned(wanted, off, owned=Owned(settings=wanted), intents=move) == []
