@@ -222,6 +222,11 @@ class Life:
         for machine in self.ceph.machines.values():
             machine.version = NEW_VERSION
 
+    def rotate_keys(self, _number):
+        keys = self.spec.setdefault("security", {"cephx": {"daemon": {}}})["cephx"]["daemon"]
+        keys |= {"keyRotationPolicy": "KeyGeneration"}
+        keys["keyGeneration"] = keys.get("keyGeneration", 1) + 1
+
     def pause_upgrade(self, _number):
         self._store("upgrade/pause", {"before": ""})
 

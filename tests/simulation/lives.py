@@ -17,7 +17,7 @@ from tests.simulation.on_nodes import LifeOnNodes
 EVENTS = (
     *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
     *("return_host", "restart_mon", "restart_osd", "pause_move", "undo_move", "resume_move"),
-    *("edit_mons", "edit_osds", "edit_mon_count", "add_host", "add_disk"),
+    *("edit_mons", "edit_osds", "edit_mon_count", "rotate_keys", "add_host", "add_disk"),
     *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
 )
 ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")

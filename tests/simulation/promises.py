@@ -17,6 +17,7 @@ OPERATIONS = (
     "reboot",
     "move",
     "upgrade",
+    "keys",
 )
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
@@ -27,9 +28,13 @@ def overlaps(life):
     found = {"upgrade"} if is_upgrading else set()
     for key, request in life.ceph.requests().items():
         topic, goal = key.partition("/")[0], request.get("goal")
-        if not request.get("done") and topic != "upgrade":
+        if not request.get("done") and topic != "upgrade" and not _is_closed_rotation(key):
             found.add("host drain" if (topic, goal) == ("host", "drain") else goal or topic)
     return set(combinations([name for name in OPERATIONS if name in found], 2))
+
+
+def _is_closed_rotation(key):
+    return key.startswith("keys/") and key.count("/") == 1
 
 
 def _units(ceph):
@@ -85,6 +90,7 @@ def check_end(ceph, result, mons):
         assert all(x.version in {"", host.version} for host, x in _units(ceph)), (
             "it is not upgraded"
         )
+        assert not [x for x in ceph.secrets.values() if "pending_key" in x], "a key is pending"
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():
         assert not ceph.data.upmaps, "upmaps stay"
@@ -99,6 +105,6 @@ def _is_true(ceph, code, mons):
     drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
     if code in {"MonPlacement", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
-    if code in {"OsdNotBack", "OsdStarting"}:
+    if code in {"KeyRotationWaits", "OsdNotBack", "OsdStarting"}:
         return any(unit.active == "failed" for _, unit in ceph.units("osd"))
     return code in _LACK_OF_DISKS and len(with_osds) < SIZE

@@ -12,6 +12,7 @@ KNOWN = {
     "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
     "a mon fails before another is upgraded": (THREE, "upgrade host_fails_after_look:2 run"),
+    "a rotation meets a maintenance": (THREE, "rotate_keys killed_run:9 maintenance:2 run"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
     "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),

@@ -134,6 +134,9 @@ class Client:
     def ask_config_key_dump(self, key):
         return {name: text for name, text in self._cluster.keys.items() if name.startswith(key)}
 
+    def ask_auth_get(self, entity):
+        return [self._cluster.secrets.setdefault(entity, {"key": "first"})]
+
     def ask_config_dump(self):
         return self._cluster.store.view()["config"]
 
@@ -248,6 +251,14 @@ class Client:
 
     def do_auth_rm(self, entity):
         self._cluster.users.discard(entity)
+
+    def do_auth_get_or_create_pending(self, entity):
+        (keys,) = self.ask_auth_get(entity)
+        keys.setdefault("pending_key", f"after {keys['key']}")
+
+    def do_auth_commit_pending(self, entity):
+        (keys,) = self.ask_auth_get(entity)
+        keys["key"] = keys.pop("pending_key", keys["key"])
 
     def do_osd_set(self, key):
         self._data.flags.add(key)

@@ -15,6 +15,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import (
     intents,
+    key_rotation,
     restart_checks,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osds import (
@@ -55,6 +56,7 @@ class Living(Machines):
 
     data: Placement = field(default_factory=Placement)
     keys: dict[str, str] = field(default_factory=dict)
+    secrets: dict[str, dict[str, str]] = field(default_factory=dict)
     boots: dict[str, int] = field(default_factory=dict)
     booting: dict[str, float] = field(default_factory=dict)
     meanwhile: Callable[[], None] | None = None
@@ -159,6 +161,7 @@ class Living(Machines):
         self.data.hosts.add(machine.name)
         self.data.changed()
         self.osds.append({"uuid": uuid})
+        self.users |= {"client.admin", f"osd.{number}"}
         return {"id": number, "uuid": uuid}
 
     def report(self, machine):
@@ -180,6 +183,7 @@ class Living(Machines):
             ),
             "status": found["status"] | client.command("status") | {"health": self._health()},
             "versions": self._versions(),
+            "ciphers": ["aes"],
             "required_osd_release": "tentacle",
             "intents": intents.parse(stored),
             "request_states": states,
@@ -245,6 +249,7 @@ class Living(Machines):
             "request.yml": self._request,
             "reboot.yml": self._reboot,
             "upgrade.yml": self._upgrade,
+            "keys.yml": self._rotate,
         }
         if variables.playbook in own:
             own[variables.playbook](variables)
@@ -278,6 +283,25 @@ class Living(Machines):
         for host, names in extra["upgrade_daemons_by_host"].items():
             for name in names:
                 self._start_again(self.machines[host].units[name])
+
+    def _rotate(self, variables):
+        """Keyring files, and keys that are handed to running daemons, are not simulated."""
+        given = {x.removeprefix("keys_"): value for x, value in variables.extra.items()}
+        client, group, generation = self.client, given["group"], given["generation"]
+        if given["awaited"]:
+            self._require_stoppable(given["awaited"])
+        key_rotation.begin(client, group, given["users"], generation)
+        for units in (self.machines[host].units for host in variables.targets):
+            for name in sorted(units.keys() & {*given["restarts"]}):
+                self._start_again(units[name])
+        for user in given["users"]:
+            key_rotation.commit(client, user, live=False)
+        for name in filter(None, given["users"] or [given["awaited"]]):
+            if given["only_hosts"]:
+                key_rotation.record_hosts(client, group, name, given["only_hosts"])
+            else:
+                key_rotation.record_done(client, group, name, generation)
+        key_rotation.close_groups(client, given["groups"], generation)
 
     def _start_again(self, unit):
         if unit.active == "active":

@@ -86,7 +86,7 @@ class Nodes(Living):
         self.budgets = new
 
     def evict_one(self, node):
-        """Evict a mon or an OSD of the node that the budgets let go. Return whether there is one."""
+        """Evict a mon or an OSD that the budgets let go. Return whether the node has one."""
         machine = self.machines[node]
         running = (unit for unit in machine.units.values() if unit.active == "active")
         unit = next((x for x in running if machine.reachable and self._may_evict(node, x)), None)
