@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 
-from orchestrator.model.daemons import overview, roster
+from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
@@ -42,7 +42,7 @@ class Gate:
     own_hosts: Collection[HostName] = ()
 
     def objection(self, name: str) -> Reason | None:
-        """Say why this daemon must not restart now. One that does not serve always may."""
+        """Say why this daemon must not restart now. One that does not serve may, if it can."""
         return next(self._objections(name), None)
 
     def objection_to_rescue(self, name: str) -> Reason | None:
@@ -51,6 +51,8 @@ class Gate:
 
     def _objections(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
+        if name in self._stuck_if_stopped:
+            yield self._promised[name]
         if name not in self._serving:
             return
         if kind in _PINNED and retirement.are_requests_unknown(self.facts):
@@ -127,6 +129,13 @@ class Gate:
                 names, _waits(code="HostInMaintenance", host=host.name, message=why)
             )
         return found
+
+    @cached_property
+    def _stuck_if_stopped(self) -> set[str]:
+        """A mon without a quorum serves nobody, but the next quorum may need its process."""
+        placed = ((x, one) for x in self.facts.hosts.values() if x.cordon for one in x.daemons)
+        running = ((host, one) for host, one in placed if not supervisor.awaits_process(host, one))
+        return {one.name for host, one in running if one.running and self._is_cordoned(host, one)}
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
         """Return whether a new pod of the daemon would stay Pending."""
