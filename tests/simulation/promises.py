@@ -19,6 +19,7 @@ OPERATIONS = (
     "upgrade",
     "keys",
 )
+_BEHIND_A_DEAD_DISK = {"KeyRotationWaits", "OsdNotBack", "OsdStarting", "RestartWaits"}
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
 
@@ -105,6 +106,6 @@ def _is_true(ceph, code, mons):
     drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
     if code in {"MonPlacement", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
-    if code in {"KeyRotationWaits", "OsdNotBack", "OsdStarting"}:
-        return any(unit.active == "failed" for _, unit in ceph.units("osd"))
+    if code in _BEHIND_A_DEAD_DISK and any(x.active == "failed" for _, x in ceph.units("osd")):
+        return True
     return code in _LACK_OF_DISKS and len(with_osds) < SIZE

@@ -13,6 +13,14 @@ KNOWN = {
     "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
     "a mon fails before another is upgraded": (THREE, "upgrade host_fails_after_look:2 run"),
     "a rotation meets a maintenance": (THREE, "rotate_keys killed_run:9 maintenance:2 run"),
+    "a rotation meets a dead disk": (
+        (3, 1, 3, False, "nodes"),
+        "disk_fails rotate_keys waiting_run",
+    ),
+    "a mon without a quorum is cordoned": (
+        NODES,
+        "cordon:2 edit_mons host_fails:0 host_fails:1 run",
+    ),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
     "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),
@@ -39,7 +47,7 @@ def test_a_life_by_chance(seed):
 
 
 @pytest.mark.long
-@pytest.mark.timeout(3600)
+@pytest.mark.timeout(3 * 3600)
 def test_in_many_lives_every_pair_of_operations_overlaps():
-    met = {pair for seed in range(200) for pair in lives.play(*lives.of_seed(seed)).overlaps}
+    met = {pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps}
     assert met == set(combinations(promises.OPERATIONS, 2))

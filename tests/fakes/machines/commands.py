@@ -308,6 +308,8 @@ class Client:
             raise CephError(errno.EBUSY, f"osd.{id} is not `down`")
         self._data.osds[id].uuid = DESTROYED
         self._data.forget_data(id)
+        self._cluster.users.discard(f"osd.{id}")
+        self._cluster.secrets.pop(f"osd.{id}", None)
 
     def do_osd_purge_actual(self, id, yes_i_really_mean_it):  # noqa: A002 - as Ceph names it
         self.do_osd_destroy_actual(id, yes_i_really_mean_it)
