@@ -135,7 +135,7 @@ class Worker:
             return self.make_pass(managed, managed.rights.begin())
         except CanceledError as error:
             return Verdict(ending=Ending.CANCELED, text=str(error))
-        except StoreError as error:
+        except (StoreError, OSError) as error:
             return Verdict(ending=Ending.ERROR, backoff=True, text=str(error))
         except Exception as error:  # noqa: BLE001 - logged, whatever it is
             log.exception("the pass broke")

@@ -249,9 +249,11 @@ class ClusterRunner:
         """Return why this image must not replace the one that runs, or "" if it may."""
         cluster = self._cluster_object()
         version = {**cluster["spec"]["cephVersion"], "image": image}
-        return self._images.trouble(
-            {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
-        )
+        asked = {**cluster, "spec": {**cluster["spec"], "cephVersion": version}}
+        try:
+            return self._images.trouble(asked)
+        except (OSError, StoreError) as error:  # such as a quota that allows no Job
+            return f"the image {image} could not be checked: {error}"
 
     def _image_error(self) -> str:
         """Return the reason why the manifest's image must not be used, or "" if there is none.

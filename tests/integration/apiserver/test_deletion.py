@@ -110,6 +110,17 @@ def test_children_block_and_are_listed_and_nothing_is_touched(built: Site) -> No
 
 
 @pytest.mark.usefixtures("_children")
+def test_a_foreground_deletion_is_not_called_harmless(built: Site) -> None:
+    child(built, POOL, "replicapool")
+    built.connection.delete(CEPH_CLUSTER, built.namespace, "c1", propagationPolicy="Foreground")
+    eventually(lambda: "DaemonsRemoved" in [reason for _, reason, _ in built.events()])
+    eventually(lambda: "so clients stop" in built.status()["message"])
+
+    built.connection.delete(POOL, built.namespace, "replicapool")
+    built.connection.patch(CEPH_CLUSTER, built.namespace, "c1", {"metadata": {"finalizers": []}})
+
+
+@pytest.mark.usefixtures("_children")
 def test_the_end_of_a_block_is_reported(built: Site) -> None:
     child(built, POOL, "replicapool")
     built.delete()
