@@ -15,7 +15,7 @@ import pytest
 from lab import key_stores, keystone
 from lab.kubernetes import certificates
 from tests.applications.buckets import claim
-from tests.laws.cases import document, patched
+from tests.laws.cases import Mistake, document, patched
 from tests.laws.rows.object_stores import ADMIN, POOL, PORT, PRELUDE, Application, admin
 from tests.waiting import eventually
 
@@ -84,6 +84,11 @@ def keystone_keys(url, authority):
     path = f"users/{who['user']['id']}/credentials/OS-EC2"
     _, keys = post(path, {"tenant_id": who["project"]["id"]}, token)
     return keys["access"], keys["secret"]
+
+
+def refused(platform, documents, words):
+    """The API server accepts these manifests, so the words must be ours."""
+    platform.refusal(documents, Mistake(spec={}, says=words))
 
 
 class StoreCases:
@@ -182,13 +187,13 @@ class StoreCases:
         assert "(InvalidAccessKeyId)" in s3(platform, READ, KEYS)
 
     def test_no_user_gets_the_access_key_of_another(self, platform):
-        platform.refusal([*manifests(), user("thief")], "another user has one of its access keys")
+        refused(platform, [*manifests(), user("thief")], "another user has one of its access keys")
         platform.delete([user("thief")])
         sees(platform, READ, "kept")
 
     def test_data_is_never_hidden_by_other_pools(self, platform):
         for shared in ({"dataPoolName": "cold"}, None):
-            platform.refusal(manifests({"sharedPools": shared}), "Undo the change of spec.shared")
+            refused(platform, manifests({"sharedPools": shared}), "Undo the change of spec.shared")
         sees(platform, READ, "kept")
 
     def test_a_placement_is_added_and_a_lost_zone_comes_back_with_it(self, platform):
@@ -236,8 +241,10 @@ class StoreCases:
         )
         visitor = Application("", "CephObjectStoreUser/guest", "rook-ceph-object-user-far-guest")
         assert visitor.does("print(s3.list_buckets()['Owner']['ID'])")(platform) == "guest"
-        platform.refusal(
-            [patched(store, {"spec": {"gateway": {"port": 81}}})], "no external gateway serves"
+        refused(
+            platform,
+            [patched(store, {"spec": {"gateway": {"port": 81}}})],
+            "no external gateway serves",
         )
         platform.delete([bucket, of_store, guest, store])
         assert sorted(admin(platform, "user list")) == ["gallery", "ops"]
@@ -289,7 +296,7 @@ print(context.wrap_socket(plain, server_hostname="{address}").cipher()[0])"""
             ({"caBundleRef": "nobody"}, "Secret nobody"),
             ({"additionalVolumeMounts": [mount]}, "Secret less"),
         ):
-            platform.refusal(manifests(everything, {"gateway": gateway}), words)
+            refused(platform, manifests(everything, {"gateway": gateway}), words)
             assert s3(platform, READ) == "kept"
 
     def test_fields_leave_with_the_manifest_and_s3_can_be_turned_off(self, platform):
