@@ -8,6 +8,7 @@ import pytest
 from lab.kubernetes import demo
 from tests.kubernetes.deletion import apply, manifest
 from tests.kubernetes.test_other_namespace import RIGHTS, watch_only_own_namespace
+from tests.kubernetes.test_sites import CLEANUP
 from tests.laws.kubernetes import Kubernetes
 from tests.laws.stores import StoreCases, manifests, user
 
@@ -26,7 +27,8 @@ class TestStores(StoreCases):
     @pytest.fixture(scope="class")
     @classmethod
     def platform(cls, built, lab):
-        return Kubernetes(built, lab)
+        yield Kubernetes(built, lab)
+        built.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
 
     @pytest.fixture(scope="class")
     @classmethod
