@@ -39,7 +39,6 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Plan, Step
-from orchestrator.planner import Memory
 from orchestrator.reconcile import World
 from orchestrator.stores import StoreError, files
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
@@ -259,10 +258,15 @@ class ManagedClusters:
         source = OneCluster(self.connection, key, uid, latest=dict(raw), with_settings=applied)
         statuses = StatusSubresource(self.connection, uid)
         rights = Rights()
+
+        def on_detection() -> None:
+            if not world.memory.unusable_image:  # that error stays while the image is tried again
+                _report_version_detection(statuses, key)
+
         callbacks = Callbacks(
             on_progress=self.listeners.on_progress,
             canceled=rights.canceled,
-            on_detection=lambda: _report_version_detection(statuses, key, world.memory),
+            on_detection=on_detection,
         )
         ansible = self.ansible_for(source, callbacks)
         tell = event_writer(self.connection)
@@ -310,9 +314,7 @@ class ManagedClusters:
             raise CanceledError("the Lease is not held")
 
 
-def _report_version_detection(statuses: StatusSubresource, key: ClusterKey, memory: Memory) -> None:
-    if memory.unusable_image:
-        return  # the status keeps the error while the image is tried again
+def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> None:
     found = status.detecting_version_condition()
     statuses.change(
         key, lambda before: {**before, **condition_times.status_fields(found, before, _now())}
