@@ -153,7 +153,9 @@ class Keeper:
         version = self._api.newest(kubernetes_cluster.BUDGET)
         wanted = kubernetes_budgets.budgets(self._cluster, version, drain_settings)
         away = drain_settings.get("mons_away") or ()
-        for one in (*wanted, *kubernetes_desired.budgets(self._cluster, {"mon"}, version, away)):
+        is_made = self._api.get(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
+        kinds = {"mon"} if is_made else set()  # the mons' own step creates their budget
+        for one in (*wanted, *kubernetes_desired.budgets(self._cluster, kinds, version, away)):
             self._ensure_object(one)
         self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
         live = self._api.get("ConfigMap", kubernetes_budgets.STATE)

@@ -408,6 +408,17 @@ def test_budgets_of_osds_follow_a_drain(raw: dict[str, Any], api: kubernetes_api
     assert api.get("ConfigMap", "rook-ceph-pdbstatemap") is None
 
 
+def test_the_mons_budget_follows_a_maintenance(raw: dict[str, Any], api: kubernetes_api.Api):
+    daemons(raw, MON)
+    budgets(raw, draining="node-a", mons_away=["a"])
+    daemons(raw, MON)  # a step for mons must not take it back
+    assert of_osds(api) == {"rook-ceph-mon-pdb": 0}
+    budgets(raw, draining="", most=1)
+    assert of_osds(api) == {"rook-ceph-mon-pdb": 1, "rook-ceph-osd": 1}
+    budget = api.get("PodDisruptionBudget", "rook-ceph-mon-pdb") or {}
+    assert "matchExpressions" not in budget["spec"]["selector"]
+
+
 def test_a_daemon_starts_again_by_a_new_pod(raw: dict[str, Any], api: kubernetes_api.Api) -> None:
     daemons(raw, MON)
     labels = kubernetes_cluster.selector(kubernetes_cluster.parse(raw), "mon", "a")
