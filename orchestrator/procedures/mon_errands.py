@@ -30,7 +30,7 @@ def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None
 
 def run_after_look(
     station: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
-) -> Outcome:
+) -> None:
     """`without_quorum` is the error for the user if no such mon answers."""
     facts = look(station)
     with station.interruption.noticed():
@@ -38,7 +38,6 @@ def run_after_look(
     if outcome is None:
         raise BlockedError(f"Error: {without_quorum}")
     require_ok(station, outcome)
-    return outcome
 
 
 def run(

@@ -222,9 +222,6 @@ def _scale_min_max(values: Sequence[int]) -> list[int]:
     return [BEST * (value - low) // (high - low) if high > low else 0 for value in values]
 
 
-"""The taint of a cordoned node. It is ignored with `storage.scheduleAlways`."""
-
-
 def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
     """Return the reason why this host may not get a new OSD.
 

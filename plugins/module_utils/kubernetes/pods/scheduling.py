@@ -130,17 +130,16 @@ def with_anti_affinity(
     }
     affinity = spec.get("affinity") or {}
     own = affinity.get("podAntiAffinity") or {}
-    needed, liked = _NEEDED, _LIKED
     more: Object = (
-        {needed: [*(own.get(needed) or []), term]}
+        {_NEEDED: [*(own.get(_NEEDED) or []), term]}
         if required
-        else {liked: [*(own.get(liked) or []), {"weight": 50, "podAffinityTerm": term}]}
+        else {_LIKED: [*(own.get(_LIKED) or []), {"weight": 50, "podAffinityTerm": term}]}
     )
     stretch = cluster.section("mon", "stretchCluster")
     if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
         site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
-        earlier = more.get(liked) or own.get(liked) or []
-        more[liked] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
+        earlier = more.get(_LIKED) or own.get(_LIKED) or []
+        more[_LIKED] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
     return {**spec, "affinity": {**affinity, "podAntiAffinity": {**own, **more}}}
 
 
