@@ -20,9 +20,12 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Report why the cluster must not change to the version that the manifest asks for."""
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     running = set(releases.count_daemons_by_version(cluster, "overall"))
-    if wanted is None or running == {wanted}:
+    if wanted is None:
         return
-    if cluster and running:
+    if cluster and running == {wanted}:
+        is_new_build = _has_no_mon_the_image(facts)
+        found = _refuse_if_unhealthy(spec, cluster, running, wanted) if is_new_build else None
+    elif cluster and running:
         found = _refuse_downgrade(max(running), wanted)
         begun = wanted in (releases.count_daemons_by_version(cluster, DaemonType.MON) or running)
         if found is None and not begun:
@@ -42,6 +45,13 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         found = _refuse_by_mon_versions(facts, wanted)
     if found:
         yield found
+
+
+def _has_no_mon_the_image(facts: Facts) -> bool:
+    """Two builds, such as 20.2.1-294 and 20.2.1-324, have one version. Only the images differ."""
+    pods = [mon.pod_settings for _, mon in facts.daemons(DaemonType.MON)]
+    images = [{str(one.get("image", [""])[0]) for one in settings} for settings in pods]
+    return bool(images) and all(len(names) > 1 for names in images)
 
 
 def _refuse_by_mon_versions(facts: Facts, wanted: Version) -> Reason | None:
@@ -157,9 +167,9 @@ def _refuse_if_unhealthy(
     spec: CephClusterSpec, cluster: Cluster, running: Collection[Version], wanted: Version
 ) -> Reason | None:
     why = health_checks.reason_not_to_start(spec, cluster)
+    new = "another build of it" if max(running) == wanted else format_version(wanted)
     text = (
-        f"the cluster runs Ceph {format_version(max(running))} "
-        f"and is not upgraded to {format_version(wanted)} "
+        f"the cluster runs Ceph {format_version(max(running))} and is not upgraded to {new} "
         f"while {why}; name the previous image, {health_checks.REMEDY}"
     )
     return Reason(code="UpgradeRefused", message=text, transient=True) if why else None

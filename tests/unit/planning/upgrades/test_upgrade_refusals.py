@@ -6,6 +6,7 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.daemons.packages import Policy
+from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import turns, upgrade_refusals
 from tests.fakes import facts
 
@@ -35,6 +36,23 @@ def codes(found, **spec):
 )
 def test_a_cluster_in_error_is_not_upgraded(health, expected):
     assert codes(running("19.2.3", health=health)) == expected
+
+
+@pytest.mark.parametrize(
+    ("hosts", "before", "expected"),
+    [
+        ("abc", ["ceph:v20.2.4-1", None], ["UpgradeRefused"]),
+        ("ab", ["ceph:v20.2.4-1", None], []),  # it has begun
+        ("abc", ["ceph:v20.2.4-2", "Always"], []),
+    ],
+)
+def test_another_build_of_the_release_is_an_upgrade_too(hosts, before, expected):
+    found, settings = running("20.2.4", health="HEALTH_ERR"), {"image": ["ceph:v20.2.4-2", None]}
+    for host in hosts:
+        found = facts.with_daemon(
+            found, f"store-{host}", DaemonType.MON, pod_settings=(settings, {"image": before})
+        )
+    assert codes(found) == expected
 
 
 def test_the_manifest_may_skip_the_checks():
