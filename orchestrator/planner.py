@@ -38,6 +38,14 @@ from orchestrator.planning.upgrades import upgrade_reasons
 
 
 @dataclass(frozen=True, slots=True)
+class Adoption:
+    """Try the manifests of `orchestrator adopt`: the resources if there are any, else the cluster.
+
+    Another tool is still in charge, and this plan is never carried out.
+    """
+
+
+@dataclass(frozen=True, slots=True)
 class ObjectDeletion:
     """Do nothing but delete `objects`, for `orchestrator delete KIND/NAME`."""
 
@@ -73,7 +81,7 @@ class Memory:
     - `has_budget_loop`: the operator keeps the disruption budgets in a loop of its own
     """
 
-    errand: ObjectDeletion | Release | Resources | Restarts | None = None
+    errand: Adoption | ObjectDeletion | Release | Resources | Restarts | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
@@ -84,7 +92,10 @@ class Memory:
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages and images first, then the cluster, then its resources."""
     if isinstance(memory.errand, Resources):
-        return _plan_resources(objects, upgrading.mark_daemons(objects, facts), memory.errand)
+        facts = in_service.with_turns(upgrading.mark_daemons(objects, facts))
+        return _plan_resources(objects, facts, memory.errand)
+    if isinstance(memory.errand, Adoption):
+        return _plan_adoption(objects, facts)
     objects = images.with_default_image(addons.with_options(objects, facts), facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
@@ -96,7 +107,7 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     packages = _packages(objects, facts, memory)
     facts = packages.predict_facts(facts)
     pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
-    facts = conversions.with_turns(pulls.predict_facts(facts))
+    facts = in_service.with_turns(conversions.with_turns(pulls.predict_facts(facts)))
 
     despite = consent.tolerated_fsids(cluster.annotations)
     whole = planning.propose(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
@@ -108,6 +119,12 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
     whole = gate.admit(whole, cluster.spec, facts)
     return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
+
+
+def _plan_adoption(objects: Objects, facts: Facts) -> Plan:
+    if objects.children:
+        return resources.plan_alone(objects, (), facts, Plan())
+    return planning.plan(objects.cluster.spec, facts)
 
 
 def _plan_resources(objects: Objects, facts: Facts, errand: Resources) -> Plan:
@@ -126,7 +143,7 @@ def _plan_resources(objects: Objects, facts: Facts, errand: Resources) -> Plan:
     cluster_plan = planning.propose(spec, facts, deleting=False, despite=())
     admin_host = cluster_plan.admin_host or next(iter(facts.hosts), None)
     place = Plan(fsid=facts.cluster.fsid, mons=cluster_plan.mons, admin_host=admin_host)
-    facts = in_service.hide_out_of_service(facts)
+    facts = in_service.without_leavers(facts)
     return gate.admit(resources.plan_alone(objects, errand.deleted, facts, place), spec, facts)
 
 
@@ -186,7 +203,7 @@ def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
 def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if isinstance(memory.errand, Release):
         return release.plan(cluster_plan, facts, operations.unfinished(objects.cluster.spec, facts))
-    facts = in_service.hide_out_of_service(facts)
+    facts = in_service.without_leavers(facts)
     if isinstance(memory.errand, ObjectDeletion):
         return leaving.plan_deletion(memory.errand.objects, objects, facts, cluster_plan)
     if isinstance(memory.errand, Restarts):

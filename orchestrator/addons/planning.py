@@ -46,9 +46,9 @@ def add_to_plan(plan: Plan, objects: Objects, facts: Facts) -> Plan:
     ]
     removals = list(_removals(groups, objects, facts))
     # A step for each group, so that one which fails holds up no other.
-    parts = [(removals, []), *map(_work, groups)]
+    parts = [(removals, []), *(_work(facts, group) for group in groups)]
     steps = [_step(now, plan, facts) for now, _ in parts if now]
-    blocked = (why for group in groups for why in group.refused or _outages(group))
+    blocked = (why for group in groups for why in group.refused or _outages(facts, group))
     return replace(
         plan,
         steps=(*plan.steps, *steps, *orch_backend.steps(objects.cluster, plan, facts)),
@@ -72,8 +72,8 @@ def _found(addon: Addon) -> FoundAddon | None:
     return next((one for one in addon.host.addons if one.name == addon.name), None)
 
 
-def _is_usable(host: Host) -> bool:
-    return host.reachable and not any(daemon.left_alone for daemon in host.daemons)
+def _is_usable(facts: Facts, host: Host) -> bool:
+    return host.reachable and not any(facts.turn(host, daemon).rest for daemon in host.daemons)
 
 
 def _with_port_conflicts(group: Group) -> Group:
@@ -87,10 +87,12 @@ def _with_port_conflicts(group: Group) -> Group:
     return replace(group, addons=(), refused=conflicts) if conflicts else group
 
 
-def _work(group: Group) -> tuple[list[Work], list[Work]]:
+def _work(facts: Facts, group: Group) -> tuple[list[Work], list[Work]]:
     """Return the work for the next step, and what follows."""
     due = [
-        (change, one) for one in group.addons if _is_usable(one.host) and (change := _change(one))
+        (change, one)
+        for one in group.addons
+        if _is_usable(facts, one.host) and (change := _change(one))
     ]
     early: list[Work] = [(change, addon) for change, addon in due if not addon.late]
     late: list[Work] = [(change, addon) for change, addon in due if addon.late]
@@ -130,9 +132,9 @@ def _closed_ports(group: Group) -> Iterator[Reason]:
             yield firewall.closed_ports_notice(addon.host, closed, f"{addon.name} is served")
 
 
-def _outages(group: Group) -> Iterator[Reason]:
+def _outages(facts: Facts, group: Group) -> Iterator[Reason]:
     yield from group.outages
-    for addon in (addon for addon in group.addons if _is_usable(addon.host)):
+    for addon in (addon for addon in group.addons if _is_usable(facts, addon.host)):
         if (found := _found(addon)) and found.not_serving:
             text = f"{addon.name} runs and does not serve: {found.not_serving}"
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
@@ -142,7 +144,7 @@ def _removals(groups: Sequence[Group], objects: Objects, facts: Facts) -> Iterat
     held = {name for group in groups if group.refused for name in group.names}
     held |= virtual_addresses.of_unlisted(objects, facts)
     placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
-    for host in filter(_is_usable, facts.hosts.values()):
+    for host in (host for host in facts.hosts.values() if _is_usable(facts, host)):
         for found in reversed(host.addons):  # by name, so an address goes before its proxy
             if found.name not in held and (host.name, found.name) not in placed:
                 subject, why = (

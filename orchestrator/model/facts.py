@@ -27,7 +27,8 @@ from orchestrator.model.daemons.daemon_types import (
 )
 from orchestrator.model.daemons.packages import Packages, Policy
 from orchestrator.model.daemons.supervisor import Supervised
-from orchestrator.model.daemons.upgrade import Turn, Upgrade
+from orchestrator.model.daemons.turn import USUAL, Rest, Turn
+from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.disks.forecast import Forecast, Move
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.names import DaemonName, Fsid, HostName, OsdId
@@ -962,7 +963,7 @@ class Facts:
 
     - `owner`: this orchestrator's id. A lock with this id is our own, so it does not stop us.
     - `restarts`: the progress of OSD restarts in this run; optional for planning
-    - `upgrade`, `turns`: what upgrades and conversions ask; decided for one plan, never cached
+    - `upgrade`, `turns`: what the open operations ask; decided for one plan, never cached
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
@@ -999,8 +1000,8 @@ class Facts:
         return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
 
     def turn(self, host: Host, daemon: Daemon) -> Turn:
-        turn = self.turns.get((host.name, daemon.name), Turn())
-        return Turn(held=turn.held) if daemon.left_alone else turn
+        turn = self.turns.get((host.name, daemon.name), USUAL)
+        return Turn(held=turn.held, rest=Rest.LABEL) if daemon.left_alone else turn
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(

@@ -97,6 +97,7 @@ def plan(
       if the manifest has the cleanup confirmation.
     - `despite`: fsids of other clusters; create a new cluster even if these are found
     """
+    facts = in_service.with_turns(facts)
     return gate.admit(propose(spec, facts, deleting=deleting, despite=despite), spec, facts)
 
 
@@ -123,7 +124,7 @@ def propose(
     spec = host_names.resolve_in_spec(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
-    found = _plan_create_or_update(spec, in_service.hide_out_of_service(usable), known, despite)
+    found = _plan_create_or_update(spec, in_service.without_leavers(usable), known, despite)
     found = stretch.add_to_plan(spec, found, usable)
     found = retirement_plan.add_to_plan(spec, found, usable)
     found = upgrade_restarts.mark_plain_restarts(found, usable)

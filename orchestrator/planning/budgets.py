@@ -25,7 +25,7 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
         return Plan()
     wanted, again = WantedService(name=BUDGETS, present=False), None
     if spec.disruption_management.manage_pod_budgets:
-        rules = drains.eviction_rules(spec, in_service.hide_out_of_service(facts), service.notes)
+        rules = drains.eviction_rules(spec, in_service.without_leavers(facts), service.notes)
         if rules is None:
             return Plan(again=drains.UNKNOWN_SECONDS)
         wanted = _service(rules)

@@ -113,9 +113,10 @@ def _obstacle(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -
 def _obstacles(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -> Iterator[str]:
     if not host.reachable:
         yield f"{host.name} cannot be used"
-    if daemon.left_alone or not daemon.record:
-        yield "it is in maintenance, has the label do-not-reconcile, or is not taken over"
-    if facts.turn(host, daemon).held or facts.turn(host, daemon).upgrade_to:
+    turn = facts.turn(host, daemon)
+    if turn.rest or not daemon.record:
+        yield turn.rest or "it is not taken over"
+    if turn.held or turn.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(facts)
     own = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))

@@ -27,8 +27,8 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
             host=place,
             entry={"id": daemon.id},
         )
-        for _, daemon in wanted.present
-        if daemon.id not in wanted.ids and not daemon.left_alone
+        for host, daemon in wanted.present
+        if daemon.id not in wanted.ids and not facts.turn(host, daemon).rest
     ]
     creations = [work for work in due.values() if work.change.action is Action.CREATE]
     return order.plan(wanted, members, creations, removals)
@@ -49,5 +49,10 @@ def _member(
         outage = None if work else starting or outage
     # A Deployment without a record is Rook's, and its takeover only writes annotations.
     return order.Member(
-        daemon=daemon, down=down, outage=outage, work=work, restarts=bool(daemon.record)
+        daemon=daemon,
+        down=down,
+        outage=outage,
+        work=work,
+        restarts=bool(daemon.record),
+        rest=facts.turn(host, daemon).rest,
     )

@@ -223,9 +223,9 @@ class HostSet:
             else ""
         )
         outage = order.outage(host, daemon, why, self.facts.namespace) if why else None
-        member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage)
-        held = self.facts.turn(host, daemon).held
-        if not host.reachable or held or daemon.id in self._port_conflicts:
+        turn = self.facts.turn(host, daemon)
+        member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage, rest=turn.rest)
+        if not host.reachable or turn.held or turn.rest or daemon.id in self._port_conflicts:
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:
@@ -233,13 +233,13 @@ class HostSet:
             work = self._work(repair.change, daemon.id, host)
             objection = self._gate.objection(daemon.name) if repair.restarts else None
             return replace(member, work=work, restarts=repair.restarts, objection=objection)
-        closed = () if daemon.id in self.adopted or daemon.left_alone else self._closed_ports(host)
+        closed = () if daemon.id in self.adopted else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
 
     def _absences(self, members: Sequence[order.Member], unseen: Sequence[str]) -> Iterator[Reason]:
         """Warn if clients depend on hosts that are switched off, or may be at any moment."""
-        if any(member.serves and not member.daemon.left_alone for member in members):
+        if any(member.serves and not member.rest for member in members):
             return
         resting = {request.host for request in retirement.maintenances(self.facts)}
         away = [
@@ -258,8 +258,6 @@ class HostSet:
         daemon = caps.with_lost_user(daemon, self.facts.cluster)
         turn = self.facts.turn(host, daemon)
         repair = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons)
-        if daemon.left_alone:
-            return None  # even for ceph.conf, its role would start it
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
             why = self._difference(host, daemon)

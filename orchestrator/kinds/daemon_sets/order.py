@@ -10,6 +10,7 @@ from dataclasses import dataclass
 
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.model.plan import Reason
 from orchestrator.planning import gate
@@ -31,6 +32,7 @@ class Member:
     work: DaemonChange | None = None
     restarts: bool = False
     objection: Reason | None = None
+    rest: Rest | None = None
 
     @property
     def serves(self) -> bool:
@@ -60,9 +62,7 @@ def plan(
     work = harmless or tuple(() if awaited or held else restarts[:1])
     surplus = () if work or awaited or held else tuple(removals)
     later = tuple(due.change for due in (*restarts, *removals) if due not in (*work, *surplus))
-    blocked = [
-        member.outage for member in members if member.outage and not member.daemon.left_alone
-    ]
+    blocked = [member.outage for member in members if member.outage and not member.rest]
     if later and awaited:
         names = ", ".join(change.subject for change in later)
         text = f"{wanted.owner}: the change of {names} waits for {', '.join(awaited)} to serve"
@@ -85,10 +85,10 @@ def _awaited(
     A daemon that still awaits its restart holds up nobody: it is first in the queue. One that is in
     maintenance or out of reach matters only if no other daemon would serve meanwhile.
     """
-    idle = [member.daemon for member in members if not member.serves and member not in queue]
-    failed = [str(daemon.name) for daemon in idle if not daemon.left_alone]
+    idle = [member for member in members if not member.serves and member not in queue]
+    failed = [str(member.daemon.name) for member in idle if not member.rest]
     covered = any(member.serves for member in members if member not in queue[:1])
-    return failed if covered else [*(daemon.name for daemon in idle), *unseen]
+    return failed if covered else [*(member.daemon.name for member in idle), *unseen]
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:

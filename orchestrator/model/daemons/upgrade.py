@@ -97,17 +97,3 @@ class Upgrade:
     current: DaemonType
     obstacles: tuple[Obstacle, ...] = ()
     osd_release: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Turn:
-    """What an upgrade or a conversion asks of one daemon.
-
-    - `upgrade_to`: the Ceph version that it must get now
-    - `held`: it must not restart, because a restart would upgrade it too early
-    - `renewal`: why it must restart to follow its host's runtime or image
-    """
-
-    upgrade_to: str = ""
-    held: bool = False
-    renewal: str = ""

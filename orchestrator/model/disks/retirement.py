@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 from pydantic import TypeAdapter, ValidationError
 
-from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.facts import DaemonType, Facts, Outage
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.subjects import Subject
 
@@ -178,6 +178,14 @@ def are_requests_unanswered(facts: Facts) -> bool:
 
 def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
     return tuple(one for one in host_requests(facts) if one.goal is HostGoal.MAINTENANCE)
+
+
+def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:
+    """Return the outages of those mons that are known not to be in maintenance."""
+    if not facts.outages or are_requests_unknown(facts):
+        return {}
+    away = {mon for one in maintenances(facts) if one.host in facts.hosts for mon in one.mons}
+    return {name: outage for name, outage in facts.outages.items() if name not in away}
 
 
 def is_drained(facts: Facts, host: HostName) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from orchestrator.model import deltas
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.mons import endpoints
@@ -59,11 +59,11 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
         return None  # its store is unusable, so every repair would fail to start it
     if turn.held:
         return None  # the repair might start it with the new version before its turn
-    own: tuple[Action, str] | None = None
+    if turn.rest:
+        return None  # even for ceph.conf, its role would start or restart it
+    own = _unit_fault(daemon) or _file_fault(daemon, record, turn)
     if turn.upgrade_to:
         own = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
-    elif not daemon.left_alone:
-        own = _unit_fault(daemon) or _file_fault(daemon, record, turn)
     found = (
         own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
     )
@@ -121,7 +121,7 @@ def did_not_come_back(daemon: Daemon, record: str, turn: Turn) -> bool:
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
     tried = (daemon.record == record and not turn.renewal) or bool(daemon.drifted)
-    return tried and bool(daemon.record) and not daemon.running and not daemon.left_alone
+    return tried and bool(daemon.record) and not daemon.running and not turn.rest
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:

@@ -17,21 +17,21 @@ from orchestrator.planning.daemons import deleted_claims, drained_nodes
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     """Report mgrs and OSDs that are running, but have not yet registered with the mons."""
-    cluster = context.facts.cluster
+    facts, cluster = context.facts, context.facts.cluster
     if cluster is None:
         return
     if "mgr" not in cluster.unanswered:
-        for text in _messages("active or standby", _starting_mgrs(context.facts, cluster)):
+        for text in _messages(facts, "active or standby", _starting_mgrs(facts, cluster)):
             yield Reason(code="MgrStarting", message=text, transient=True)
     if "osds" not in cluster.unanswered:
-        for text in _messages("up", _starting_osds(context.facts, cluster)):
+        for text in _messages(facts, "up", _starting_osds(facts, cluster)):
             yield Reason(code="OsdStarting", message=text, transient=True)
 
 
-def _messages(state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
+def _messages(facts: Facts, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
     def cause(host: Host, daemon: Daemon) -> str:
-        if daemon.left_alone:
-            return "in maintenance, or left alone for the label ceph.rook.io/do-not-reconcile"
+        if rest := facts.turn(host, daemon).rest:
+            return f"left alone, because {rest}"
         if supervisor.awaits_process(host, daemon):
             return "these have no running pod yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"

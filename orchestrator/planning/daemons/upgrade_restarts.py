@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Plan, Step
 from orchestrator.planning.daemons.daemon_repair import needed_repair

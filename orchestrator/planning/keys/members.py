@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.planning.daemons import deleted_claims
@@ -21,7 +22,7 @@ GROUPS = ("admin", "mon", "mgr", "crash", "exporter", *OF_RESOURCES, "osd")
 OSDs come last, because their rotation can take the longest.
 """
 
-LEFT_ALONE = "it is in maintenance, or has the label ceph.rook.io/do-not-reconcile"
+
 SERVICE_USERS = {"crash": "client.crash", "exporter": "client.ceph-exporter"}
 
 
@@ -86,13 +87,14 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             if parts.is_managed(host, one) and one.osd_uuid == uuids.get(one.name, ""):
                 endangered = one.claim and deleted_claims.endangers(facts, one)
                 obstacle = "its claim was deleted" if endangered else ""
-                yield _daemon(host, one, "it is down" if one.name in down else obstacle)
+                obstacle = "it is down" if one.name in down else obstacle
+                yield _daemon(host, one, facts.turn(host, one).rest, obstacle)
 
 
-def _daemon(host: Host, daemon: Daemon, obstacle: str) -> Member:
+def _daemon(host: Host, daemon: Daemon, rest: Rest | None, obstacle: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
-    if daemon.left_alone:
-        obstacle = LEFT_ALONE
+    if rest:
+        obstacle = rest
     elif not daemon.record:
         obstacle = "it is not taken over yet"
     elif not daemon.running or supervisor.awaits_process(host, daemon):

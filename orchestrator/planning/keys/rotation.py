@@ -13,6 +13,7 @@ from functools import cached_property
 from itertools import groupby
 
 from orchestrator.model.daemons import key_generations
+from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
@@ -63,7 +64,7 @@ class Rotation:
         for one in self._unfinished:
             record = key_generations.record(self.context.facts, one.record_name)
             served = set(one.hosts) <= set(record.get("hosts") or ())
-            in_reach = one.hosts and one.obstacle != members.LEFT_ALONE
+            in_reach = one.hosts and not isinstance(one.obstacle, Rest)
             if in_reach and not (served and self._silent_hosts):
                 yield self._step([one], key_generations.generation(record))
         yield from self._restarts_of_excluded_mons()

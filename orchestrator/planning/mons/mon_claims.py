@@ -27,7 +27,7 @@ def without_store(spec: CephClusterSpec, facts: Facts) -> frozenset[str]:
 
 def _lacks_store(spec: CephClusterSpec, facts: Facts, host: Host, mon: Daemon) -> bool:
     if mon.running:
-        return not mon.left_alone and bool(deleted_claims.lost_by(facts, mon))
+        return not facts.turn(host, mon).rest and bool(deleted_claims.lost_by(facts, mon))
     # Its Deployment is gone, so only the manifest says where the store belongs.
     claim = _claim_of(facts, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None

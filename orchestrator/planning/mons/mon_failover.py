@@ -8,6 +8,7 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -99,7 +100,7 @@ def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
     limit = mon_faults.timeout(spec)
     return {
         name: math.floor(limit - outage.seconds) + 1
-        for name, outage in sorted(facts.outages.items())
+        for name, outage in sorted(retirement.unexpected_outages(facts).items())
         if limit and outage.seconds <= limit
     }
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import durations
 from orchestrator.model.plan import PlacedMon
@@ -62,6 +63,9 @@ class Judge:
             return self.evicted(at)
         if silent or not mon.address:
             return ""
+        for request in retirement.host_requests(self.facts):
+            if request.goal is retirement.HostGoal.DRAIN and mon.name in request.mons:
+                return f"{request.host} is drained"
         if self.facts.platform.places_daemons:
             return "its node is gone"
         return f"no host of the inventory has {mon.address}"
@@ -92,7 +96,7 @@ class Judge:
         Otherwise return "". Also return "" if it is enough to start the mon. As in Rook, a
         failover timeout of 0 turns this check off.
         """
-        limit, outage = timeout(self.spec), self.facts.outages.get(mon.name)
+        limit, outage = timeout(self.spec), retirement.unexpected_outages(self.facts).get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
         if mon_members.can_be_repaired(self.facts, mon) and not _start_failed(self.facts, mon):
@@ -102,12 +106,12 @@ class Judge:
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
     def _is_any_in_maintenance(self) -> bool:
-        """Return whether any mon has Rook's maintenance label, `do-not-reconcile`.
+        """Return whether any mon is in maintenance, or has Rook's label for that.
 
         The quorum may depend on that mon. So the failover timeout is ignored for all mons
-        while the label is set.
+        meanwhile.
         """
-        return any(mon.left_alone for _, mon in self.facts.daemons(DaemonType.MON))
+        return any(self.facts.turn(*placed).rest for placed in self.facts.daemons(DaemonType.MON))
 
     def _mons_sharing_a_host(
         self, mons: Sequence[PlacedMon], faults: Mapping[str, str]

@@ -11,6 +11,7 @@ a later start time. So mon.b restarts only once, and we store no state.
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts
 from orchestrator.model.plan import PlacedMon, Reason
 
@@ -92,7 +93,7 @@ def find_rejected_mon(
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
     """Return whether a running mon has been out of quorum since about the last monmap change."""
-    outage = facts.outages.get(mon.name)
+    outage = retirement.unexpected_outages(facts).get(mon.name)
     running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False

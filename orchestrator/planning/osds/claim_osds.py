@@ -127,7 +127,7 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
     turn = context.facts.turn(host, daemon)
-    if turn.held or daemon.left_alone or not _should_run(context, host, wanted.osd):
+    if turn.held or turn.rest or not _should_run(context, host, wanted.osd):
         return
     restarts = osd_trials.needs_restart(daemon, turn, wanted.record)
     if restarts and not wanted.settings and not turn.upgrade_to:

@@ -8,7 +8,7 @@ from orchestrator.model.plan import Action, Change, Reason
 
 
 def is_due(daemon: Daemon) -> bool:
-    return daemon.grown and daemon.running and not daemon.left_alone
+    return daemon.grown and daemon.running
 
 
 def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:

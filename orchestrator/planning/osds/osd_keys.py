@@ -44,7 +44,7 @@ def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:
 
 
 def _has_outdated_key(daemon: Daemon, key: str) -> bool:
-    return bool(key and daemon.key_digest) and key != daemon.key_digest and not daemon.left_alone
+    return bool(key and daemon.key_digest) and key != daemon.key_digest
 
 
 def change(host: Host, daemon: Daemon) -> Change:

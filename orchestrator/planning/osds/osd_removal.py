@@ -55,9 +55,8 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     """
     found = unneeded_osds(context)
     idle = _osds_of_unknown_safety(context, present) | set(found)
-    kept = {
-        daemon.id for daemon in host.daemons_of(DaemonType.OSD) if not _is_removable(daemon, found)
-    }
+    daemons = host.daemons_of(DaemonType.OSD)
+    kept = {one.id for one in daemons if not _is_removable(context, host, one, found)}
     leaving = _leaving_and_down(context) - {one.osd_uuid for one in host.daemons}
     return {
         osd: uuid
@@ -119,13 +118,15 @@ def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
     unneeded = unneeded_osds(context)
     for host in context.facts.hosts.values():
         for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
-            if _is_removable(daemon, unneeded):
+            if _is_removable(context, host, daemon, unneeded):
                 away = ", and its node does not answer" if daemon in host.stranded else ""
                 why = f"it is down, out and safe to destroy{away}"
                 yield host, daemon, f"{why}; Ceph keeps its number and its key"
 
 
-def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
+def _is_removable(
+    context: Context, host: Host, daemon: Daemon, unneeded: Mapping[OsdId, Osd]
+) -> bool:
     """Return whether the daemon is an OSD in `unneeded` whose Deployment is old enough.
 
     Both the id and the uuid must match, because Ceph may give the id of a purged OSD to a
@@ -133,4 +134,6 @@ def _is_removable(daemon: Daemon, unneeded: Mapping[OsdId, Osd]) -> bool:
     """
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
-    return same and daemon.made_seconds >= GRACE_SECONDS and not daemon.left_alone
+    return (
+        same and daemon.made_seconds >= GRACE_SECONDS and not context.facts.turn(host, daemon).rest
+    )

@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName, OsdId
@@ -34,7 +34,7 @@ def needs_restart(daemon: Daemon, turn: Turn, expected: str) -> bool:
     """Return whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(startup_options_hash, (daemon.record, expected))
     changed = bool(turn.upgrade_to or turn.renewal) or (bool(daemon.record) and known != wanted)
-    return daemon.running and changed and not daemon.left_alone
+    return daemon.running and changed
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,11 +94,12 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     lost: dict[OsdId, HostName] = {}
     for host, daemon in context.facts.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if daemon.id.isdecimal() else None
-        if osd is None or osd.uuid != daemon.osd_uuid or daemon.left_alone:
+        turn = context.facts.turn(host, daemon)
+        if osd is None or osd.uuid != daemon.osd_uuid or turn.rest:
             continue
         if parts.died_before_upgrade(osd, context.facts):
             continue
-        record, turn = expected(host, daemon), context.facts.turn(host, daemon)
+        record = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(record)
         tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
         upgrade = context.facts.upgrade

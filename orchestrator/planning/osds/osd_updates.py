@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model.disks import claim_templates
+from orchestrator.model.disks import claim_templates, retirement
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
 from orchestrator.model.formats.wording import join_limited
@@ -70,9 +70,13 @@ class Updates:
 
     @property
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
-        cluster = self.context.facts.cluster
-        allowed = self.context.spec.storage.allow_osd_crush_weight_update
-        return cluster.grown_osds if cluster and allowed else ()
+        """An OSD that is being removed has a low weight on purpose."""
+        facts, allowed = self.context.facts, self.context.spec.storage.allow_osd_crush_weight_update
+        if not (facts.cluster and allowed) or retirement.are_requests_unknown(facts):
+            return ()
+        requests = (one for one in retirement.osd_requests(facts) if not one.done)
+        leaving = {one.id for one in requests if one.goal is not retirement.OsdGoal.KEEP}
+        return tuple(one for one in facts.cluster.grown_osds if one.id not in leaving)
 
     @property
     def changes(self) -> Iterator[Change]:

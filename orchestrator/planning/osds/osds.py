@@ -372,7 +372,7 @@ def _needs(
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
         turn = context.facts.turn(host, daemon)
-        if turn.held:
+        if turn.held or turn.rest:
             continue
         expected = hashes.of(host, daemon)
         need = needed_repair(

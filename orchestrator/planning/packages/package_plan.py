@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.packages import Offers, Order
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects

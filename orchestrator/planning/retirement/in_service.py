@@ -1,57 +1,47 @@
-"""Hides out-of-service OSDs and hosts from the planner, so that they are not repaired."""
+"""Keeps the planners of daemons away from what is out of service."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model.daemons import inventory_groups
+from orchestrator.model.daemons.turn import Rest, Turn
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.retirement import HostGoal, OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
-def hide_out_of_service(facts: Facts) -> Facts:
-    """Return the facts, changed so that the planner does not repair what is out of service.
-
-    - An OSD is left out if it is stopped and is being drained, removed or replaced.
-    - A host is left out if it is drained and unreachable.
-    - The daemons of a host in maintenance are marked, so that they are not touched.
-    """
-    if facts.cluster and retirement.are_requests_unknown(facts):
-        # The stored requests are unknown. So any mon may be in maintenance, and any OSD may have a
-        # low weight because it is being removed.
-        facts = replace(facts, outages={}, cluster=replace(facts.cluster, grown_osds=()))
-    if retirement.are_requests_unanswered(facts):
-        facts = _without_starts(facts)
-    return _without_lost_hosts(_with_maintenance(_without_stopped_osds(facts)))
-
-
-def _without_starts(facts: Facts) -> Facts:
-    """Return the facts with all stopped daemons marked, so that they stay stopped.
-
-    Use this when Ceph did not tell us which hosts are in maintenance. Any stopped daemon may
-    then be on such a host. This case is common: just after an admin stops a mon, Ceph often
-    answers too late.
-    """
-    hosts = {
-        name: replace(host, daemons=tuple(map(_left_alone_if_stopped, host.daemons)))
-        for name, host in facts.hosts.items()
+def with_turns(facts: Facts) -> Facts:
+    """Let the daemons of a host in maintenance rest, until that host is back."""
+    turns = {
+        (host.name, daemon.name): Turn(held=facts.turn(host, daemon).held, rest=why)
+        for host, daemon, why in _resting(facts)
     }
-    return replace(facts, hosts=MappingProxyType(hosts))
+    return replace(facts, turns={**facts.turns, **turns}) if turns else facts
 
 
-def _left_alone_if_stopped(daemon: Daemon) -> Daemon:
-    return daemon if daemon.running else replace(daemon, left_alone=True)
+def _resting(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
+    # This is common: just after an admin stops a mon, Ceph often answers too late.
+    for host in facts.hosts.values() if retirement.are_requests_unanswered(facts) else ():
+        yield from ((host, daemon, Rest.UNKNOWN) for daemon in host.daemons if not daemon.running)
+    for request in retirement.maintenances(facts):
+        if request.host in facts.hosts and not host_steps.is_back(request, facts):
+            host = facts.hosts[request.host]
+            yield from ((host, daemon, Rest.MAINTENANCE) for daemon in host.daemons)
+
+
+def without_leavers(facts: Facts) -> Facts:
+    """Leave out what only `retirement_plan` still deals with, as hosts of other clusters are.
+
+    That is an OSD that has stopped for good, and a drained host that does not answer.
+    """
+    return _without_lost_hosts(_without_stopped_osds(facts))
 
 
 def _without_stopped_osds(facts: Facts) -> Facts:
-    """Return facts that keep the planner from repairing OSDs that are being retired.
-
-    If one of these OSDs must stay stopped, its systemd unit or Deployment is hidden. The OSDs
-    are also removed from `grown_osds`, so that their CRUSH weights are not raised.
-    """
     osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
-    if not osds or facts.cluster is None:
+    if not osds:
         return facts
     hosts = dict(facts.hosts)
     for owner, unit in (one.unit for one in osds if one.unit and not one.should_run):
@@ -61,32 +51,10 @@ def _without_stopped_osds(facts: Facts) -> Facts:
             daemons=tuple(one for one in host.daemons if one is not unit),
             stranded=tuple(one for one in host.stranded if one is not unit),
         )
-    leaving = {one.request.id for one in osds if not one.request.done}
-    grown = tuple(one for one in facts.cluster.grown_osds if one.id not in leaving)
-    cluster = replace(facts.cluster, grown_osds=grown)
-    return replace(facts, hosts=MappingProxyType(hosts), cluster=cluster)
-
-
-def _with_maintenance(facts: Facts) -> Facts:
-    """Return the facts, changed so that daemons of hosts in maintenance are not touched.
-
-    These daemons are not started or restarted until their host is back. If a mon on such a
-    host is out of quorum, its outage is hidden, so that the mon is not replaced.
-    """
-    for request in retirement.maintenances(facts):
-        host = facts.hosts.get(request.host)
-        if host is None:
-            continue
-        if not host_steps.is_back(request, facts):
-            daemons = tuple(replace(one, left_alone=True) for one in host.daemons)
-            facts = facts.merged({host.name: replace(host, daemons=daemons)}, facts.cluster)
-        outages = {name: one for name, one in facts.outages.items() if name not in request.mons}
-        facts = replace(facts, outages=outages)
-    return facts
+    return replace(facts, hosts=MappingProxyType(hosts))
 
 
 def _without_lost_hosts(facts: Facts) -> Facts:
-    """Return the facts without unreachable drained hosts, so that no step waits for them."""
     for request in retirement.host_requests(facts):
         host = facts.hosts.get(request.host)
         if host and request.goal is HostGoal.DRAIN and _is_lost(host, facts):

@@ -10,7 +10,8 @@ from dataclasses import replace
 from types import MappingProxyType
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import ORDER, Part, Turn, Upgrade
+from orchestrator.model.daemons.turn import Turn
+from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import multisite, obstacles, parts, releases, target

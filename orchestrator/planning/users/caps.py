@@ -110,8 +110,8 @@ def _lost_osd_users(facts: Facts, cluster: Cluster) -> Iterator[tuple[Change, Us
     needed = {(str(osd.id), osd.uuid) for osd in cluster.osds if osd.up or osd.in_}
     names = dict.fromkeys(
         osd.name
-        for _, osd in facts.daemons(DaemonType.OSD)
-        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not osd.left_alone
+        for host, osd in facts.daemons(DaemonType.OSD)
+        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not facts.turn(host, osd).rest
     )
     for name in (name for name in names if is_lost(name, cluster)):
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"

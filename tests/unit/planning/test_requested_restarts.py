@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Plan
 from orchestrator.planning import requested_restarts

@@ -9,7 +9,7 @@ from orchestrator import status
 from orchestrator.console import documents, plans
 from orchestrator.kinds import planning
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
 from orchestrator.model.names import ObjectKey

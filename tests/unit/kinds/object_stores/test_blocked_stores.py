@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.kinds import takeover, upgrading
 from orchestrator.kinds.object_stores import planning
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.planning.upgrades import target

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import USUAL, Rest, Turn
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.plan import Action, Change
@@ -21,20 +21,19 @@ FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
 
 
-def need(daemon, conf=CONF, others=()):
+def need(daemon, conf=CONF, others=(), turn=USUAL):
     host = facts.host("store-a", conf=conf, daemons=(*others, daemon))
-    return needed_repair(host, daemon, Turn(), record="r", fsid=facts.OURS, mons=facts.MONS)
+    return needed_repair(host, daemon, turn, record="r", fsid=facts.OURS, mons=facts.MONS)
 
 
 def test_an_unchanged_daemon_needs_nothing():
     assert need(facts.mon("a", record="r")) is None
 
 
-def test_a_daemon_that_must_be_left_alone_needs_nothing_itself():
-    daemon = facts.mon("a", record="old", drifted=("/x: missing",), active="", left_alone=True)
-    assert need(daemon) is None
-    found = need(replace(daemon, active="active"), conf=Conf())
-    assert (found.conf_only, found.restarts) == (True, False)
+@pytest.mark.parametrize("active", ["active", "inactive"])
+def test_a_daemon_that_rests_is_in_no_step_even_if_ceph_conf_is_outdated(active):
+    daemon = facts.mon("a", record="old", drifted=("/x: missing",), active=active)
+    assert need(daemon, conf=Conf(), turn=Turn(rest=Rest.MAINTENANCE)) is None
 
 
 def test_a_mon_that_cannot_start_is_in_no_step_even_if_ceph_conf_is_outdated():

@@ -72,4 +72,4 @@ def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
     }
     plan = planning.plan(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
     (reason,) = (reason for reason in plan.blocked if reason.code == "OsdStarting")
-    assert reason.message.startswith("in maintenance")
+    assert reason.message.startswith("left alone, because it has the label")

@@ -11,7 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 
 from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import deltas
-from orchestrator.model.daemons.upgrade import Turn
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.options import records
