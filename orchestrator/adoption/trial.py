@@ -2,21 +2,20 @@
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator import planning
+from orchestrator import planner
 from orchestrator.adoption import refusals
 from orchestrator.adoption.documents import Document, parse
-from orchestrator.kinds import planning as kinds
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Action, AdoptionStep, Change, Reason
+from orchestrator.model.plan import Action, AdoptionStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons.daemon_repair import CONF
 
 
 def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:
     try:
-        plan = planning.plan(parse(main).cluster.spec, facts)
+        plan = _plan(facts, main)
     except SpecError as error:
         yield refusals.reason(f"no CephCluster can describe it: {_problems(error)}")
         return
@@ -54,17 +53,21 @@ def keep_exact_resources(
 
 def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[str]:
     try:
-        manifest = parse(main, resource)
+        plans = _plan(facts, main, resource).resources.values()
     except SpecError as error:
         yield _problems(error)
         return
-    for plan in kinds.plan_each_kind(
-        Objects(cluster=manifest.cluster, children=manifest.children), facts
-    ):
+    for plan in plans:
         yield from (reason.message for reason in plan.blocked)
         yield from (
             _first_run_message(change) for change in plan.changes if not _is_harmless(change)
         )
+
+
+def _plan(facts: Facts, *documents: Document) -> Plan:
+    manifest = parse(*documents)
+    objects = Objects(cluster=manifest.cluster, children=manifest.children)
+    return planner.plan(objects, facts, planner.Memory(errand=planner.Adoption()))
 
 
 def _is_harmless(change: Change) -> bool:
