@@ -20,7 +20,7 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import AbsentStep, Action, KeyStep, MonStep, Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.daemons import deleted_claims, drained_nodes
 from orchestrator.planning.placement import placing, tolerations
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
@@ -49,6 +49,11 @@ class Gate:
         """Like `objection`, for the restart of a mon that lets another into the quorum."""
         return next((why for why in self._objections(name) if why.code != "MonOutOfQuorum"), None)
 
+    def objection_to_all(self, names: Sequence[str]) -> Reason | None:
+        """Say why none of these daemons can restart. One that is evicted has no process for it."""
+        found = [self.objection(name) or self._evicted.get(name) for name in names]
+        return found[0] if found and all(found) else None
+
     def _objections(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
         if name in self._stuck_if_stopped:
@@ -64,10 +69,16 @@ class Gate:
                 yield _waits(code="RestartWaits", message="its claim is deleted")
         if kind == DaemonType.MON:
             yield from self._to_mon_restart(daemon_id)
-        elif kind == DaemonType.OSD:  # Ceph's answer assumes that these stay up
-            yield from self._promises_of(x for x in self._serving if x.startswith("osd."))
+        elif kind == DaemonType.OSD:
+            yield from self._to_osd_restarts
         elif self._promised:
             yield from self._to_last_of_its_service(name)
+
+    @cached_property
+    def _to_osd_restarts(self) -> list[Reason]:
+        """Ceph's answer assumes that the other OSDs stay up. A drain takes them one by one."""
+        names = (name for name in (*self._serving, *self._evicted) if name.startswith("osd."))
+        return list(self._promises_of(names))[:1]
 
     def _to_mon_restart(self, mon: str) -> Iterator[Reason]:
         """Of one or two mons, none could ever restart if the quorum had to last."""
@@ -108,12 +119,9 @@ class Gate:
     def _promised(self) -> dict[str, Reason]:
         """The daemons that may stop at any moment, each with the cause."""
         found: dict[str, Reason] = {}
-        for host in self.facts.hosts.values():
+        for host, daemon in self._cordoned:
             why = f"{host.name} is cordoned; end that with `kubectl uncordon {host.name}`"
-            cordoned = (daemon.name for daemon in host.daemons if self._is_cordoned(host, daemon))
-            found |= dict.fromkeys(
-                cordoned, _waits(code="NodeCordoned", host=host.name, message=why)
-            )
+            found[daemon.name] = _waits(code="NodeCordoned", host=host.name, message=why)
         for request in retirement.maintenances(self.facts):
             if request.host in self.own_hosts:
                 continue
@@ -133,13 +141,22 @@ class Gate:
     @cached_property
     def _stuck_if_stopped(self) -> set[str]:
         """A mon without a quorum serves nobody, but the next quorum may need its process."""
+        running = ((host, daemon) for host, daemon in self._cordoned if daemon.running)
+        return {one.name for host, one in running if not supervisor.awaits_process(host, one)}
+
+    @cached_property
+    def _evicted(self) -> dict[str, Reason]:
+        names = (one.name for host, one in self._cordoned if drained_nodes.waits(host, one))
+        return {name: self._promised[name] for name in names}
+
+    @cached_property
+    def _cordoned(self) -> list[tuple[Host, Daemon]]:
         placed = ((x, one) for x in self.facts.hosts.values() if x.cordon for one in x.daemons)
-        running = ((host, one) for host, one in placed if not supervisor.awaits_process(host, one))
-        return {one.name for host, one in running if one.running and self._is_cordoned(host, one)}
+        return [(host, daemon) for host, daemon in placed if self._is_cordoned(host, daemon)]
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
         """Return whether a new pod of the daemon would stay Pending."""
-        if not host.cordon or daemon.type not in _PINNED:
+        if daemon.type not in _PINNED:
             return False
         placement = placing.for_daemon_type(self.spec, daemon.type)
         return bool(tolerations.blocking_taints(host.cordon, placement.tolerations))

@@ -8,12 +8,12 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
+from orchestrator.model.facts import NO_RESTARTS, Restarts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
+from orchestrator.planning import gate
 from orchestrator.planning.context import Context
-from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.osds import lockboxes, osd_trials, stop_consent
 
 REGARDLESS = (
@@ -58,7 +58,7 @@ def plan_round(
     restarts = _restarts(context, order, how.most)
     obstacle = (
         next(lockboxes.lost_reasons(context.facts, waiting), None)
-        or _drain_reason(context, waiting)
+        or _gate_reason(context, waiting)
         or trials.obstacle(waiting, context.facts.namespace)
         or _pg_wait_reason(context, waiting)
     )
@@ -87,12 +87,11 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
     )
 
 
-def _drain_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """An evicted OSD says nothing about its settings, and no override would help the others."""
-    if not (nodes := drained_nodes.names(context.facts, DaemonType.OSD)):
-        return None
-    text = f"the restart of {format_osd_names(waiting)} waits for the end of the drain of {nodes}"
-    return Reason(code="NodeCordoned", message=text, transient=True)
+def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
+    """Ask the gate first: an evicted OSD says nothing about its settings, and no override helps."""
+    names = [f"osd.{osd}" for osd in waiting]
+    objection = gate.Gate(spec=context.spec, facts=context.facts).objection_to_all(names)
+    return objection and gate.delay(names, objection)
 
 
 def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:

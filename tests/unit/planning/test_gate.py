@@ -11,7 +11,7 @@ from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement import host_requests
 from tests.fakes import clusters, facts
-from tests.fakes.retirement import SPEC, changes, cluster, in_ceph, plan, with_host
+from tests.fakes.retirement import SPEC, changes, cluster, in_ceph, plan, with_host, with_osd
 
 OUTDATED = facts.with_daemon(cluster(), "store-a", DaemonType.MON, record="old")
 CORDON = "node.kubernetes.io/unschedulable"
@@ -123,3 +123,30 @@ def test_a_requested_restart_passes_the_gate_too(found, why, name, errand):
     planned = planner.plan(wanted, seen, planner.Memory(errand=errand))
     assert not [step for step in planned.steps if step.stops]
     assert [reason.code for reason in planned.blocked].count(why) == 1
+
+
+def drained(found):
+    found = with_host(cordoned(found), pods=True)
+    found = facts.with_daemon(found, "store-c", DaemonType.OSD, running_seconds=-1.0)
+    return with_osd(found, up=False)
+
+
+def test_no_osd_restarts_until_a_drain_has_ended():
+    gate = Gate(spec=facts.spec(), facts=drained(cluster()))
+    assert gate.objection("osd.0").code == "NodeCordoned"
+    assert gate.objection_to_all(["osd.0", "osd.2"]).host == "store-c"
+
+
+def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
+    gate = Gate(spec=facts.spec(), facts=with_osd(in_maintenance(cluster(), "store-b"), up=False))
+    assert gate.objection_to_all(["osd.0"]).code == "HostInMaintenance"
+    assert gate.objection_to_all(["osd.0", "osd.2"]) is None
+
+
+@pytest.mark.parametrize("active", ["active", "inactive"])
+def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
+    """The role of the mon writes the file, and would start the mon or apply its new settings."""
+    wrong = with_host(cluster(), conf=replace(cluster().hosts["store-c"].conf, present=False))
+    assert changes(wrong) == ["repair /etc/ceph/ceph.conf"]
+    resting = facts.with_daemon(in_maintenance(wrong), "store-c", DaemonType.MON, active=active)
+    assert changes(resting) == []
