@@ -7,7 +7,7 @@ A match is ambiguous if one entry fits two hosts, or two entries fit one host. T
 disk of these hosts is used, because a guess could pick the wrong host's disks.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from orchestrator.model.facts import Host
@@ -35,7 +35,9 @@ class Assignment:
     unknown: tuple[Reason, ...] = ()
 
 
-def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
+def assign(
+    spec: CephClusterSpec, hosts: Sequence[Host], drained: Collection[str] = ()
+) -> Assignment:
     """Decide which hosts and which of their devices are used for storage."""
     if spec.storage.use_all_nodes:
         common = selector(spec, None)
@@ -49,7 +51,9 @@ def assign(spec: CephClusterSpec, hosts: Sequence[Host]) -> Assignment:
         selectors={name: selector(spec, node) for name, node in chosen.items()},
         nodes=chosen,
         refused=tuple(reason for reason, _ in ambiguous),
-        unknown=tuple(_unknown_node_reason(node, hosts) for node, names in found if not names),
+        unknown=tuple(
+            _unknown_node_reason(node, hosts, drained) for node, names in found if not names
+        ),
     )
 
 
@@ -99,7 +103,10 @@ def _refusal(message: str) -> Reason:
     )
 
 
-def _unknown_node_reason(node: Node, hosts: Sequence[Host]) -> Reason:
+def _unknown_node_reason(node: Node, hosts: Sequence[Host], drained: Collection[str]) -> Reason:
+    if node.name in drained:
+        text = f"storage.nodes names {node.name}, which is drained; take it out of the manifest"
+        return Reason(code="NodeNotFound", message=text)
     known = join_limited([host.name for host in hosts])
     text = f"storage.nodes names {node.name}, and the inventory has no such host for OSDs"
     return Reason(code="NodeNotFound", message=f"{text}; it has {known}")

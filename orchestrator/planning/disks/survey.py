@@ -46,7 +46,9 @@ class Survey:
 
     @cached_property
     def assignment(self) -> storage_nodes.Assignment:
-        return storage_nodes.assign(self.spec, self.hosts)
+        requests = retirement.host_requests(self.facts)
+        drained = [one.host for one in requests if one.goal is retirement.HostGoal.DRAIN]
+        return storage_nodes.assign(self.spec, self.hosts, drained)
 
     @cached_property
     def places(self) -> osd_places.Places:

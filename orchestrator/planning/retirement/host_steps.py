@@ -202,7 +202,7 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
             until = f"these are back: {missing}" if missing else "it has restarted"
             text = f"its data and mons stay in place until {until}; {back} ends that now"
             yield Reason(code="HostInMaintenance", host=host, message=text)
-        elif request.goal is HostGoal.RETURN:
+        elif request.goal is HostGoal.RETURN or (request.done and host not in facts.hosts):
             continue
         elif left := _remaining_daemons(request, facts, cluster):
             hint = MDS_HINT if any(name.startswith("mds.") for name in left) else ""

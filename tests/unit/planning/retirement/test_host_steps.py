@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Filesystem, Outage, StopAnswer
 from orchestrator.planning.retirement import host_requests
 from orchestrator.planning.retirement.proposal import RefusedError
@@ -172,3 +173,20 @@ def test_an_mds_that_does_not_serve_is_no_standby(not_serving, leaves):
     standby = replace(facts.daemon(DaemonType.MDS, "f-b"), not_serving=not_serving)
     found = facts.changed(found, replace(host, daemons=(*host.daemons, standby)))
     assert ("remove mds.f-a" in changes(after(host_requests.drain, found))) is leaves
+
+
+def test_a_drained_host_that_is_dead_is_not_said_to_be_missing_from_the_inventory():
+    seen = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
+    seen = facts.changed(seen, facts.silent("store-c"))
+    storage = {"nodes": [{"name": name} for name in seen.hosts]}
+    planned = planning.plan(facts.spec(storage=storage), seen)
+    said = " ".join(one.message for one in (*planned.blocked, *planned.notices))
+    assert "store-c, which is drained" in said
+    assert "inventory" not in said
+
+
+def test_a_drain_that_has_ended_says_nothing_while_another_host_is_off():
+    seen = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
+    ended = {"host/store-c": {**seen.cluster.intents["host/store-c"], "done": True}}
+    hosts = {"store-a": seen.hosts["store-a"], "store-b": facts.silent("store-b")}
+    assert "HostDraining" not in reasons(in_ceph(replace(seen, hosts=hosts), intents=ended))
