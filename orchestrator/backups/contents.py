@@ -52,6 +52,12 @@ class Backup:
         return base64.b64encode(self.archive).decode()
 
     @property
+    def epochs(self) -> tuple[int, int]:
+        """Those of the monmap and the OSD map."""
+        mons, osds = (json.loads(self.files[name]) for name in ("mons.json", "osds.json"))
+        return int(mons["epoch"]), int(osds["epoch"])
+
+    @property
     def passphrases(self) -> dict[str, str]:
         """Those of the encrypted OSDs, by uuid."""
         keys = json.loads(self.files["config-keys.json"])

@@ -12,6 +12,7 @@ def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> Gi
     return Given(
         lost=lost,
         backup_made=backup.made if backup else "",
+        backup_epochs=backup.epochs if backup else (0, 0),
         caps={ceph_user_name(one): dict(one.spec.caps) for one in objects.of("CephClient")},
         several_ranks=tuple(
             one.key.name

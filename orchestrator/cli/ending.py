@@ -95,13 +95,12 @@ A plan lists the reasons why some work is blocked. After a failure, we print onl
 
 def exit_if_no_facts(station: app.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
-    from orchestrator.reconcile import failed_before_any_result
+    from orchestrator.procedures import FailedError, mon_errands
 
-    if outcome and outcome.canceled:
-        sys.exit(INTERRUPTED + station.interruption.number)
-    if outcome and failed_before_any_result(outcome):
-        print_to_stderr(failure_text(outcome))
-        sys.exit(FAILED)
+    try:
+        mon_errands.require_facts(station, outcome)
+    except FailedError as error:
+        _exit_after(error)
 
 
 def plan_exit_code(plan: Plan) -> int:

@@ -18,9 +18,14 @@ def look(station: Workstation) -> Facts:
         facts, seen = reconcile.get_or_gather_facts(
             station.cluster.key, station.world, station.cluster
         )
-    if seen and (seen.canceled or reconcile.failed_before_any_result(seen)):
-        raise FailedError(seen, station.interruption.number)
+    require_facts(station, seen)
     return whose.members(facts)
+
+
+def require_facts(station: Workstation, look: Outcome | None) -> None:
+    """Raise FailedError if the look was cancelled, or if Ansible itself failed."""
+    if look and (look.canceled or reconcile.failed_before_any_result(look)):
+        raise FailedError(look, station.interruption.number)
 
 
 def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None:

@@ -159,7 +159,7 @@ def test_one_mon_gives_a_quorum_again(built: Site, lab: Cluster, read_all: Check
     until(lambda: "quorum" in str(built.status()), 120, "the status tells of it")
     said = orchestrator(built, f"recover --yes --lost {damaged}", (3,))
     assert f"mon.{damaged} cannot be read" in said
-    assert f"none was found of mon.{away}" in said
+    assert f"if it is gone for good: --lost mon.{away}\n" in said
 
     line = f"recover --yes --lost mon.{damaged} --lost mon.{away}"
     before = copies(lab, placed[good])

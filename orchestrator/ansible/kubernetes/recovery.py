@@ -18,11 +18,11 @@ from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.mons import mon_objects
-from orchestrator.model.mons.recovery import Given, Left, LeftOsd
+from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
-from orchestrator.planning.recovery.node_rebuild import Rebuild
-from orchestrator.planning.recovery.surviving_stores import Recovery, RefusedError, Store
+from orchestrator.planning.recovery.choice import RefusedError
+from orchestrator.planning.recovery.on_nodes import Rebuild, Recovery
 from orchestrator.stores.kubernetes.connection import Kind
 
 _PROGRAM = "module_utils.views.kubernetes_recovery"
@@ -48,7 +48,7 @@ class Rescue:
     backup: str = field(default="", repr=False)
     passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
     left: dict[HostName, Left] = field(default_factory=dict)
-    stores: list[Store] = field(default_factory=list)
+    stores: list[MonStore] = field(default_factory=list)
     damaged: list[tuple[str, str]] = field(default_factory=list)
     silent: dict[str, str] = field(default_factory=dict)
     _pod_names: dict[str, str] = field(default_factory=dict)
@@ -88,7 +88,7 @@ class Rescue:
         except LookError as error:
             self.silent[node] = str(error)
             return
-        self.stores.extend([Store(node=node, **store) for store in report["stores"]])
+        self.stores.extend([MonStore(node=node, **store) for store in report["stores"]])
         self.damaged.extend([(mon, node) for mon in report["damaged"]])
 
     def look_at_osds(self, fsid: str) -> None:
@@ -113,7 +113,9 @@ class Rescue:
     def _users(self) -> Raw:
         return self._step("users", {})
 
-    def rebuild(self, plan: Rebuild, fsid: str, given: Given, copy: str) -> tuple[Store, list[str]]:
+    def rebuild(
+        self, plan: Rebuild, fsid: str, given: Given, copy: str
+    ) -> tuple[MonStore, list[str]]:
         """Return the new store, and notes. All daemons stay stopped until `carry_out`."""
         lost = [node.member.address for node in self._nodes.values() if node.trouble]
         self._step("stop", {"kept": [plan.mon]})
@@ -138,7 +140,7 @@ class Rescue:
         mon = {"mon": plan.mon, "addrs": self.known["addrs"][plan.mon]}
         notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
         found = {one["mon"]: one for one in self._on_node(plan.node, task="look")["stores"]}
-        return Store(node=plan.node, **found[plan.mon]), notes
+        return MonStore(node=plan.node, **found[plan.mon]), notes
 
     def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
         """Return those objects of the backup that the namespace lacks."""
@@ -170,7 +172,7 @@ class Rescue:
                 )
         return {}
 
-    def keys(self, newest: Store, warn: Callable[[str], None]) -> Raw:
+    def keys(self, newest: MonStore, warn: Callable[[str], None]) -> Raw:
         """Return the keys for the lost Secret, or nothing if it is there."""
         if self.known["fsid"]:
             return {}

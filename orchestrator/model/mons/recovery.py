@@ -7,6 +7,9 @@ from enum import StrEnum
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 
+_FIRST_OSD = 3
+"""No OSD can be up in an earlier OSD map."""
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LeftStore:
@@ -16,6 +19,32 @@ class LeftStore:
     version: int = 0
     epoch: int = 0
     problem: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MonStore:
+    """The store of one mon, on a host or a node.
+
+    - `epoch`, `members`: its monmap. In Kubernetes it has the address and port of each mon.
+    - `commits`: the last version of Paxos that it has
+    - `answers`: whether its mon runs, and the mons of its monmap have a quorum
+    - `has_moved`: its host has another address now
+    """
+
+    mon: str
+    node: str
+    fsid: str
+    epoch: int
+    commits: int
+    osd_epoch: int
+    members: Mapping[str, tuple[str, int]]
+    answers: bool = False
+    has_moved: bool = False
+
+    @property
+    def is_blank(self) -> bool:
+        """Pods of mons with empty folders begin again, and make a quorum without OSDs."""
+        return self.osd_epoch < _FIRST_OSD
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -51,11 +80,13 @@ class Given:
 
     - `lost`: names of mons, OSDs and hosts that will not come back
     - `backup_made`: the time of the backup, if there is one
+    - `backup_epochs`: those of its monmap and its OSD map
     - `caps`, `several_ranks`: the manifest's users, and its filesystems with several active MDS
     """
 
     lost: Collection[str] = ()
     backup_made: str = ""
+    backup_epochs: tuple[int, int] = (0, 0)
     caps: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     several_ranks: tuple[str, ...] = ()
 

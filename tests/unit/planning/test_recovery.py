@@ -8,7 +8,7 @@ from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, DaemonType, LvmOsd, PutAside, Store
 from orchestrator.model.mons.recovery import Act, Given, Left, LeftOsd, LeftStore
 from orchestrator.planning.osds import osd_restarts
-from orchestrator.planning.recovery import way_back, whose
+from orchestrator.planning.recovery import on_hosts, whose
 from tests.fakes import facts
 
 SPEC = facts.spec(mgr={"count": 2})
@@ -36,7 +36,7 @@ def day(states):
     return found
 
 
-def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False):  # noqa: FBT002
+def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
     left = {
         name: Left(
             begun=begun,
@@ -46,7 +46,7 @@ def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False):  #
         for number, (name, host) in enumerate(found.hosts.items())
         if host.reachable
     }
-    return way_back.plan(SPEC, found, left, Given(lost=lost))
+    return on_hosts.plan(SPEC, found, left, Given(lost=lost, **given))
 
 
 def steps(recovery):
@@ -110,7 +110,7 @@ def test_a_mon_is_lost_only_when_the_admin_says_so(state):
     assert Act.REDUCE in steps(plan(found, lost=["mon.b"]))
 
 
-@pytest.mark.parametrize("name", ["mon.a", "b", "store-a", "osd.0"])
+@pytest.mark.parametrize("name", ["mon.a", "b", "mon.x", "store-a", "osd.0"])
 def test_a_wrong_name_is_refused(name):
     assert f"--lost {name}: no mon" in refusal(plan(day("whole gone gone"), lost=[name]))
 
@@ -119,6 +119,13 @@ def test_a_mon_behind_the_osds_is_only_a_backup():
     found = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
     assert found[Act.EXPORT] == {"store-b": {"osd": "u1"}}
     assert found[Act.REBUILD]["store-a"]["from_store"]
+
+
+@pytest.mark.parametrize("epochs", [(99, 70), (1, 71)])
+def test_a_store_that_is_older_than_the_backup_does_not_go_on_alone(epochs):
+    found = day("whole gone gone")
+    assert Act.REDUCE in steps(plan(found, backup_epochs=(1, 70)))
+    assert "older than the backup" in refusal(plan(found, backup_epochs=epochs))
 
 
 def test_a_majority_of_old_stores_is_not_called_whole():

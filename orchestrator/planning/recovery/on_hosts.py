@@ -1,4 +1,4 @@
-"""Chooses the smallest recovery that is enough."""
+"""Says what is left of a cluster on hosts, and plans the steps of the chosen recovery."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,46 +14,41 @@ from orchestrator.model.mons.recovery import (
     Left,
     LeftOsd,
     LeftStore,
+    MonStore,
     Recovery,
     RecoveryStep,
 )
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.mons.mon_hosts import Places
 from orchestrator.planning.network import addresses
 from orchestrator.planning.placement import host_choice
-from orchestrator.planning.recovery import census, losses
+from orchestrator.planning.recovery import census, choice, losses
 from orchestrator.planning.recovery.census import Counted, Fate
+from orchestrator.planning.recovery.choice import RefusedError, Way
 
 
 def plan(
     spec: CephClusterSpec, facts: Facts, left: Mapping[HostName, Left], given: Given
 ) -> Recovery:
     """`left` has an answer from each host that is reachable."""
-    day = _BadDay(spec, facts, left, given)
-    begun = any(one.begun for one in left.values())
+    planner = _Planner(spec, facts, left, given)
+    if census.has_quorum(facts) and planner.has_begun:
+        return planner.go_on()
     if census.has_quorum(facts):
-        return day.go_on() if begun else _refusal("the mons have a quorum; nothing is recovered")
-    behind = max((store.epoch for store in day.stores.values()), default=0) + 1 < day.epoch
-    if behind or not census.are_majority(day.mons, Fate.WHOLE) or (begun and len(day.mons) == 1):
-        found = day.recover(begun=begun)
-    elif begun:
-        found = Recovery()
-    else:
-        found = _refusal(
-            "most mons have their stores and addresses, so nothing is lost. `orchestrator run` "
-            "starts them; if they run, look at the network between them and at their clocks"
+        return Recovery(
+            blocked=(RefusedError("the mons have a quorum; nothing is recovered").reason,)
         )
-    return replace(found, findings=tuple(day.findings()))
-
-
-def _refusal(text: str) -> Recovery:
-    return Recovery(blocked=(Reason(code="RecoveryRefused", message=text),))
+    try:
+        found = planner.recover()
+    except RefusedError as error:
+        found = Recovery(blocked=(error.reason,))
+    return replace(found, findings=tuple(planner.findings()))
 
 
 @dataclass(frozen=True)
-class _BadDay:
+class _Planner:
     spec: CephClusterSpec
     facts: Facts
     left: Mapping[HostName, Left]
@@ -76,20 +71,24 @@ class _BadDay:
             for one in census.count(self.facts)
         )
 
+    @property
+    def has_begun(self) -> bool:
+        return any(one.begun for one in self.left.values())
+
     @cached_property
     def osds(self) -> Sequence[tuple[HostName, LeftOsd]]:
-        return [(host, osd) for host, one in self.left.items() for osd in one.osds]
+        return choice.osds_in(self.left)
 
     @property
     def epoch(self) -> int:
-        return max((osd.epoch for _, osd in self.osds), default=0)
+        return choice.newest_osd_map(self.left)
 
     @property
     def silent_hosts(self) -> list[HostName]:
         return [name for name in self.facts.hosts if name not in self.left]
 
     @property
-    def strangers(self) -> list[str]:
+    def unknown_mon_ips(self) -> list[str]:
         """Addresses of mons that ceph.conf has, and no host. They count if no monmap is left."""
         hosts = self.facts.hosts.values()
         if any(one.mon.address for one in self.mons):
@@ -108,7 +107,7 @@ class _BadDay:
             yield "no host has a mon's store"
         yield from (f"{name} does not answer" for name in self.silent_hosts)
         yield from (
-            f"the mon at {ip} is on no host of the inventory; add it" for ip in self.strangers
+            f"the mon at {ip} is on no host of the inventory; add it" for ip in self.unknown_mon_ips
         )
         if whole := sum(not osd.problem for _, osd in self.osds):
             yield f"the data is still on the OSDs; {whole} can be read (OSD map {self.epoch})"
@@ -124,60 +123,74 @@ class _BadDay:
         warnings = (losses.BACKUP_TOO_LATE,) if self.given.backup_made else ()
         return Recovery(findings=findings, first=first, steps=steps, warnings=warnings)
 
-    def recover(self, *, begun: bool) -> Recovery:
-        if self.spec.mon.stretch_cluster:
-            return _refusal("a stretch cluster cannot go on with one mon; recover it by hand")
-        survivors = [one for one in self.mons if one.fate in census.SURVIVED]
-        survivors.sort(key=lambda one: (-self.store(one).version, one.fate is Fate.MOVED))
-        newest = next(iter(survivors), None)
-        # A mon that lacks the last OSD maps would give their epochs to other maps.
-        rebuilds = newest is None or self.store(newest).epoch < self.epoch
-        if blocked := tuple(self._unsaid(rebuilds=rebuilds)):
-            return Recovery(blocked=blocked)
+    def recover(self) -> Recovery:
+        remains = self._remains()
+        for name in sorted(filter(self._is_mistake, self.given.lost)):
+            raise choice.wrong_name(name)
+        way = choice.choose(remains, self.given)
+        if way is Way.START and not self.has_begun:
+            raise RefusedError(
+                "most mons have their stores and addresses, so nothing is lost. `orchestrator run` "
+                "starts them; if they run, look at the network between them and at their clocks"
+            )
+        if way is Way.START and len(self.mons) > 1:
+            return Recovery()  # only the usual run is left
+        by_name = {one.mon.name: one for one in self.mons}
+        newest = next((by_name[one.mon] for one in choice.newest_first(remains.stores)), None)
         places = Places(spec=self.spec, facts=self.facts)
         first = self._readdressed(places, newest) if newest else self._new_mon(places)
+        if first is None and places.doubt:
+            return Recovery(blocked=(places.doubt,))
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
-            return Recovery(blocked=(places.doubt,)) if places.doubt else _refusal(text)
-        moved = newest is not None and newest.fate is Fate.MOVED
+            raise RefusedError(text)
+        moved, rebuilds = newest is not None and newest.fate is Fate.MOVED, way is Way.REBUILD
         found = (
             self._rebuild(first, outdated=newest is not None)
             if rebuilds
-            else self._reduce(first, moved=moved, stopped=begun)
+            else self._reduce(first, moved=moved, stopped=self.has_begun)
         )
         absent = [one.name for one in self.mons if one.fate is Fate.SILENT]
         if newest is None:
-            absent += [f"any mon on {host}" for host in (*self.silent_hosts, *self.strangers)]
+            absent += [f"any mon on {host}" for host in (*self.silent_hosts, *self.unknown_mon_ips)]
         fence = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
         return replace(found, warnings=(*found.warnings, *fence))
 
-    def _unsaid(self, *, rebuilds: bool) -> Iterator[Reason]:
-        """Only the admin can know that a thing is lost. A rebuild must see every OSD."""
-        unknown = {one.name: one.mon.host for one in self.mons if one.fate in census.UNKNOWN}
-        others: dict[str, HostName | None] = {
-            **dict.fromkeys((*self.silent_hosts, *self.strangers)),
-            **{osd.name: None for _, osd in self.osds if osd.problem},
-        }
-        said = set(self.given.lost)
-        for name in sorted(filter(self._is_mistake, said - others.keys())):
-            text = f"--lost {name}: no mon, OSD or host of this name is missing; see above"
-            yield Reason(code="RecoveryRefused", message=text)
-        needed = unknown | others if rebuilds else unknown
-        names = [
-            name
-            for name, host in needed.items()
-            if said.isdisjoint((name, host)) and host not in needed
+    def _remains(self) -> choice.Remains:
+        daemons = [mon for _, mon in self.facts.daemons(DaemonType.MON)]
+        stores = [
+            MonStore(
+                mon=one.mon.name,
+                node=_host(one.mon),
+                fsid="",
+                epoch=max(mon.monmap_epoch for mon in daemons),
+                commits=self.store(one).version,
+                osd_epoch=self.store(one).epoch,
+                members={other.mon.name: (other.mon.address, 0) for other in self.mons},
+                has_moved=one.fate is Fate.MOVED,
+            )
+            for one in self.mons
+            if one.fate in census.SURVIVED
         ]
-        if names:
-            yield Reason(code="NotKnownLost", message=losses.not_known_lost(names))
+        return choice.Remains(
+            stores=stores,
+            left=self.left,
+            unknown={one.name: one.mon.host for one in self.mons if one.fate in census.UNKNOWN},
+            silent=(*self.silent_hosts, *self.unknown_mon_ips),
+            is_stretched=bool(self.spec.mon.stretch_cluster),
+        )
 
     def _is_mistake(self, lost: str) -> bool:
         """A killed recovery may have removed the last trace of a lost mon or address."""
         alive = {one.name for one in self.mons if one.fate in census.SURVIVED}
-        alive |= {osd.name for _, osd in self.osds}
+        alive |= {osd.name for _, osd in self.osds if not osd.problem}
         if lost in alive:
-            return not any(one.begun for one in self.left.values())
-        return not (lost.startswith(("mon.", "osd.")) or endpoints.is_address(lost))
+            return not self.has_begun
+        if lost.startswith("mon.") and not self.has_begun and any(x.mon.address for x in self.mons):
+            aside = (name for host in self.facts.hosts.values() for name in host.removed_mons)
+            return lost.removeprefix("mon.") not in {*aside, *(x.mon.name for x in self.mons)}
+        is_known = lost in self.silent_hosts or endpoints.is_address(lost)
+        return not (is_known or lost.startswith(("mon.", "osd.")))
 
     def _readdressed(self, places: Places, one: Counted) -> PlacedMon | None:
         if one.fate is Fate.WHOLE:
@@ -209,12 +222,7 @@ class _BadDay:
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _rebuild(self, first: PlacedMon, *, outdated: bool) -> Recovery:
-        kept = [osd for _, osd in self.osds if osd.locked and osd.runs]
-        newest = [(host, osd) for host, osd in self.osds if osd.epoch == self.epoch > 0]
-        sources = [(host, osd) for host, osd in newest if osd not in kept]
-        if not sources:
-            return _refusal(losses.ALL_LOCKED if newest else "no OSD of the cluster can be read")
-        host, source = min(sources, key=lambda pair: (pair[0] != first.host, pair[1].id))
+        host, source = choice.source_of_maps(self.left, first.host)
         from_store = outdated and not self.given.backup_made
         options = {
             "epoch": self.epoch,
@@ -227,7 +235,7 @@ class _BadDay:
         also = ", its old store" if from_store else ", the backup" if self.given.backup_made else ""
         steps = (
             *self._aside_steps(first),
-            self._stop_step(kept),
+            self._stop_step(choice.kept_running(self.left)),
             RecoveryStep(
                 Act.EXPORT,
                 {host: {"osd": source.uuid}},

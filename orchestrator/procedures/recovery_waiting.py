@@ -1,35 +1,35 @@
 """Waits until the operator has brought a recovered cluster so far that clients are served."""
 
 import time
-from collections.abc import Iterator
-
-import click
+from collections.abc import Callable, Iterator
 
 from orchestrator import app
-from orchestrator.cli import ending
 from orchestrator.console import plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Plan
 from orchestrator.planning.osds import stop_consent
+from orchestrator.procedures import mon_errands
 
 _PAUSE_SECONDS = 10.0
 _ACTIVE = r"\bactive\b"
 
 
-def until_served(station: app.Workstation, patience: float) -> list[str]:
+def until_served(
+    station: app.Workstation, patience: float, say: Callable[[str], None]
+) -> list[str]:
     """Return what is still missing after `patience` seconds without progress, or nothing."""
     known: set[tuple[str, ...]] = set()
     until = 0.0
     while True:
         station.world.cache.facts.clear()
         plan, seen = station.plan()
-        ending.exit_if_no_facts(station, seen)
+        mon_errands.require_facts(station, seen)
         missing = dict(_missing(plan, station.world.cache.facts[station.cluster.key]))
         if missing and tuple(missing) not in known:
             known.add(tuple(missing))
             until = time.monotonic() + patience
-            click.echo(f"waiting: {join_limited(list(missing))}")
+            say(f"waiting: {join_limited(list(missing))}")
         if not missing or time.monotonic() >= until:
             return list(missing.values())
         time.sleep(_PAUSE_SECONDS)

@@ -1,0 +1,123 @@
+"""Chooses the smallest recovery that is enough. Hosts and Kubernetes share this decision.
+
+`on_hosts` and `on_nodes` say what is left, and turn the choice into their platform's steps.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum, auto
+
+from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Reason
+from orchestrator.planning.recovery import losses
+
+
+class RefusedError(Exception):
+    """A recovery is not needed, not possible, or not safe."""
+
+    def __init__(self, text: str, code: str = "RecoveryRefused") -> None:
+        super().__init__(text)
+        self.reason = Reason(code=code, message=text)
+
+
+class Way(Enum):
+    """Start the mons that are left, reduce the monmap to one, or rebuild a store from an OSD."""
+
+    START = auto()
+    REDUCE = auto()
+    REBUILD = auto()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Remains:
+    """What is left of a cluster.
+
+    - `stores`: the usable stores of the mons in the newest monmap
+    - `unknown`: the other mons that may still have a store, such as `mon.b`, each with its host
+    - `silent`: the hosts and addresses that could not be asked
+    """
+
+    stores: Sequence[MonStore]
+    left: Mapping[HostName, Left]
+    unknown: Mapping[str, str | None] = field(default_factory=dict)
+    silent: Collection[str] = ()
+    is_stretched: bool = False
+
+
+def osds_in(left: Mapping[HostName, Left]) -> list[tuple[HostName, LeftOsd]]:
+    return [(host, osd) for host, one in left.items() for osd in one.osds]
+
+
+def newest_osd_map(left: Mapping[HostName, Left]) -> int:
+    return max((osd.epoch for _, osd in osds_in(left)), default=0)
+
+
+def newest_first(stores: Collection[MonStore]) -> list[MonStore]:
+    """A rebuilt store counts its commits from the start, so the monmap's epoch decides first."""
+    return sorted(stores, key=lambda one: (-one.epoch, -one.commits, one.has_moved, one.mon))
+
+
+def choose(remains: Remains, given: Given) -> Way:
+    """The first of `newest_first` is the store that goes on. Raises RefusedError."""
+    way = _smallest_way(remains, given)
+    if way is Way.START:
+        return way
+    if remains.is_stretched:
+        raise RefusedError("a stretch cluster cannot go on with one mon; recover it by hand")
+    unread = (osd.name for _, osd in osds_in(remains.left) if osd.problem)
+    others = dict.fromkeys((*remains.silent, *unread)) if way is Way.REBUILD else {}
+    require_lost({**remains.unknown, **others}, given)
+    return way
+
+
+def _smallest_way(remains: Remains, given: Given) -> Way:
+    if not remains.stores:
+        return Way.REBUILD
+    newest = newest_first(remains.stores)[0]
+    is_majority = 2 * sum(not one.has_moved for one in remains.stores) > len(newest.members)
+    # A mon that lacks the last OSD maps would give their epochs to other maps. But a majority may
+    # still commit one map that only the lost leader has given out.
+    grace = int(is_majority and len(newest.members) > 1)
+    if newest.osd_epoch + grace < newest_osd_map(remains.left):
+        return Way.REBUILD
+    monmap, osd_map = given.backup_epochs
+    if newest.epoch < monmap or newest.osd_epoch < osd_map:
+        raise RefusedError(
+            "the stores are older than the backup, so the cluster went on without them. Bring "
+            "back the host of a mon that was in the last quorum"
+        )
+    return Way.START if is_majority else Way.REDUCE
+
+
+def require_lost(needed: Mapping[str, str | None], given: Given) -> None:
+    """Only the admin can know that a thing is lost. The name of a host stands for its mon."""
+    unsaid = [
+        name
+        for name, host in needed.items()
+        if name not in given.lost and host not in given.lost and host not in needed
+    ]
+    if unsaid:
+        raise RefusedError(losses.not_known_lost(unsaid), "NotKnownLost")
+
+
+def wrong_name(lost: str) -> RefusedError:
+    return RefusedError(f"--lost {lost}: no mon, OSD or host of this name is missing; see above")
+
+
+def kept_running(left: Mapping[HostName, Left]) -> tuple[LeftOsd, ...]:
+    """Return the OSDs that a rebuild must not stop, because they could not be opened again."""
+    return tuple(osd for _, osd in osds_in(left) if osd.locked and osd.runs)
+
+
+def source_of_maps(left: Mapping[HostName, Left], near: str | None) -> tuple[HostName, LeftOsd]:
+    """Return the OSD whose maps make the new store. On the host `near`, they need not travel."""
+    epoch, kept = newest_osd_map(left), kept_running(left)
+    newest = [(host, osd) for host, osd in osds_in(left) if osd.epoch == epoch > 0]
+    on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]
+    if sources := [(host, osd) for host, osd in on_disks if osd not in kept]:
+        return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))
+    if on_disks:
+        raise RefusedError(losses.ALL_LOCKED)
+    on_claims = "no OSD with the newest map is on a node's disk; claims must be read by hand"
+    raise RefusedError(on_claims if newest else "no OSD of the cluster can be read")

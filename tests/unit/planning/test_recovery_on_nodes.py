@@ -1,0 +1,106 @@
+"""Which stores a cluster in Kubernetes comes back from."""
+
+import pytest
+
+from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.planning.recovery.choice import RefusedError
+from orchestrator.planning.recovery.on_nodes import Seen, plan
+
+HOMES = {mon: f"node-{mon}" for mon in "abc"}
+
+
+def store(mon, members="abc", **fields):
+    usual = {"node": f"node-{mon}", "fsid": "ours", "epoch": 3, "commits": 100, "osd_epoch": 20}
+    return MonStore(mon=mon, members=dict.fromkeys(members, ("10.0.0.1", 6789)), **usual | fields)
+
+
+def nodes(epoch=20, answering="abc", **fields):
+    """Return what the namespace knows, and an OSD on each node that answers."""
+    left = {
+        f"node-{mon}": Left(osds=(LeftOsd(id=number, uuid=mon, epoch=epoch, **fields),))
+        for number, mon in enumerate(answering)
+    }
+    silent = [node for node in HOMES.values() if node not in left]
+    known = {"homes": HOMES, "listed": "abc", "used": "abc", "fsid": "ours"}
+    return {"left": left, "silent": silent, **known}
+
+
+A, B, C = map(store, "abc")
+
+
+@pytest.mark.parametrize(
+    ("stores", "lost", "expected"),
+    [
+        ([A, B, C], "", ("abc", "", False)),
+        ([A, store("b", commits=101)], "", ("ba", "c", False)),
+        ([A, store("b", epoch=0), store("c", fsid="theirs")], "bc", ("a", "bc", True)),
+        ([A, B, C], "ac", ("b", "ac", True)),
+        ([store("a", "abcde"), store("d", "abcde", commits=101)], "bce", ("d", "abce", True)),
+        ([store("a", "a", epoch=4), B, C], "bc", ("a", "", False)),  # killed after the new monmap
+        ([B, C, store("d", "ade", epoch=7), store("e", "ade", epoch=7)], "", ("de", "a", False)),
+    ],
+)
+def test_the_newest_stores_are_kept(stores, lost, expected):
+    recovery = plan(Seen(stores=stores, fsid="ours"), Given(lost=[*lost]))
+    kept = "".join(store.mon for store in recovery.kept)
+    assert (kept, "".join(recovery.others), recovery.forced) == expected
+
+
+def test_a_store_that_is_seen_to_be_gone_needs_no_word():
+    assert plan(Seen(stores=[A], **nodes()), Given()).forced
+
+
+def test_a_node_stands_for_its_mon():
+    assert plan(Seen(stores=[A], **nodes(answering="ab")), Given(lost=["node-c"])).forced
+
+
+@pytest.mark.parametrize(
+    ("seen", "expected"),
+    [
+        (Seen(stores=[B], **nodes(21)), ("b", "node-b", True)),
+        (Seen(stores=[A, store("b", commits=101)], **nodes(22)), ("b", "node-b", True)),
+        (Seen(stores=[store("c", osd_epoch=1, answers=True)], **nodes()), ("a", "node-a", False)),
+        (Seen(stores=[], **nodes()), ("a", "node-a", False)),
+        (Seen(stores=[store("x", "xyz")], **nodes()), ("a", "node-a", False)),
+    ],
+)
+def test_without_a_current_store_the_osds_give_one(seen, expected):
+    rebuild = plan(seen, Given())
+    assert (rebuild.mon, rebuild.source_node, rebuild.outdated) == expected
+
+
+def test_a_majority_may_lack_the_last_map():
+    assert plan(Seen(stores=[A, B], **nodes(21)), Given()).kept == (A, B)
+
+
+@pytest.mark.parametrize(
+    ("seen", "lost", "words"),
+    [
+        (Seen(stores=[A, store("b", answers=True)]), "bc", "have a quorum"),
+        (Seen(stores=[A, B], is_whole=True), "c", "The operator starts them"),
+        (Seen(stores=[A]), "b", ": --lost mon.c$"),
+        (Seen(stores=[A], damaged="b", **nodes(answering="ab")), "", "mon.b --lost mon.c$"),
+        (Seen(stores=[A]), "bx", "--lost x: no mon"),
+        (Seen(stores=[A], is_stretched=True), "bc", "stretch"),
+        (Seen(stores=[], is_stretched=True, **nodes()), "", "stretch"),
+        (Seen(stores=[]), "", "still on the OSDs"),
+        (Seen(stores=[B, C], listed="ade"), "", "still on the OSDs"),
+        (Seen(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
+        (Seen(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
+        (Seen(stores=[], **nodes(on_claim=True)), "", "claims must be read by hand"),
+        (Seen(stores=[], doubted_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
+        (Seen(stores=[A, B], fsid="theirs"), "", "another cluster"),
+        (Seen(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),
+        (Seen(stores=[A, store("a", node="other")]), "", "the same mon"),
+        (Seen(stores=[A, B], silent=["node-c"]), "", "mon.c may come back"),
+    ],
+)
+def test_a_refusal_says_why(seen, lost, words):
+    with pytest.raises(RefusedError, match=words):
+        plan(seen, Given(lost=[*lost]))
+
+
+@pytest.mark.parametrize("epochs", [(4, 20), (3, 21)])
+def test_stores_that_are_older_than_the_backup_are_refused(epochs):
+    with pytest.raises(RefusedError, match="older than the backup"):
+        plan(Seen(stores=[A, B]), Given(backup_epochs=epochs))
