@@ -26,6 +26,7 @@ from orchestrator.planning.placement import placing, tolerations
 _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
 
+_SAFE_MONS = 3
 
 _waits = partial(Reason, transient=True)
 
@@ -43,7 +44,7 @@ class Gate:
 
     def objection(self, name: str) -> Reason | None:
         """Say why this daemon must not restart now. One that does not serve may, if it can."""
-        return next(self._objections(name), None)
+        return next(self._objections(name), None) or self._to_lone_mon(name)
 
     def objection_to_rescue(self, name: str) -> Reason | None:
         """Like `objection`, for the restart of a mon that lets another into the quorum."""
@@ -90,6 +91,16 @@ class Gate:
             if away:
                 why = f"{join_limited(away)} is out of quorum: bring it back, or let it be replaced"
                 yield _waits(code="MonOutOfQuorum", message=why)
+
+    def _to_lone_mon(self, name: str) -> Reason | None:
+        """After a recovery, the restart costs nothing once the other mons are made."""
+        is_growing = len(self._mons) < _SAFE_MONS <= self.spec.mon.count
+        if not (is_growing and name.startswith("mon.") and name in self._serving):
+            return None
+        why = f"the quorum needs it: {len(self._mons)} of {self.spec.mon.count} mons are there"
+        return _waits(
+            code="RestartWaits", message=f"{why}; add the others, or lower spec.mon.count"
+        )
 
     def objection_to_monmap(
         self, added: Collection[str], removed: Collection[str]

@@ -53,7 +53,13 @@ def code(found, name, **given):
 )
 def test_a_mon_that_the_quorum_needs_is_not_restarted(found, members, quorum, allowed):
     seen = with_mons(found, members, quorum)
-    assert "".join(name for name in members if not code(seen, f"mon.{name}")) == allowed
+    spec = facts.spec(mon={"count": len(members)})
+    assert "".join(x for x in members if not code(seen, f"mon.{x}", spec=spec)) == allowed
+
+
+@pytest.mark.parametrize("members", ["a", "ab"])
+def test_the_missing_mons_are_made_before_the_only_ones_restart(members):
+    assert code(with_mons(cluster(), members, members), "mon.a") == "RestartWaits"
 
 
 def test_an_edit_waits_for_a_maintenance_and_the_plan_names_the_host():
