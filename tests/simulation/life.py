@@ -18,12 +18,15 @@ from orchestrator import reconcile
 from orchestrator.ansible.arguments import variables
 from orchestrator.app import Interruption, Workstation
 from orchestrator.converge import Patience, converge
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.owner import Owner
+from orchestrator.planning.recovery import choice
 from orchestrator.planning.retirement import host_requests, osd_requests
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
 from orchestrator.procedures import BlockedError, FailedError
 from orchestrator.procedures.reboot import Reboot, Wishes
+from orchestrator.procedures.recovery_on_hosts import Recover
 from orchestrator.stores import files
 from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
@@ -156,17 +159,19 @@ class Life:
     def restart_osd(self, number):
         self._restart("osd", number)
 
-    def _rebooting(self, *names):
+    def _workstation(self):
         world = self.world()
-        station = Workstation(
+        return Workstation(
             cluster=world.specs.cluster,
             home=_NO_HOME,
             world=world,
             interruption=Interruption(),
             recorder=None,
         )
+
+    def _rebooting(self, *names):
         wishes = Wishes(names=names, before=None, after=None, if_needed=False, force=False)
-        return Reboot(station, wishes, self._patience(), say=self.ceph.acts.append)
+        return Reboot(self._workstation(), wishes, self._patience(), say=self.ceph.acts.append)
 
     def _reboot(self, *names):
         with suppress(BlockedError, FailedError, RefusedError):
@@ -183,6 +188,20 @@ class Life:
     def cancel_reboot(self, _number):
         with suppress(BlockedError, FailedError):
             self._rebooting().cancel()
+
+    def recover(self, _number=0):
+        station = self._workstation()
+        recover = Recover(
+            station=station, backup=None, lost=(), patience=0, say=self.ceph.acts.append
+        )
+        with suppress(FailedError, choice.RefusedError):
+            if not (plan := recover.propose()).blocked:
+                recover.carry_out(plan, station.world.owner)
+                recover.end(plan, self.run())
+
+    def killed_recovery(self, number):
+        with self._killed_after(number):
+            self.recover()
 
     def _wish(self, wish):
         if "move/current" in self.ceph.requests():
@@ -221,6 +240,10 @@ class Life:
         self.spec["cephVersion"] = {"image": f"example.test/ceph:v{NEW_VERSION}"}
         for machine in self.ceph.machines.values():
             machine.version = NEW_VERSION
+
+    def convert(self, _number):
+        is_podman = self.ceph.runtime is Runtime.PODMAN
+        self.ceph.runtime = Runtime.PACKAGES if is_podman else Runtime.PODMAN
 
     def rotate_keys(self, _number):
         keys = self.spec.setdefault("security", {"cephx": {"daemon": {}}})["cephx"]["daemon"]
@@ -267,6 +290,15 @@ class Life:
                 unit.active = "failed"
             self.ceph.data.forget_data(osd)
 
+    def stores_fail(self, number):
+        """All mons but one of the quorum lose their stores, or their whole folders."""
+        kept = pick(self.ceph.quorum(), number)
+        for machine, mon in list(self.ceph.units("mon")) if kept else ():
+            if mon.id != kept and number % 2:
+                del machine.units[f"mon.{mon.id}"]
+            elif mon.id != kept:
+                mon.store, mon.active = "broken", "failed"
+
     @contextmanager
     def _killed_after(self, acts):
         self.ceph.kill_after = acts
@@ -288,6 +320,8 @@ class Life:
         self.ceph.meanwhile = None
         self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("resume_upgrade", 0)])
         self.play([("hours_pass", 0)])
+        if not self.ceph.quorum() or any(x.recovering for x in self.ceph.machines.values()):
+            self.recover()
         if any(key.startswith("reboot/") for key in self.ceph.requests()):
             self.cancel_reboot(0)
         for host in sorted(self.ceph.in_maintenance()):

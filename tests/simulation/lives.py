@@ -21,6 +21,7 @@ EVENTS = (
     *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
 )
 ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")
+RECOVERY = ("stores_fail", "recover", "killed_recovery")
 ON_NODES = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
 ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
 LENGTH = 20
@@ -33,7 +34,8 @@ def of_seed(seed):
     if seed % 3 == 2:
         shape, own = (*shape, "nodes"), ON_NODES
     else:
-        own = chance.sample((*ON_HOSTS, "upgrade", "upgrade"), 3)
+        own = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
+        own += RECOVERY if seed % 3 and chance.random() < 0.5 else ()
     kinds = [*chance.sample(EVENTS, 6), *own, *ALWAYS]
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 

@@ -18,6 +18,8 @@ OPERATIONS = (
     "move",
     "upgrade",
     "keys",
+    "conversion",
+    "recovery",
 )
 _BEHIND_A_DEAD_DISK = {"KeyRotationWaits", "OsdNotBack", "OsdStarting", "RestartWaits"}
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
@@ -25,13 +27,21 @@ _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWai
 
 def overlaps(life):
     """Return the pairs of operations that are open now."""
-    is_upgrading = any(x.version not in {"", host.version} for host, x in _units(life.ceph))
+    is_upgrading = any(x.version not in {"", host.programs} for host, x in _units(life.ceph))
     found = {"upgrade"} if is_upgrading else set()
+    found |= {"conversion"} if _unconverted(life.ceph) else set()
+    found |= {"recovery" for host in life.ceph.machines.values() if host.recovering}
     for key, request in life.ceph.requests().items():
         topic, goal = key.partition("/")[0], request.get("goal")
         if not request.get("done") and topic != "upgrade" and not _is_closed_rotation(key):
             found.add("host drain" if (topic, goal) == ("host", "drain") else goal or topic)
     return set(combinations([name for name in OPERATIONS if name in found], 2))
+
+
+def _unconverted(ceph):
+    is_podman = ceph.runtime == "podman"
+    working = (unit for _, unit in _units(ceph) if unit.active != "failed")
+    return [unit for unit in working if bool(unit.image) != is_podman]
 
 
 def _is_closed_rotation(key):
@@ -83,14 +93,16 @@ def check_end(ceph, result, mons):
     assert not untrue, untrue
     assert (ceph.lock, ceph.data.flags, ceph.data.noout) == (None, set(), set()), "it stays"
     assert not [key for key in ceph.requests() if key.startswith("reboot/")], "a reboot stays"
+    assert not any(host.recovering for host in ceph.machines.values()), "a recovery stays"
     if result.plan.converged:
         daemons = (name for machine in ceph.machines.values() for name in machine.units)
         assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (
             "a restart stays"
         )
-        assert all(x.version in {"", host.version} for host, x in _units(ceph)), (
+        assert all(x.version in {"", host.programs} for host, x in _units(ceph)), (
             "it is not upgraded"
         )
+        assert not _unconverted(ceph), "it is not converted"
         assert not [x for x in ceph.secrets.values() if "pending_key" in x], "a key is pending"
         assert len(ceph.quorum()) == len(ceph.members_in_map)
     if "move/current" not in ceph.requests():

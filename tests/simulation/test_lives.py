@@ -21,6 +21,7 @@ KNOWN = {
         NODES,
         "cordon:2 edit_mons host_fails:0 host_fails:1 run",
     ),
+    "a recovery meets an upgrade": (THREE, "upgrade stores_fail"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
     "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),

@@ -50,6 +50,9 @@ class Unit:
     store: str = ""
     """Why Ceph does not open this mon's store: "refused" or "broken"."""
 
+    image: str | None = None
+    """The version in its container's image, or "" if it runs from packages."""
+
     def report(self) -> dict[str, Any]:
         if self.store:
             return {**self._told(), "fsid": "", "monmap_epoch": -1, "monmap": [], "problem": "why"}
@@ -85,13 +88,24 @@ class Machine:
     crash_dumps: int = 0
     version: str = "20.2.4"
     services: list[dict[str, Any]] = field(default_factory=list)
+    containers: dict[str, Any] = field(default_factory=dict)
+    recovering: bool = False
+
+    @property
+    def image(self) -> str:
+        """The version in the image that daemons get when they are set up, or "" for packages."""
+        return self.containers["image"]["version"] if self.containers.get("in_use") else ""
+
+    @property
+    def programs(self) -> str:
+        return self.image or self.version
 
     def report(self) -> dict[str, Any]:
         return {
             "hostname": self.name,
             "addresses": [f"{self.address}/24"],
-            "ceph_version": self.version,
-            "binaries": ["ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
+            "ceph_version": self.programs,
+            "binaries": ["ceph", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mds"],
             "conf": {"present": bool(self.conf), "crush_location": "", **self.conf},
             "secrets": dict(self.secrets),
             "put_aside": [dict(one) for one in self.put_aside],

@@ -29,10 +29,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement i
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.views import cluster_view
 
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import NO_RESTARTS, Lock
 from orchestrator.model.outcome import Failure, Outcome
-from tests.fakes.machines import playbooks
+from tests.fakes.machines import containers, playbooks, rescue
 from tests.fakes.machines.commands import Client
 from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement
 from tests.fakes.machines.room import Machines
@@ -61,6 +62,7 @@ class Living(Machines):
     booting: dict[str, float] = field(default_factory=dict)
     meanwhile: Callable[[], None] | None = None
     kill_after: int | None = None
+    runtime: Runtime = Runtime.UNSET
     acts: list[str] = field(default_factory=list)
     _question: dict | None = None
     _uuids: count = field(default_factory=count)
@@ -71,7 +73,10 @@ class Living(Machines):
 
     def members(self):
         """The admin installs the packages."""
-        return tuple(replace(x, package_policy=Policy.UNMANAGED) for x in Machines.members(self))
+        return tuple(
+            replace(x, package_policy=Policy.UNMANAGED, runtime=self.runtime)
+            for x in Machines.members(self)
+        )
 
     def mgrs(self):
         return [x for host, x in self.units("mgr") if x.active == "active" and host.reachable]
@@ -119,7 +124,8 @@ class Living(Machines):
         for machine in self.machines.values():
             for unit in machine.units.values():  # a process keeps the version that it began with
                 runs = machine.reachable and unit.active == "active"
-                unit.version = (unit.version or machine.version) if runs else ""
+                unit.image = machine.image if unit.image is None else unit.image
+                unit.version = (unit.version or unit.image or machine.version) if runs else ""
         Machines.settle(self)
         running = (x for host, x in self.units("osd") if host.reachable and x.active == "active")
         if self.quorum():
@@ -166,7 +172,11 @@ class Living(Machines):
 
     def report(self, machine):
         boot = f"{machine.name}-{self.boots.get(machine.name, 0)}"
-        return {**Machines.report(self, machine), "boot_id": boot}
+        found = Machines.report(self, machine)
+        for told, unit in zip(found["daemons"], machine.units.values(), strict=True):
+            told.update(containers.report(machine, unit))
+        own = {"containers": dict(machine.containers), "recovering": machine.recovering}
+        return {**found, **own, "boot_id": boot}
 
     def view(self):
         client, found = self.client, Machines.view(self)
@@ -234,13 +244,14 @@ class Living(Machines):
                 return Outcome(ok=False, run="0", playbook=variables.playbook, holder=holder)
             owner = {"owner": extra["lock_owner"], "id": extra["lock_id"]}
             self.lock = {**owner, "seconds_left": extra["lock_seconds"]}
+        answers = None
         try:
-            self._play(variables)
+            answers = self._play(variables)
             if extra.get("lock_release_hosts"):
                 self.lock = None
         except (CephError, TaskError, retirement_orders.RefusedError) as error:
             failures = (Failure(host=needed[0], task="a task", message=str(error)),)
-        return self._outcome(variables.playbook, names, failures)
+        return replace(self._outcome(variables.playbook, names, failures), recovery=answers or {})
 
     def _play(self, variables):
         extra = variables.extra
@@ -250,15 +261,18 @@ class Living(Machines):
             "reboot.yml": self._reboot,
             "upgrade.yml": self._upgrade,
             "keys.yml": self._rotate,
+            "image.yml": partial(containers.play, self),
+            "recover.yml": partial(rescue.play, self),
         }
         if variables.playbook in own:
-            own[variables.playbook](variables)
-        elif "restart_daemon" in extra:
+            return own[variables.playbook](variables)
+        if "restart_daemon" in extra:
             self._restart(variables.targets[0], extra["restart_daemon"], asks=extra["restart_asks"])
         elif "move_action" in extra:
             self._move(extra)
         else:
             self._run_roles(variables)
+        return None
 
     def _run_roles(self, variables):
         for name in variables.extra.get("mon_need_consent", ()):
@@ -269,9 +283,13 @@ class Living(Machines):
             raise TaskError("the mons do not answer")
         for operation in playbooks.operations(self, variables):
             self.act(f"a task of {variables.playbook}", operation)
-        for name in variables.extra.get("upgrade_daemons", ()):
+        renewed = variables.extra.get("ceph_renewed", ())
+        for name in (*variables.extra.get("upgrade_daemons", ()), *renewed):
             for machine in (self.machines[host] for host in variables.targets):
-                if (unit := machine.units.get(name)) and unit.version not in {"", machine.version}:
+                unit = machine.units.get(name)
+                is_old = unit and unit.version not in {"", machine.programs}
+                if is_old or (unit and name in renewed and unit.image != machine.image):
+                    unit.image = machine.image if name in renewed or unit.image else ""
                     self._start_again(unit)
 
     def _upgrade(self, variables):
@@ -281,8 +299,9 @@ class Living(Machines):
         for name in extra.get("mon_need_consent", ()):
             self._require_stoppable(f"mon.{name}")
         for host, names in extra["upgrade_daemons_by_host"].items():
-            for name in names:
-                self._start_again(self.machines[host].units[name])
+            for unit in (self.machines[host].units[name] for name in names):
+                unit.image = unit.image and self.machines[host].image
+                self._start_again(unit)
 
     def _rotate(self, variables):
         """Keyring files, and keys that are handed to running daemons, are not simulated."""

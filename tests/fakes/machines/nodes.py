@@ -61,9 +61,8 @@ class Nodes(Living):
 
     def _play(self, variables):
         if variables.playbook == "hosts.yml":
-            self.write_budgets(variables)
-        else:
-            Living._play(self, variables)
+            return self.write_budgets(variables)
+        return Living._play(self, variables)
 
     def stop_osds(self, machine, given):
         """The Deployment of a replaced OSD stays, and shows how far the replacement is."""
