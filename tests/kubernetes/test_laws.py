@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.kubernetes.test_sites import CLEANUP
 from tests.laws.kubernetes import Kubernetes
 from tests.laws.trial import Trial, parameters
 
@@ -13,6 +14,7 @@ def trial(built, lab):
     trial = Trial(Kubernetes(built, lab))
     yield trial
     trial.clear()
+    built.toolbox("sh", "-c", CLEANUP)  # .rgw.root has one copy here, which Ceph warns of
 
 
 @pytest.mark.parametrize(("row", "step"), parameters("kubernetes"))
