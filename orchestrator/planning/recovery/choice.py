@@ -98,7 +98,7 @@ def require_lost(needed: Mapping[str, str | None], given: Given) -> None:
         if name not in given.lost and host not in given.lost and host not in needed
     ]
     if unsaid:
-        raise RefusedError(losses.not_known_lost(unsaid), "NotKnownLost")
+        raise RefusedError(losses.not_known_lost(unsaid), code="NotKnownLost")
 
 
 def wrong_name(lost: str) -> RefusedError:
