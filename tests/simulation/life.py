@@ -159,7 +159,7 @@ class Life:
     def restart_osd(self, number):
         self._restart("osd", number)
 
-    def _workstation(self):
+    def workstation(self):
         world = self.world()
         return Workstation(
             cluster=world.specs.cluster,
@@ -171,7 +171,7 @@ class Life:
 
     def _rebooting(self, *names):
         wishes = Wishes(names=names, before=None, after=None, if_needed=False, force=False)
-        return Reboot(self._workstation(), wishes, self._patience(), say=self.ceph.acts.append)
+        return Reboot(self.workstation(), wishes, self._patience(), say=self.ceph.acts.append)
 
     def _reboot(self, *names):
         with suppress(BlockedError, FailedError, RefusedError):
@@ -190,7 +190,7 @@ class Life:
             self._rebooting().cancel()
 
     def recover(self, _number=0):
-        station = self._workstation()
+        station = self.workstation()
         recover = Recover(
             station=station, backup=None, lost=(), patience=0, say=self.ceph.acts.append
         )

@@ -119,6 +119,7 @@ ALONE = {
         stretch="stretch wide_restarts",
         forecasts="wide_moves",
         gentle="gentle",
+        lives="lives",
         watch="watch",
         shared_conf="shared_conf",
         recovery_encrypted="recovery_encrypted",

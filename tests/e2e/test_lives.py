@@ -1,0 +1,145 @@
+"""The simulation tells the truth: its lives, played on real hosts, lead to the same states.
+
+The lives follow each other on one cluster, and on one model.
+"""
+
+from collections import Counter
+from dataclasses import dataclass
+from unittest import mock
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import maps
+
+from tests.e2e import bad_days
+from tests.e2e.site import BLOCKED, checked, thrown_away
+from tests.fakes.machines.commands import Crush
+from tests.fakes.machines.placement import SIZE
+from tests.simulation import lives
+from tests.simulation.life import Life
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+LIVES = {
+    "an edit meets a maintenance": "maintenance:2 edit_mons run return_host:2 run",
+    "a restart meets a lost host": "restart_osd:0 host_fails:2 run host_returns:2 run",
+}
+POOL = "ceph osd pool create data 32 --autoscale-mode off && rbd pool init data"
+"""As in the model, each OSD has PGs."""
+
+OPERATIONS = ("host", "osd", "reboot", "restart", "move")
+
+
+@dataclass(frozen=True)
+class State:
+    """Hosts are told by their last letter, which is the same in the lab and in the model."""
+
+    mons: int
+    quorum: list[str]
+    osds_up: Counter
+    noout: list[str]
+    requests: list[str]
+    has_all_copies: bool
+    is_converged: bool
+
+
+def kinds_of(requests):
+    return sorted(kind for key in requests if (kind := key.partition("/")[0]) in OPERATIONS)
+
+
+def simulated(life):
+    ceph = life.ceph
+    assert len(ceph.data.active()) == len(ceph.data.copies)
+    return State(
+        mons=len(ceph.members_in_map),
+        quorum=sorted(host.name[-1] for host, mon in ceph.units("mon") if mon.id in ceph.quorum()),
+        osds_up=Counter(osd.host[-1] for osd in ceph.data.osds.values() if osd.up),
+        noout=sorted(name[-1] for name in ceph.data.noout),
+        requests=kinds_of(ceph.requests()),
+        has_all_copies=all(len(acting) == SIZE for _, acting in ceph.data.sets()),
+        is_converged=life.workstation().plan()[0].converged,
+    )
+
+
+class Played:
+    """The events of `Life` on real hosts. The number is that of a host, from 0."""
+
+    def __init__(self, site):
+        self._site, self._manifest = site, site.manifest
+
+    def _command(self, *words):
+        files = ("-f", str(self._manifest), "-i", str(self._site.inventory))
+        return self._site.cli(*words, *files)
+
+    def run(self, _number):
+        done = self._command("run", "--timeout=30")
+        assert done.code in {0, BLOCKED}, done.text
+
+    def maintenance(self, number):
+        checked(self._command("host", "maintenance", bad_days.HOSTS[number], "--yes"))
+
+    def return_host(self, number):
+        checked(self._command("host", "return", bad_days.HOSTS[number], "--yes"))
+
+    def edit_mons(self, _number):
+        limits = {"mon": {"limits": {"memory": "8Gi"}}}
+        self._manifest = self._site.changed_manifest("edited", resources=limits)
+
+    def restart_osd(self, number):
+        osd = min(self._site.ceph("osd", "ls-tree", bad_days.HOSTS[number]))
+        self._site.ssh("ceph-1", f"ceph config-key set {intents.PREFIX}restart/osd.{osd} '{{}}'")
+
+    def host_fails(self, number):
+        """Ceph notices it before the next event. `host_fails_after_look` is the other case."""
+        self._site.lab("kill", host := bad_days.HOSTS[number])
+        eventually(lambda: not self._osds_up()[host[-1]], 120, pause=2)
+
+    def host_returns(self, number):
+        self._site.lab("start", bad_days.HOSTS[number])
+
+    def _osds_up(self):
+        places = {one["id"]: one["hostname"][-1] for one in self._site.ceph("osd", "metadata")}
+        return Counter(places[x["osd"]] for x in self._site.ceph("osd", "dump")["osds"] if x["up"])
+
+    def state(self):
+        ceph = self._site.ceph
+        status, dump = ceph("status"), ceph("osd", "dump")
+        hosts = {one["name"]: one["hostname"][-1] for one in ceph("mon", "metadata")}
+        stored = ceph("config-key", "dump", intents.PREFIX)
+        return State(
+            mons=status["monmap"]["num_mons"],
+            quorum=sorted(hosts[name] for name in status["quorum_names"]),
+            osds_up=self._osds_up(),
+            noout=sorted(
+                x[-1] for x, flags in dump["crush_node_flags"].items() if "noout" in flags
+            ),
+            requests=kinds_of(key.removeprefix(intents.PREFIX) for key in stored),
+            has_all_copies=all(
+                one["state_name"] == "active+clean" for one in status["pgmap"]["pgs_by_state"]
+            ),
+            is_converged=self._command("plan").code == 0,
+        )
+
+
+@pytest.fixture(scope="module")
+def both():
+    with thrown_away("lives", "--hosts", "3") as site, mock.patch.object(maps, "CrushMap", Crush):
+        checked(site.orchestrator("run"))
+        site.ssh("ceph-1", POOL)
+        site.healthy()
+        yield Life(hosts=3, disks=2, mons=3, gently=False), Played(site)
+
+
+@pytest.mark.parametrize("name", LIVES)
+def test_each_run_ends_as_in_the_model(both, name):
+    life, played = both
+    for event, number in lives.of_text(LIVES[name]):
+        life.play([(event, number)])
+        getattr(played, event)(number)
+        if event == "run":
+            life.ceph.wait(60)
+            expected = simulated(life)
+            print(event, expected)  # noqa: T201 - shown if the test fails
+            eventually(played.state, 90, good=expected.__eq__, pause=5)
+    assert expected.is_converged
