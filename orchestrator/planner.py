@@ -92,8 +92,7 @@ class Memory:
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages and images first, then the cluster, then its resources."""
     if isinstance(memory.errand, Resources):
-        facts = in_service.with_turns(upgrading.mark_daemons(objects, facts))
-        return _plan_resources(objects, facts, memory.errand)
+        return _plan_resources(objects, with_turns(objects, facts), memory.errand)
     if isinstance(memory.errand, Adoption):
         return _plan_adoption(objects, facts)
     objects = images.with_default_image(addons.with_options(objects, facts), facts)
@@ -119,6 +118,11 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
     whole = gate.admit(whole, cluster.spec, facts)
     return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
+
+
+def with_turns(objects: Objects, facts: Facts) -> Facts:
+    """Return the facts with what an upgrade or a maintenance asks of each daemon."""
+    return in_service.with_turns(upgrading.mark_daemons(objects, facts))
 
 
 def _plan_adoption(objects: Objects, facts: Facts) -> Plan:

@@ -75,6 +75,7 @@ class Change:
     - `needs_consent`: whether a user at a terminal is asked first
     - `loss`: set if the change makes something again that Ceph has lost
     - `stops`: the name of the daemon that it may stop for a moment
+    - `ends`: the name of a daemon that may still be of use, and that it stops for good
     """
 
     action: Action
@@ -88,6 +89,7 @@ class Change:
     needs_consent: bool = False
     loss: Loss | None = None
     stops: str = field(default="", compare=False)
+    ends: str = field(default="", compare=False)
 
     @property
     def warning(self) -> str:

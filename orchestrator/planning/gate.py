@@ -21,6 +21,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import AbsentStep, Action, KeyStep, MonStep, Plan, Reason, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
+from orchestrator.planning.osds import stop_consent
 from orchestrator.planning.placement import placing, tolerations
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
@@ -44,7 +45,7 @@ class Gate:
 
     def objection(self, name: str) -> Reason | None:
         """Say why this daemon must not restart now. One that does not serve may, if it can."""
-        return next(self._objections(name), None) or self._to_lone_mon(name)
+        return next(self._objections(name), None) or self._to_turn(name) or self._to_lone_mon(name)
 
     def objection_to_rescue(self, name: str) -> Reason | None:
         """Like `objection`, for the restart of a mon that lets another into the quorum."""
@@ -54,6 +55,15 @@ class Gate:
         """Say why none of these daemons can restart. One that is evicted has no process for it."""
         found = [self.objection(name) or self._evicted.get(name) for name in names]
         return found[0] if found and all(found) else None
+
+    def objection_to_removal(self, names: Collection[str]) -> Reason | None:
+        """Say why these must not stop for good: their clients would depend on a promised daemon."""
+        for name in (x for x in names if x in self._serving and x not in self._promised):
+            is_osd = name.startswith("osd.")
+            found = self._promised_osds if is_osd else self._to_last_of_its_service(name, names)
+            if why := next(iter(found), None):
+                return why
+        return None
 
     def _objections(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
@@ -71,12 +81,28 @@ class Gate:
         if kind == DaemonType.MON:
             yield from self._to_mon_restart(daemon_id)
         elif kind == DaemonType.OSD:
-            yield from self._to_osd_restarts
-        elif self._promised:
-            yield from self._to_last_of_its_service(name)
+            yield from self._promised_osds
+            if why := self._unhealthy_pgs:
+                yield _waits(code="PgsNotClean", message=why)
+        else:
+            yield from self._to_last_of_its_service(name, [name])
+
+    def _to_turn(self, name: str) -> Reason | None:
+        if name not in self._held or name not in self._serving:
+            return None
+        why = "a restart would give it another version of Ceph before its turn in the upgrade"
+        return _waits(code="RestartWaits", message=why)
 
     @cached_property
-    def _to_osd_restarts(self) -> list[Reason]:
+    def _held(self) -> set[str]:
+        return {name for (_, name), turn in self.facts.turns.items() if turn.held}
+
+    @cached_property
+    def _unhealthy_pgs(self) -> str:
+        return stop_consent.pg_wait_message(self.spec, stop_consent.pgmap(self.facts.cluster))
+
+    @cached_property
+    def _promised_osds(self) -> list[Reason]:
         """Ceph's answer assumes that the other OSDs stay up. A drain takes them one by one."""
         names = (name for name in (*self._serving, *self._evicted) if name.startswith("osd."))
         return list(self._promises_of(names))[:1]
@@ -117,9 +143,10 @@ class Gate:
     def _has_majority(self, quorum: Collection[str], members: int) -> bool:
         return 2 * sum(f"mon.{name}" not in self._promised for name in quorum) > members
 
-    def _to_last_of_its_service(self, name: str) -> Iterator[Reason]:
-        service = {row.service for row in self._rows if row.name == name}
-        peers = [x.name for x in self._rows if x.service in service and x.serves and x.name != name]
+    def _to_last_of_its_service(self, name: str, going: Collection[str]) -> Iterator[Reason]:
+        rows = self._rows if self._promised else ()
+        service = {row.service for row in rows if row.name == name}
+        peers = [x.name for x in rows if x.service in service and x.serves and x.name not in going]
         if all(peer in self._promised for peer in peers):
             yield from self._promises_of(peers)
 
@@ -206,6 +233,9 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
         objections = {name: why for name in step.stops if (why := gate.objection(name))}
         rescuers = (f"mon.{name}" for name in step.restarts) if isinstance(step, MonStep) else ()
         objections |= {name: why for name in rescuers if (why := gate.objection_to_rescue(name))}
+        ending = [change.ends for change in step.changes if change.ends]
+        if why := gate.objection_to_removal(ending):
+            objections |= dict.fromkeys(ending, why)
         if mons := _mons_changed_by(step):
             (removed if isinstance(step, AbsentStep) else added).update(mons)
             if why := gate.objection_to_monmap(added, removed):

@@ -58,7 +58,7 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     if not queue:
         return plan
     host, daemon = queue[0]
-    why = _obstacle(spec, host, daemon, facts)
+    why = next(_obstacles(host, daemon, facts), "")
     if not why and (osd := doubtful_osd(spec, daemon, facts)) is not None:
         answer = next((x for x in facts.cluster.ok_to_stop or () if x.osd == osd), None)
         why = UNASKED if answer is None else "" if answer.ok else answer.reason
@@ -101,16 +101,13 @@ def refusal(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
         objection = gate.objection(daemon.name)
         if objection and not (place and objection.code == "MonOutOfQuorum"):
             return f"{daemon.name} does not restart while {objection.message}"
-        if why := not place and _obstacle(gate.spec, host, daemon, gate.facts):
+        if why := not place and next(_obstacles(host, daemon, gate.facts), ""):
             return f"{daemon.name} does not restart while {why}"
     return ""
 
 
-def _obstacle(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -> str:
-    return next(filter(None, _obstacles(spec, host, daemon, facts)), "")
-
-
-def _obstacles(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) -> Iterator[str]:
+def _obstacles(host: Host, daemon: Daemon, facts: Facts) -> Iterator[str]:
+    """Say why it is not the turn of this request. Whether the daemon may stop, the gate says."""
     if not host.reachable:
         yield f"{host.name} cannot be used"
     turn = facts.turn(host, daemon)
@@ -120,9 +117,7 @@ def _obstacles(spec: CephClusterSpec, host: Host, daemon: Daemon, facts: Facts) 
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(facts)
     own = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
-    if own.serves is not False and daemon.type is DaemonType.OSD:
-        yield stop_consent.pg_wait_message(spec, stop_consent.pgmap(facts.cluster))
-    elif own.serves is not False and (idle := _idle_peers(own, rows)):
+    if own.serves is not False and own.type != DaemonType.OSD and (idle := _idle_peers(own, rows)):
         yield f"{join_limited(idle)} cannot stand in for it"
 
 

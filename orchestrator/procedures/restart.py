@@ -9,6 +9,7 @@ from orchestrator.converge import Patience
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts, Restarts
 from orchestrator.model.names import OsdId
+from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate
@@ -22,7 +23,10 @@ _PAUSE_SECONDS = 3.0
 
 def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
     """Return the names in their order. Raise RefusedError for what would stay as a request."""
-    queue, spec = requested_restarts.in_order(names, facts), station.cluster.spec
+    cluster = station.cluster
+    objects = Objects(cluster=cluster, children=station.world.children(cluster))
+    facts = planner.with_turns(objects, facts)
+    queue, spec = requested_restarts.in_order(names, facts), cluster.spec
     if why := requested_restarts.refusal(Gate(spec=spec, facts=facts), queue):
         raise RefusedError(why)
     if (osd := requested_restarts.doubtful_osd(spec, queue[0][1], facts)) is not None:

@@ -116,14 +116,18 @@ class Life:
             if step:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))
 
-    def _retire(self, goal, number):
-        self._ask(partial(osd_requests.retire, ids=[pick(self.ceph.data.osds, number)], goal=goal))
+    def _retire(self, goal, number, **more):
+        ids = [pick(self.ceph.data.osds, number)]
+        self._ask(partial(osd_requests.retire, ids=ids, goal=goal, **more))
 
     def drain_osd(self, number):
         self._retire(OsdGoal.DRAIN, number)
 
     def remove_osd(self, number):
         self._retire(OsdGoal.REMOVE, number)
+
+    def force_osd_out(self, number):
+        self._retire(OsdGoal.REMOVE, number, force=True)
 
     def replace_osd(self, number):
         self._retire(OsdGoal.REPLACE, number)

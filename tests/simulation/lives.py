@@ -18,7 +18,7 @@ EVENTS = (
     *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
     *("return_host", "restart_mon", "restart_osd", "pause_move", "undo_move", "resume_move"),
     *("edit_mons", "edit_osds", "edit_mon_count", "rotate_keys", "add_host", "add_disk"),
-    *("host_fails", "host_fails_after_look", "host_returns", "disk_fails"),
+    *("host_fails", "host_fails_after_look", "host_returns", "disk_fails", "force_osd_out"),
 )
 ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")
 RECOVERY = ("stores_fail", "recover", "killed_recovery")

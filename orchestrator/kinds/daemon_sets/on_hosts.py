@@ -80,7 +80,8 @@ class HostSet:
         ]
         # The keys of former daemons stay, for example after a host was reinstalled.
         absent = self._unseen if len(members) < wanted.count else ()
-        ordered = order.plan(wanted, members, creations, list(self._removals()), absent)
+        removals = list(self._removals())
+        ordered = self._admitted(order.plan(wanted, members, creations, removals, absent))
         lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
         absences = tuple(self._absences(members, absent))
         served = any(member.serves for member in members)
@@ -214,6 +215,15 @@ class HostSet:
     @cached_property
     def _gate(self) -> gate.Gate:
         return gate.Gate(spec=self.cluster, facts=self.facts)
+
+    def _admitted(self, ordered: SetPlan) -> SetPlan:
+        """The gate would delay the whole step, and with it the work of all other resources."""
+        names = [due.change.subject for due in ordered.surplus]
+        if not (why := self._gate.objection_to_removal(names)):
+            return ordered
+        later = (*ordered.later, *(due.change for due in ordered.surplus))
+        blocked = (*ordered.blocked, gate.delay(names, why))
+        return replace(ordered, surplus=(), later=later, blocked=blocked)
 
     def _member(self, host: Host, daemon: Daemon) -> order.Member:
         # Before its takeover we do not answer for a daemon, and that must restart nothing.

@@ -2,12 +2,15 @@
 
 from collections.abc import Sequence
 
-from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import AbsentStep, Action, Change, PlacedMon, Remains, RemovedDaemon
 
 Removal = tuple[Host, Daemon, str]
 """A daemon, the host that reports it, and why it goes."""
+
+_OF_NO_USE = (DaemonType.MON, DaemonType.OSD)
+"""A mon has left the monmap before, and an OSD is down."""
 
 
 def step(
@@ -27,4 +30,5 @@ def step(
 
 def _change(host: Host, daemon: Daemon, why: str) -> Change:
     place = None if daemon in host.stranded else host.name
-    return Change(action=Action.REMOVE, subject=daemon.subject, host=place, reason=why)
+    ends = "" if daemon.type in _OF_NO_USE else daemon.name
+    return Change(action=Action.REMOVE, subject=daemon.subject, host=place, reason=why, ends=ends)

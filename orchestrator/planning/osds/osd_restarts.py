@@ -58,9 +58,8 @@ def plan_round(
     restarts = _restarts(context, order, how.most)
     obstacle = (
         next(lockboxes.lost_reasons(context.facts, waiting), None)
-        or _gate_reason(context, waiting)
         or trials.obstacle(waiting, context.facts.namespace)
-        or _pg_wait_reason(context, waiting)
+        or _gate_reason(context, waiting)
     )
     if obstacle:
         return Round(restarts=restarts, blocked=(obstacle,))
@@ -88,22 +87,10 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 
 
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """Ask the gate first: an evicted OSD says nothing about its settings, and no override helps."""
+    """A batch that the gate would delay is not worth a look, and no override helps it."""
     names = [f"osd.{osd}" for osd in waiting]
     objection = gate.Gate(spec=context.spec, facts=context.facts).objection_to_all(names)
     return objection and gate.delay(names, objection)
-
-
-def _pg_wait_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """Return the reason why all restarts must wait for healthy placement groups.
-
-    Return None if the placement groups allow restarts now.
-    """
-    why = stop_consent.pg_wait_message(context.spec, stop_consent.pgmap(context.facts.cluster))
-    if not why:
-        return None
-    text = f"{format_osd_names(waiting)} wait for their restart: {why}"
-    return Reason(code="PgsNotClean", message=text, transient=True)
 
 
 def _progress_reason(

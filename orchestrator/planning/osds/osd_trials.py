@@ -18,6 +18,7 @@ from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.upgrades import parts
 
@@ -97,8 +98,8 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
         turn = context.facts.turn(host, daemon)
         if osd is None or osd.uuid != daemon.osd_uuid or turn.rest:
             continue
-        if parts.died_before_upgrade(osd, context.facts):
-            continue
+        if parts.died_before_upgrade(osd, context.facts) or drained_nodes.waits(host, daemon):
+            continue  # it says nothing about its settings
         record = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(record)
         tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]

@@ -77,6 +77,7 @@ def _destruction(osd: RetiringOsd) -> RetirementChange:
         f"Ceph says that {why}; it stops, and {then}",
         {"checked": {"key": request.key, "action": "check"}, **_order(request, "destroy")},
         stop if osd.unit else {},
+        ends=request.name if request.force else "",  # else it has no data
     )
 
 

@@ -27,10 +27,17 @@ class RetirementChange:
     reason: str
     in_ceph: Mapping[str, Any] = field(default_factory=dict)
     on_host: Mapping[str, Any] = field(default_factory=dict)
+    ends: str = ""
 
     @property
     def change(self) -> Change:
-        return Change(action=self.action, subject=self.subject, host=self.host, reason=self.reason)
+        return Change(
+            action=self.action,
+            subject=self.subject,
+            host=self.host,
+            reason=self.reason,
+            ends=self.ends,
+        )
 
 
 def store_order(request: retirement.Request) -> dict[str, Any]:

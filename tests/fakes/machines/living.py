@@ -145,7 +145,11 @@ class Living(Machines):
                 self.lock = {**self.lock, "seconds_left": left} if left > 0 else None
 
     def stop_for_restart(self, unit):
-        self.act(f"the restart of {unit.type}.{unit.id}", lambda: setattr(unit, "active", ""))
+        name = f"{unit.type}.{unit.id}"
+        host = next(host for host, other in self.units(unit.type) if other is unit)
+        if "upgrade/pause" in self.requests() and unit.version:
+            assert unit.version == (unit.image or host.version), f"{name} is upgraded in a pause"
+        self.act(f"the restart of {name}", lambda: setattr(unit, "active", ""))
         self.wait(_RESTART_SECONDS)
 
     def require_consent(self, osds):

@@ -4,14 +4,25 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planner
+from orchestrator import planner, planning
+from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, Taint
 from orchestrator.model.objects import Objects
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement import host_requests
 from tests.fakes import clusters, facts
-from tests.fakes.retirement import SPEC, changes, cluster, in_ceph, plan, with_host, with_osd
+from tests.fakes.retirement import (
+    SPEC,
+    asked,
+    changes,
+    cluster,
+    in_ceph,
+    out,
+    plan,
+    with_host,
+    with_osd,
+)
 
 OUTDATED = facts.with_daemon(cluster(), "store-a", DaemonType.MON, record="old")
 CORDON = "node.kubernetes.io/unschedulable"
@@ -156,3 +167,23 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
     assert changes(wrong) == ["repair /etc/ceph/ceph.conf"]
     resting = facts.with_daemon(in_maintenance(wrong), "store-c", DaemonType.MON, active=active)
     assert changes(resting) == []
+
+
+def test_the_mgr_outside_a_maintenance_is_not_removed():
+    def removals(found):
+        planned = planning.plan(facts.spec(**{**SPEC, "mgr": {"count": 1}}), found)
+        return [x.subject for x in planned.changes if x.ends], [x.code for x in planned.blocked]
+
+    assert removals(cluster()) == (["mgr.b"], [])
+    assert removals(in_maintenance(cluster(), "store-a")) == ([], ["HostInMaintenance"])
+
+
+@pytest.mark.parametrize(("host", "is_destroyed"), [("store-a", False), ("store-c", True)])
+def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_destroyed):
+    found = out(asked("remove", force=True))
+    assert "destroy osd.2" in changes(found)
+    assert ("destroy osd.2" in changes(in_maintenance(found, host))) is is_destroyed
+
+
+def test_no_restart_upgrades_a_daemon_before_its_turn():
+    assert code(replace(cluster(), turns={("store-a", "mgr.a"): Turn(held=True)}), "mgr.a")

@@ -157,6 +157,13 @@ def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves(
     assert turns(planned("rgw", running("rgw", SILENT, {}), **fewer)) == ("", "b")
 
 
+def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
+    request = retirement.HostRequest(host="store-a", goal=retirement.HostGoal.MAINTENANCE)
+    seen = retirement.with_requests(running("rgw", {}, {}), [request])
+    plan = planned("rgw", seen, gateway={"port": 80, "instances": 1})
+    assert (turns(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])
+
+
 @pytest.mark.parametrize(
     ("states", "why"),
     [({"s-a": "up:replay"}, "its state is up:replay"), ({}, "the mons do not list it")],

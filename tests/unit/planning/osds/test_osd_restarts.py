@@ -266,7 +266,7 @@ def test_the_wait_for_clean_placement_groups_names_osds_and_states():
 
     assert reason.transient
     assert reason.message == (
-        "osd.0, osd.1 wait for their restart: placement groups are not clean "
+        "the change of osd.0, osd.1 waits while placement groups are not clean "
         "(Ceph did not tell their states)"
     )
 
