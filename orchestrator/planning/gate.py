@@ -15,13 +15,23 @@ from functools import cached_property, partial
 from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import retirement
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts, StopAnswer
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.model.names import HostName
-from orchestrator.model.plan import AbsentStep, Action, KeyStep, MonStep, Plan, Reason, Step
+from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.plan import (
+    AbsentStep,
+    Action,
+    KeyStep,
+    MonStep,
+    Plan,
+    Reason,
+    RestartStep,
+    Step,
+)
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
 from orchestrator.planning.osds import stop_consent
+from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import placing, tolerations
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
@@ -64,6 +74,19 @@ class Gate:
             if why := next(iter(found), None):
                 return why
         return None
+
+    def doubtful_osd(self, name: str) -> OsdId | None:
+        """Return the id of an OSD that is up while copies are missing. A look must count them."""
+        cluster, (kind, _, number) = self.facts.cluster, name.partition(".")
+        if kind != DaemonType.OSD or cluster is None:
+            return None
+        osd, down = OsdId(int(number)), {one.id for one in cluster.osds if not one.up}
+        is_asked = stop_consent.restart_policy(self.spec, len(cluster.osds)).asked
+        return osd if is_asked and osd not in down and (down or not is_whole(cluster)) else None
+
+    def answer(self, osd: OsdId) -> StopAnswer | None:
+        answers = self.facts.cluster and self.facts.cluster.ok_to_stop
+        return next((answer for answer in answers or () if answer.osd == osd), None)
 
     def _objections(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
@@ -229,21 +252,24 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
     admitted: list[Step] = []
     delayed: list[Step] = []
     waiting: dict[Reason, list[str]] = {}
+    doubted: OsdId | None = None
     for step in plan.steps:
-        objections = {name: why for name in step.stops if (why := gate.objection(name))}
-        rescuers = (f"mon.{name}" for name in step.restarts) if isinstance(step, MonStep) else ()
-        objections |= {name: why for name in rescuers if (why := gate.objection_to_rescue(name))}
-        ending = [change.ends for change in step.changes if change.ends]
-        if why := gate.objection_to_removal(ending):
-            objections |= dict.fromkeys(ending, why)
+        objections = _objections_to(step, gate)
         if mons := _mons_changed_by(step):
             (removed if isinstance(step, AbsentStep) else added).update(mons)
             if why := gate.objection_to_monmap(added, removed):
                 objections |= dict.fromkeys((f"mon.{name}" for name in mons), why)
+        follows = any(_follows(step, earlier) for earlier in delayed)
+        # Only one step runs before the next look, so one question is enough.
+        if doubted is None and not (objections or follows):
+            doubted = _uncounted_osd(step, gate)
+            objections = _objection_of_copies(doubted, gate)
         for name, why in objections.items():
             waiting.setdefault(why, []).append(name)
-        is_delayed = objections or any(_follows(step, earlier) for earlier in delayed)
-        (delayed if is_delayed else admitted).append(step)
+        (delayed if objections or follows else admitted).append(step)
+    is_roll_asking = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
+    if doubted is not None and not is_roll_asking:
+        plan = replace(plan, restarts=Restarts(waiting=(doubted,)), asks=not gate.answer(doubted))
     if not delayed:
         return plan
     explained = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
@@ -259,6 +285,28 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
 def delay(names: Sequence[str], objection: Reason) -> Reason:
     text = f"the change of {join_limited(names)} waits while {objection.message}"
     return replace(objection, message=text)
+
+
+def _objections_to(step: Step, gate: Gate) -> dict[str, Reason]:
+    found = {name: why for name in step.stops if (why := gate.objection(name))}
+    rescuers = (f"mon.{name}" for name in step.restarts) if isinstance(step, MonStep) else ()
+    found |= {name: why for name in rescuers if (why := gate.objection_to_rescue(name))}
+    ending = [change.ends for change in step.changes if change.ends]
+    why = gate.objection_to_removal(ending)
+    return found | dict.fromkeys(ending, why) if why else found
+
+
+def _uncounted_osd(step: Step, gate: Gate) -> OsdId | None:
+    """A roll needs no count here, because the look has chosen its batch."""
+    names = step.stops if isinstance(step, KeyStep | RestartStep) else ()
+    return next((osd for osd in map(gate.doubtful_osd, names) if osd is not None), None)
+
+
+def _objection_of_copies(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
+    if osd is None or ((answer := gate.answer(osd)) and answer.ok):
+        return {}
+    why = answer.reason if answer else "Ceph has not said yet whether it may stop"
+    return {f"osd.{osd}": _waits(code="RestartWaits", message=why)}
 
 
 def _mons_changed_by(step: Step) -> Sequence[str]:

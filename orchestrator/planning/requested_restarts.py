@@ -8,19 +8,16 @@ from dataclasses import replace
 
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.roster import Row
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts
+from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import operations
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.osds import stop_consent
-from orchestrator.planning.osds.drains import is_whole
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"
-UNASKED = "Ceph has not said yet whether it may stop"
 
 
 def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
@@ -58,13 +55,7 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
     if not queue:
         return plan
     host, daemon = queue[0]
-    why = next(_obstacles(host, daemon, facts), "")
-    if not why and (osd := doubtful_osd(spec, daemon, facts)) is not None:
-        answer = next((x for x in facts.cluster.ok_to_stop or () if x.osd == osd), None)
-        why = UNASKED if answer is None else "" if answer.ok else answer.reason
-        if not (plan.restarts and plan.restarts.waiting and (plan.asks or plan.steps)):
-            plan = replace(plan, restarts=Restarts(waiting=(osd,)), asks=answer is None)
-    if why:
+    if why := next(_obstacles(host, daemon, facts), ""):
         text = (
             f"{daemon.name} does not restart while {why}. To give up: orchestrator restart --cancel"
         )
@@ -80,16 +71,6 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
         hosts={host.name: {}},
     )
     return replace(plan, steps=(*plan.steps, step), later=(*plan.later, *changes[1:]))
-
-
-def doubtful_osd(spec: CephClusterSpec, daemon: Daemon, facts: Facts) -> OsdId | None:
-    """Return the id of an OSD that is up while copies are missing. A look must count its copies."""
-    cluster = facts.cluster
-    if daemon.type is not DaemonType.OSD or cluster is None:
-        return None
-    osd, down = OsdId(int(daemon.id)), {one.id for one in cluster.osds if not one.up}
-    is_asked = stop_consent.restart_policy(spec, len(cluster.osds)).asked
-    return osd if is_asked and osd not in down and (down or not is_whole(cluster)) else None
 
 
 def refusal(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:

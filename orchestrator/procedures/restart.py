@@ -26,10 +26,10 @@ def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list
     cluster = station.cluster
     objects = Objects(cluster=cluster, children=station.world.children(cluster))
     facts = planner.with_turns(objects, facts)
-    queue, spec = requested_restarts.in_order(names, facts), cluster.spec
-    if why := requested_restarts.refusal(Gate(spec=spec, facts=facts), queue):
+    queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, facts=facts)
+    if why := requested_restarts.refusal(gate, queue):
         raise RefusedError(why)
-    if (osd := requested_restarts.doubtful_osd(spec, queue[0][1], facts)) is not None:
+    if (osd := gate.doubtful_osd(queue[0][1].name)) is not None:
         _check_placement_groups(station, osd)
     return [daemon.name for _, daemon in queue]
 

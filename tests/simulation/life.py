@@ -31,6 +31,7 @@ from orchestrator.stores import files
 from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
 from tests.fakes.machines.living import Killed, Living
+from tests.fakes.machines.placement import SIZE
 from tests.simulation import promises
 
 PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
@@ -127,7 +128,10 @@ class Life:
         self._retire(OsdGoal.REMOVE, number)
 
     def force_osd_out(self, number):
-        self._retire(OsdGoal.REMOVE, number, force=True)
+        """Of fewer than three OSDs, each may restart unasked. So three stay."""
+        forced = sum(bool(x.get("force") and not x["done"]) for x in self.ceph.requests().values())
+        if len(self.ceph.data.osds) - forced > SIZE:
+            self._retire(OsdGoal.REMOVE, number, force=True)
 
     def replace_osd(self, number):
         self._retire(OsdGoal.REPLACE, number)

@@ -116,7 +116,7 @@ def _is_true(ceph, code, mons):
     leaving = {one["uuid"] for one in requests if "uuid" in one}
     with_osds = {osd.host for osd in ceph.data.osds.values() if osd.up and osd.uuid not in leaving}
     drained = {one["host"] for one in requests if "bucket" in one and "uuid" not in one}
-    if code in {"MonPlacement", "HostExcluded"}:
+    if code in {"MonPlacement", "MonNotReplaced", "HostExcluded"}:
         return len(ceph.machines.keys() - drained) < mons
     if code in _BEHIND_A_DEAD_DISK and any(x.active == "failed" for _, x in ceph.units("osd")):
         return True

@@ -36,7 +36,7 @@ FAULTS = [
         *("edit_osds host_fails_after_look:2 run", "has cost PG"),
     ),
     (
-        *("orchestrator.planning.requested_restarts.doubtful_osd", answer(None), THREE),
+        *(f"{GATE}.doubtful_osd", answer(None), THREE),
         *("restart_osd:0 host_fails:2 waiting_run", "would become inactive"),
     ),
     (

@@ -22,7 +22,6 @@ from orchestrator.planning.context import Context
 from orchestrator.planning.keys import members, releases
 from orchestrator.planning.keys.members import Member
 from orchestrator.planning.osds import stop_consent
-from orchestrator.planning.osds.drains import is_whole
 
 FIELD = "spec.security.cephx.daemon"
 SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
@@ -136,16 +135,12 @@ class Rotation:
         """Return whether `member` delays the key rotation of the other daemons of its type.
 
         An unavailable OSD delays the other OSDs only if it already has its new key. The new key
-        may be the cause of its failure. It also delays them if they restart for a key, and copies
-        are missing.
+        may be the cause of its failure.
 
         An unavailable daemon of any other type always causes a delay. A rotation may restart a
         second daemon, and two missing daemons could interrupt the service.
         """
-        if not member.obstacle or member.group != "osd" or member not in self._due:
-            return bool(member.obstacle)
-        do_restart = any(one.restarts for one in self._due if one.group == "osd")
-        return do_restart and not is_whole(self.cluster)
+        return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
 
     def _unmanaged_users(self) -> list[str]:
         prefixes = ("mgr.", "mds.", "client.rgw.", *members.SERVICE_USERS.values())

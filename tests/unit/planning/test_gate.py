@@ -6,10 +6,11 @@ import pytest
 
 from orchestrator import planner, planning
 from orchestrator.model.daemons.turn import Turn
-from orchestrator.model.facts import DaemonType, Taint
+from orchestrator.model.facts import DaemonType, StopAnswer, Taint
 from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Action, Change, KeyStep, Plan
 from orchestrator.planning import requested_restarts
-from orchestrator.planning.gate import Gate
+from orchestrator.planning.gate import Gate, admit
 from orchestrator.planning.retirement import host_requests
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import (
@@ -187,3 +188,20 @@ def test_a_forced_removal_waits_for_the_maintenance_of_another_host(host, is_des
 
 def test_no_restart_upgrades_a_daemon_before_its_turn():
     assert code(replace(cluster(), turns={("store-a", "mgr.a"): Turn(held=True)}), "mgr.a")
+
+
+@pytest.mark.parametrize(
+    ("answers", "asks", "is_admitted"),
+    [
+        (None, True, False),
+        ((StopAnswer(osd=0, ok=False, reason="pg 1.0 would become inactive"),), False, False),
+        ((StopAnswer(osd=0, ok=True),), False, True),
+    ],
+)
+def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, asks, is_admitted):
+    change = Change(action=Action.ROTATE, subject="osd.0", reason="", stops="osd.0")
+    step = KeyStep(changes=(change,), fsid=None, mons=(), admin_host="store-a", roles={}, hosts={})
+    seen = in_ceph(with_osd(cluster(), up=False), ok_to_stop=answers)
+    planned = admit(Plan(steps=(step,)), facts.spec(), seen)
+    assert (planned.asks, bool(planned.steps)) == (asks, is_admitted)
+    assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)
