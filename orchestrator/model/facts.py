@@ -103,6 +103,13 @@ class Device:
         """The device's persistent link in /dev/disk/by-id, or its path if there is no such link."""
         return self.by_id or self.path
 
+    @property
+    def is_removable_medium(self) -> bool:
+        """Some servers mark the SATA and SAS disks in their hot-plug bays as removable too."""
+        names = [link.rpartition("/")[2] for link in self.links if self.removable]
+        is_in_bay = any(name.startswith(("ata-", "scsi-")) for name in names)
+        return self.removable and (not is_in_bay or any("usb-" in name for name in names))
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LvmOsd:

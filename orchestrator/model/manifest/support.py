@@ -14,6 +14,7 @@ from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import KubeObject
+from orchestrator.model.spec.storage import FILTER_USES, FILTERS, filter_key
 
 # Keys of the `config` maps in storage: settings of OSDs, and selectors of devices.
 _SETTINGS = (
@@ -27,7 +28,7 @@ _SETTINGS = (
     "walDevice",
     "walSizeMB",
 )
-_SELECTORS = ("limit", "model", "rotational", "size", "vendor")
+_SELECTORS = ("wholeDisks", *(filter_key(use, name) for use in FILTER_USES for name in FILTERS))
 # The pod types that may be used as keys in sections such as `spec.placement`.
 _KEPT = tuple(one.about for one in DaemonType if one.about.kept)
 _PODS = ("all", *(str(one) for one in DaemonType if one.about.kept))

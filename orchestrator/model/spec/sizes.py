@@ -1,7 +1,7 @@
 """Sizes of devices, in the format of cephadm's drive groups: `480G`, `1T:4T`, `:10G`, `40G:`.
 
 Units are decimal, as on the label of a drive. No drive has exactly 480,000,000,000
-bytes, so `480G` matches every drive from 479.5 to 480.5 GB.
+bytes, so `480G` matches every drive from 479.5 to 480.5 GB. `Gi` and `Ti` are binary.
 """
 
 import re
@@ -9,8 +9,12 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 
-_UNITS = {"K": 10**3, "M": 10**6, "G": 10**9, "T": 10**12}
-_SIZE = re.compile(r"(\d{1,15})(?:\.(\d{1,6}))?([KMGT])B?")
+_UNITS = {
+    f"{letter}{mark}": base**power
+    for power, letter in enumerate("KMGT", start=1)
+    for mark, base in (("", 1000), ("i", 1024))
+}
+_SIZE = re.compile(r"(\d{1,15})(?:\.(\d{1,6}))?([KMGT]i?)B?")
 
 
 class SizeError(ValueError):

@@ -16,6 +16,17 @@ FULL_RATIOS = {
 }
 """Maps Ceph's name of each OSD full ratio to its field in `Storage`, lowest ratio first."""
 
+FILTERS = ("limit", "model", "rotational", "size", "vendor")
+"""cephadm's filters of devices. They stand in `config`, where Rook's CRD accepts any key."""
+
+FILTER_USES = ("", "metadata", "wal")
+"""A filter chooses devices for data, for databases or for write-ahead logs."""
+
+
+def filter_key(use: str, name: str) -> str:
+    """Return the key of a filter in `config`, such as `size` or `metadataSize`."""
+    return f"{use}{name.title()}" if use else name
+
 
 class Device(Section):
     """One device. `name` is its kernel name or a link to it, and `fullpath` is its whole path."""

@@ -8,7 +8,7 @@
 The same rules apply to a WAL device.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.disks.decisions import Decision, State
@@ -17,7 +17,7 @@ from orchestrator.model.facts import LvmOsd
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.refusals import Finding, Tree
-from orchestrator.planning.disks.selectors import Selector, device_names, find_device
+from orchestrator.planning.disks.selectors import device_names, find_device
 
 OURS = "/dev/mapper/ceph--"
 """The path prefix of all logical volumes that ceph-volume creates.
@@ -46,8 +46,7 @@ class Metadata:
 NONE = Metadata(disks={})
 
 
-def resolve(selector: Selector, tree: Tree) -> Metadata:
-    asked = selector.metadata_names
+def resolve(asked: Collection[str], tree: Tree) -> Metadata:
     if not asked:
         return NONE
     return Metadata(disks={name: find_device(name, tree.host.devices) for name in asked})
@@ -137,17 +136,17 @@ def device_problems(
     if disk.type in PARTS and (wanted.shared_wal if key == "walDevice" else wanted.shared_metadata):
         kind = "a partition" if disk.type == "part" else "a logical volume"
         yield "MetadataPartition", f"{named} is {kind}, which only one devices entry can name"
-    reason = next(_unusable_reasons(disk, tree, fsid), "")
+    reason = next(unusable_reasons(disk, tree, fsid), "")
     if reason:
         yield "MetadataDeviceUnusable", f"{named} {reason}"
 
 
-def _unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
+def unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]:
     if disk.osd and disk.osd.id >= 0:
         yield f"holds osd.{disk.osd.id}"
     if disk.error:
         yield f"cannot be read: {disk.error}"
-    if disk.read_only or disk.removable or not disk.size:
+    if disk.read_only or disk.is_removable_medium or not disk.size:
         yield "is read-only, removable or without a medium"
     if any(disk.mountpoints):
         yield f"is mounted on {', '.join(disk.mountpoints)}"

@@ -10,6 +10,9 @@ from itertools import chain
 from orchestrator.model.disks.decisions import Mode, WantedDevice
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.spec import sizes
+from orchestrator.model.spec.storage import FILTERS, filter_key
+
+WHOLE = frozenset({"disk", "mpath", "ssd"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,10 +108,7 @@ class Narrowing:
     vendor: str = ""
     rotational: str = ""
     limit: int = 0
-
-    @property
-    def narrows(self) -> bool:
-        return bool(self.size or self.model or self.vendor or self.rotational)
+    whole_disks: bool = False
 
     def mismatch(self, disk: Disk) -> str:
         """Return the reason why a filter, such as `size`, excludes `disk`.
@@ -120,6 +120,7 @@ class Narrowing:
                 self._size_mismatch(disk),
                 self._model_vendor_mismatch(disk),
                 self._rotational_mismatch(disk),
+                self._type_mismatch(disk),
             ),
             "",
         )
@@ -138,12 +139,19 @@ class Narrowing:
         if self.rotational and disk.rotational != (self.rotational == "1"):
             yield "it rotates" if disk.rotational else "it does not rotate"
 
+    def _type_mismatch(self, disk: Disk) -> Iterator[str]:
+        if self.whole_disks and disk.type not in WHOLE:
+            yield "it is not a whole disk"
 
-def parse_device_filters(config: Mapping[str, str]) -> Narrowing:
+
+def parse_device_filters(config: Mapping[str, str], use: str = "") -> Narrowing:
+    """`use` is "metadata" or "wal" for the filters of those devices."""
+    given = {name: config.get(filter_key(use, name), "") for name in FILTERS}
     return Narrowing(
-        size=config.get("size", ""),
-        model=config.get("model", ""),
-        vendor=config.get("vendor", ""),
-        rotational=config.get("rotational", ""),
-        limit=_number(config, "limit"),
+        size=given["size"],
+        model=given["model"],
+        vendor=given["vendor"],
+        rotational=given["rotational"],
+        limit=_number(given, "limit"),
+        whole_disks=not use and config.get("wholeDisks") == "true",
     )

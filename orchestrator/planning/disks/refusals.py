@@ -156,7 +156,7 @@ def _hardware_refusals(disk: Disk) -> Iterator[Finding]:
         yield "NoSize", "has size 0"
     if disk.read_only:
         yield "ReadOnly", "is read-only"
-    if disk.removable:
+    if disk.is_removable_medium:
         yield "Removable", "is a removable medium"
 
 

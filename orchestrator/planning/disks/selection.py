@@ -11,7 +11,7 @@ from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
 from orchestrator.model.facts import Host
 from orchestrator.model.names import Fsid
-from orchestrator.planning.disks import metadata
+from orchestrator.planning.disks import metadata, metadata_spread
 from orchestrator.planning.disks.osd_settings import Narrowing
 from orchestrator.planning.disks.refusals import Finding, Tree
 from orchestrator.planning.disks.selectors import Selector
@@ -35,9 +35,8 @@ def decide(
     verdicts = [judge.verdict(disk) for disk in host.devices]
     if selector is None or not any(one.state is State.SELECTED for one in verdicts):
         return tuple(verdicts)
-    verdicts = _without_second_paths(verdicts)
-    verdicts = _with_metadata(judge, verdicts)
-    return tuple(_apply_host_limit(selector.narrowing, verdicts))
+    verdicts = list(_apply_host_limit(selector.narrowing, _without_second_paths(verdicts)))
+    return tuple(_with_metadata(judge, selector, verdicts))
 
 
 def _build_judge(
@@ -49,7 +48,7 @@ def _build_judge(
         tree=tree,
         selector=selector,
         requests={name: request for name, request in found if request},
-        metadata=metadata.resolve(selector, tree) if selector else metadata.NONE,
+        metadata=metadata.resolve(selector.metadata_names, tree) if selector else metadata.NONE,
         fsid=fsid,
         cloned=duplicate_uuids,
     )
@@ -84,16 +83,18 @@ def _skip_if_second_path(decision: Decision, first: str) -> Decision:
     )
 
 
-def _with_metadata(judge: DeviceJudge, verdicts: Sequence[Decision]) -> list[Decision]:
-    chosen = [
-        (one, judge.requests[one.disk.name].settings)
-        for one in verdicts
-        if one.state is State.SELECTED
-    ]
-    settled = {
-        one.disk.name: one
-        for one in metadata.check_metadata_devices(judge.metadata, judge.tree, judge.fsid, chosen)
-    }
+def _with_metadata(
+    judge: DeviceJudge, selector: Selector, verdicts: Sequence[Decision]
+) -> list[Decision]:
+    tree, selected = judge.tree, (x.disk.name for x in verdicts if x.state is State.SELECTED)
+    asked = {name: judge.requests[name].settings for name in selected}
+    verdicts, settings = metadata_spread.spread(selector.filters, tree, judge.fsid, verdicts, asked)
+    devices = metadata.resolve(
+        {x for one in settings.values() for x in one.other_devices.values()}, tree
+    )
+    chosen = [(one, settings[one.disk.name]) for one in verdicts if one.disk.name in settings]
+    checked = metadata.check_metadata_devices(devices, tree, judge.fsid, chosen)
+    settled = {one.disk.name: one for one in checked}
     return [settled.get(one.disk.name, one) for one in verdicts]
 
 

@@ -44,7 +44,10 @@ class Request:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Selector:
-    """The storage section of the manifest as it applies to one host."""
+    """The storage section of the manifest as it applies to one host.
+
+    `filters` choose the devices for logs and databases, by "wal" and "metadata".
+    """
 
     entries: Mapping[str, Entry]
     device_filter: str
@@ -52,6 +55,7 @@ class Selector:
     use_all_devices: bool
     settings: OsdSettings
     narrowing: Narrowing
+    filters: Mapping[str, Narrowing]
 
     def request(self, disk: Disk) -> Request | None:
         """Return the manifest's request to use this device for OSDs.
@@ -143,6 +147,7 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         chosen = storage.use_all_devices
     config = {**storage.config, **(node.config if node else {})}
     devices = (node.devices if node else ()) or storage.devices
+    filters = {use: parse_device_filters(config, use) for use in ("wal", "metadata")}
     return Selector(
         entries=_entries(devices, config),
         device_filter=(node.device_filter if node else "") or storage.device_filter,
@@ -150,6 +155,7 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         use_all_devices=bool(chosen),
         settings=parse_osd_settings(config),
         narrowing=parse_device_filters(config),
+        filters={use: one for use, one in filters.items() if one != Narrowing()},
     )
 
 

@@ -34,6 +34,12 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
     }
     if not refused:
         return decisions_by_host
+    for_databases = {(one.host, one.disk.stable_path): one for one in refused.values()}
+    for one in (one for decisions in decisions_by_host.values() for one in decisions):
+        for path in _other_devices(one):
+            if shared := for_databases.get((one.host, path)):
+                skipped = mark_skipped(one, ("SharedDisk", f"it needs {path}: {shared.reason}"))
+                refused[one.host, one.disk.name] = replace(skipped, missed=True)
     return {
         host: tuple(refused.get((host, one.disk.name), one) for one in decisions)
         for host, decisions in decisions_by_host.items()
@@ -46,11 +52,18 @@ def _group_by_identity(
     found: dict[Identity, list[Decision]] = {}
     for host, decisions in decisions_by_host.items():
         tree = Tree(host=facts.hosts[host])
+        needed = {path for one in decisions for path in _other_devices(one)}
         for one in decisions:
-            identity = _identity(one.disk, tree) if _is_fresh(one) else None
+            is_written = _is_fresh(one) or one.disk.stable_path in needed
+            identity = _identity(one.disk, tree) if is_written else None
             if identity:
                 found.setdefault(identity, []).append(one)
     return found
+
+
+def _other_devices(decision: Decision) -> tuple[str, ...]:
+    wanted = decision.wanted
+    return tuple(filter(None, (wanted.metadata_device, wanted.wal_device))) if wanted else ()
 
 
 def _is_fresh(decision: Decision) -> bool:

@@ -198,7 +198,7 @@ def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
     """
     if present >= wanted or disk.osd or disk.filesystem not in {"LVM2_member", ""}:
         return False
-    if disk.read_only or disk.removable or disk.error or disk.mountpoints:
+    if disk.read_only or disk.is_removable_medium or disk.error or disk.mountpoints:
         return False
     volumes = tree.children(disk)
     if len(volumes) != present or not all(one.type == "lvm" for one in volumes):

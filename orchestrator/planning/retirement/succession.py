@@ -77,8 +77,8 @@ class Successor:
     def notes(self) -> Iterator[str]:
         """Yield what the admin must still do, or may not expect."""
         yield from retired_disks.partition_warnings(self.host, self.request.uuid)
-        others = self._settings.other_devices
-        if self._databases and not others:
+        others, selector = self._settings.other_devices, self.survey.selector(self.host)
+        if self._databases and not others and not (selector and selector.filters):
             yield (
                 "the manifest names no metadataDevice for it, so its database will be on its data "
                 f"device; the old OSD uses {', '.join(map(_name, self._databases))}"

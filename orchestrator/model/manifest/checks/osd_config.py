@@ -16,6 +16,7 @@ from orchestrator.model.manifest.checks.selections import configs
 from orchestrator.model.manifest.mistakes import fields
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec, sizes
+from orchestrator.model.spec.storage import FILTER_USES, FILTERS, filter_key
 
 _CRUSH_NAME = re.compile(r"[A-Za-z0-9_.-]+")
 _DIGITS = re.compile(r"[0-9]{1,18}")
@@ -52,7 +53,8 @@ def warn_unknown_keys(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def warn_wal_size_without_device(spec: CephClusterSpec) -> Iterator[Finding]:
-    if any(config.get("walDevice") for _, config in configs(spec)):
+    keys = ("walDevice", *(filter_key("wal", name) for name in FILTERS))
+    if any(config.get(key) for _, config in configs(spec) for key in keys):
         return
     for path, config in configs(spec):
         if value := config.get("walSizeMB"):
@@ -144,7 +146,7 @@ _CHECKS: Mapping[str, Callable[[str], str]] = {
     "walSizeMB": _check_megabytes,
 }
 
-_SELECTORS: Mapping[str, Callable[[str], str]] = {
+_FILTERS: Mapping[str, Callable[[str], str]] = {
     "limit": _check_count,
     "model": _accept_any_value,
     "rotational": _check_zero_or_one,
@@ -152,16 +154,22 @@ _SELECTORS: Mapping[str, Callable[[str], str]] = {
     "vendor": _accept_any_value,
 }
 
+_SELECTORS: Mapping[str, Callable[[str], str]] = {
+    "wholeDisks": _check_boolean,
+    **{filter_key(use, name): _FILTERS[name] for use in FILTER_USES for name in FILTERS},
+}
+
+_FILTER_EXAMPLES = {"limit": "12", "rotational": "1", "size": "1T:4T"}
+
 _EXAMPLES: Mapping[str, str] = {
     "crushRoot": "default",
     "databaseSizeMB": "1024",
     "deviceClass": "ssd",
     "encryptedDevice": "true",
     "initialWeight": "1.0",
-    "limit": "12",
     "osdsPerDevice": "2",
     "primaryAffinity": "0.5",
-    "rotational": "1",
-    "size": "1T:4T",
     "walSizeMB": "1024",
+    "wholeDisks": "true",
+    **{filter_key(use, x): text for use in FILTER_USES for x, text in _FILTER_EXAMPLES.items()},
 }

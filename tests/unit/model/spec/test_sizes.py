@@ -32,7 +32,7 @@ def test_a_size_or_range_matches_the_right_numbers_of_bytes(text, inside, outsid
     [
         ("10", "is not a size"),
         ("10g", "is not a size"),
-        ("10GiB", "is not a size"),
+        ("10Gib", "is not a size"),
         ("-1G", "is not a size"),
         ("1G:2G:3G", "is not a size"),
         ("ten", "is not a size"),

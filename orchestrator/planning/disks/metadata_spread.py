@@ -1,0 +1,122 @@
+"""Spreads the databases and logs of new OSDs over the disks that the manifest's filters choose.
+
+As in cephadm, the disks for data are chosen first, then those for logs, then those for databases.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.facts import Device as Disk
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.names import Fsid
+from orchestrator.planning.disks import metadata
+from orchestrator.planning.disks.osd_settings import WHOLE, Narrowing, OsdSettings
+from orchestrator.planning.disks.refusals import MINIMUM_BYTES, Tree, refusals
+from orchestrator.planning.disks.selectors import device_names
+
+_MIB = 1 << 20
+_ENOUGH = 0.99  # LVM keeps a little of each device
+_WAL_MEGABYTES = 2048
+_NOUNS = {"metadata": "database", "wal": "log"}
+_MEANT_ELSEWHERE = ("MetadataDevice", "MetadataDeviceFull", "MetadataDeviceMissing")
+
+
+@dataclass(kw_only=True)
+class _Share:
+    """A disk for databases or logs, with its volumes and the data disks that will use it."""
+
+    disk: Disk
+    volumes: Sequence[Disk]
+    users: list[str] = field(default_factory=list)
+    planned: int = 0
+
+    def load(self, more: int) -> tuple[float, str]:
+        return (len(self.volumes) + self.planned + more) / self.disk.size, self.disk.stable_path
+
+    def has_room(self, more: int, megabytes: int) -> bool:
+        """Without a size, the module divides the disk by the number of all its volumes."""
+        new, free = self.planned + more, self.disk.size - sum(one.size for one in self.volumes)
+        each = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
+        return free >= each * (new - 1 + _ENOUGH)
+
+
+def spread(
+    filters: Mapping[str, Narrowing],
+    tree: Tree,
+    fsid: Fsid | None,
+    verdicts: Sequence[Decision],
+    settings: Mapping[str, OsdSettings],
+) -> tuple[list[Decision], dict[str, OsdSettings]]:
+    """Return the verdicts, and by name the settings of the selected disks with their devices."""
+    decided, chosen = {one.disk.name: one for one in verdicts}, dict(settings)
+    for use, narrowing in filters.items():
+        shares = _shares(use, narrowing, tree, fsid, list(decided.values()))
+        for name in sorted(chosen, key=lambda name: decided[name].disk.stable_path):
+            if f"{use}Device" not in chosen[name].other_devices:
+                decided[name], chosen[name] = _place(use, decided[name], chosen[name], shares)
+        chosen = {
+            name: one for name, one in chosen.items() if decided[name].state is State.SELECTED
+        }
+        for share in shares:
+            users = f" of {join_limited(share.users)}" if share.users else ""
+            reason = f"is chosen for the {_NOUNS[use]}s{users}"
+            decided[share.disk.name] = replace(
+                decided[share.disk.name], code="MetadataDevice", reason=reason, missed=False
+            )
+    return list(decided.values()), chosen
+
+
+def _shares(
+    use: str, narrowing: Narrowing, tree: Tree, fsid: Fsid | None, verdicts: Sequence[Decision]
+) -> list[_Share]:
+    """Disks that serve OSDs already count first for the limit."""
+    taken = [x.disk for x in verdicts if x.state is not State.SKIPPED or x.code in _MEANT_ELSEWHERE]
+    matching = (x.disk for x in verdicts if x.disk not in taken and not narrowing.mismatch(x.disk))
+    usable = (x for x in matching if _is_blank(x, tree, fsid) or _serves(use, x, tree, fsid))
+    ordered = sorted(usable, key=lambda disk: (not disk.children, disk.stable_path))
+    disks = list(_without_second_paths(ordered, taken))[: narrowing.limit or None]
+    return [_Share(disk=disk, volumes=tree.children(disk)) for disk in disks]
+
+
+def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
+    fits = disk.type in WHOLE and disk.size >= MINIMUM_BYTES and not disk.unfinished
+    return fits and not any(refusals(disk, tree, fsid))
+
+
+def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
+    """Return whether it holds databases, or logs, of this cluster and no OSD's data."""
+    own = (x.wal_devices if use == "wal" else x.db_devices for x in tree.served(disk))
+    is_used = any({*paths} & {*device_names(disk)} for paths in own)
+    has_data = any(label.id >= 0 for label in tree.labels(disk))
+    is_usable = disk.type in WHOLE and not any(metadata.unusable_reasons(disk, tree, fsid))
+    return is_used and is_usable and not has_data
+
+
+def _without_second_paths(disks: Sequence[Disk], taken: Sequence[Disk]) -> Iterator[Disk]:
+    seen = {(disk.wwn, disk.size) for disk in taken}
+    for disk in disks:
+        if not disk.wwn or (disk.wwn, disk.size) not in seen:
+            seen.add((disk.wwn, disk.size))
+            yield disk
+
+
+def _place(
+    use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_Share]
+) -> tuple[Decision, OsdSettings]:
+    count, noun = settings.osds_per_device - len(decision.osds), _NOUNS[use]
+    size = (settings.wal_size_mb or _WAL_MEGABYTES) if use == "wal" else settings.database_size_mb
+    roomy = [share for share in shares if share.has_room(count, size)]
+    if not roomy:
+        code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"
+        why = "has room for it" if shares else "is blank and not selected for data"
+        text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
+        return replace(decision, state=State.SKIPPED, code=code, reason=text, missed=True), settings
+    share = min(roomy, key=lambda share: share.load(count))
+    share.planned += count
+    share.users.append(decision.disk.name)
+    path = share.disk.stable_path
+    decision = replace(decision, reason=f"{decision.reason}; its {noun} is on {path}")
+    if use == "wal":
+        return decision, replace(settings, wal_device=path)
+    return decision, replace(settings, metadata_device=path)

@@ -1,0 +1,128 @@
+"""Filters choose the disks for databases and logs, and new OSDs are spread over them."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.model.facts import LvmOsd
+from orchestrator.planning.disks.survey import Survey
+from tests.fakes import facts
+from tests.fakes.facts import GIB, disk
+from tests.fakes.selecting import ALL, codes, decisions
+
+HDDS = [disk(f"sd{letter}", rotational=True, size=4000 * GIB) for letter in "abcd"]
+FIRST, SECOND = (disk(f"nvme{number}n1", size=400 * GIB) for number in range(2))
+
+
+def storage(**config):
+    return {**ALL, "config": {"rotational": "1", "metadataRotational": "0", **config}}
+
+
+def places(wanted, *disks, field="metadata_device", **host):
+    found = (one.wanted for one in decisions(wanted, *disks, **host) if one.wanted)
+    return "".join(getattr(one, field)[-3] for one in found)
+
+
+def in_use(device, *sizes, fsid=facts.OURS):
+    """Return the disk with a database of each size, its volumes, and the OSDs that they serve."""
+    volumes = [
+        disk(f"dm-{n}", type="lvm", size=size * GIB, path=f"/dev/mapper/ceph--db--{n}")
+        for n, size in enumerate(sizes)
+    ]
+    osds = tuple(
+        LvmOsd(id=n, uuid=facts.uuid(n), fsid=fsid, db=one.path, db_devices=(device.path,))
+        for n, one in enumerate(volumes)
+    )
+    children = tuple(one.name for one in volumes)
+    return [replace(device, filesystem="LVM2_member", children=children), *volumes], osds
+
+
+def test_databases_are_spread_by_the_sizes_of_the_disks():
+    assert places(storage(), *HDDS, FIRST, SECOND) == "0101"
+    assert places(storage(), *HDDS, FIRST, replace(SECOND, size=1300 * GIB)) == "1110"
+    assert places(storage(metadataLimit="1"), *HDDS, FIRST, SECOND) == "0000"
+
+
+def test_the_verdicts_show_the_spread():
+    found = {one.disk.name: one.reason for one in decisions(storage(), *HDDS, FIRST, SECOND)}
+    assert found["nvme0n1"] == "is chosen for the databases of sda, sdc"
+    assert found["sdb"].endswith(f"its database is on {SECOND.stable_path}")
+
+
+def test_logs_get_their_disks_before_databases():
+    wanted, disks = storage(walSize=":100Gi"), (*HDDS, FIRST, replace(SECOND, size=50 * GIB))
+    assert (places(wanted, *disks), places(wanted, *disks, field="wal_device")) == ("0000", "1111")
+
+
+def test_disks_beyond_the_limit_for_data_can_hold_databases():
+    assert places(storage(rotational="0", limit="1"), FIRST, SECOND) == "1"
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        replace(FIRST, filesystem="xfs"),
+        replace(FIRST, signatures=("data of no known kind",)),
+        replace(FIRST, partition_table="gpt"),
+        replace(FIRST, type="part"),
+        replace(FIRST, name="zram0"),
+        replace(FIRST, error="I/O error"),
+        replace(FIRST, size=GIB),
+    ],
+)
+def test_without_a_blank_disk_for_its_database_no_osd_is_made(other):
+    assert codes(storage(), HDDS[0], other)["sda"] == "MetadataDeviceMissing"
+
+
+def test_the_databases_of_another_cluster_get_no_neighbours():
+    disks, osds = in_use(FIRST, 100, fsid=facts.OTHER)
+    assert codes(storage(), HDDS[0], *disks, osds_lvm=osds)["sda"] == "MetadataDeviceMissing"
+
+
+def test_an_interrupted_run_goes_on_with_the_same_shares():
+    disks, osds = in_use(FIRST, 200)
+    assert places(storage(), *HDDS[1:], *disks, SECOND, osds_lvm=osds) == "101"
+
+
+@pytest.mark.parametrize(("size", "made"), [("0", ""), (str(50 * 1024), "0")])
+def test_a_full_disk_gets_no_more(size, made):
+    disks, osds = in_use(FIRST, 170, 170)
+    wanted, given = storage(databaseSizeMB=size), (*HDDS[:2], *disks)
+    assert places(wanted, *given, osds_lvm=osds) == made
+    assert codes(wanted, *given, osds_lvm=osds)["sdb"] == "MetadataDeviceFull"
+
+
+def test_a_second_path_to_a_disk_is_no_second_disk():
+    paths = [replace(one, wwn="0x5") for one in (FIRST, SECOND)]
+    assert places(storage(), *HDDS, *paths) == "0000"
+
+
+@pytest.mark.parametrize("config", [{}, {"metadataDevice": "nvme0n1"}])
+def test_a_disk_that_two_hosts_reach_gets_no_databases(config):
+    devices = (HDDS[0], replace(FIRST, wwn="0x5"))
+    hosts = (facts.host(name, devices=devices) for name in ("store-a", "store-b"))
+    seen = facts.changed(facts.empty(), *hosts)
+    survey = Survey(spec=facts.spec(storage=storage(**config)), facts=seen, fsid=None)
+    assert {(one.code, one.wanted) for one in survey.devices} == {("SharedDisk", None)}
+
+
+def test_whole_disks_leaves_a_blank_partition_alone():
+    wanted = {**ALL, "config": {"wholeDisks": "true"}}
+    assert codes(wanted, disk("sda3", type="part"), HDDS[1]) == {
+        "sda3": "NotMatched",
+        "sdb": "Selected",
+    }
+
+
+@pytest.mark.parametrize(
+    ("links", "code"),
+    [
+        (["by-id/ata-ST4000_Z1", "by-path/pci-0000:00:17.0-ata-2"], "Selected"),
+        (["by-id/ata-ST4000_Z1", "by-path/pci-0000:00:14.0-usb-0:2:1.0-scsi-0:0:0:0"], "Removable"),
+        (["by-id/usb-Flash_1-0:0"], "Removable"),
+        ([], "Removable"),
+    ],
+)
+def test_a_disk_in_a_hot_plug_bay_is_no_removable_medium(links, code):
+    device = disk("sdb", removable=True, links=tuple(f"/dev/disk/{link}" for link in links))
+    assert codes(ALL, device) == {"sdb": code}
