@@ -14,6 +14,9 @@ from orchestrator.model.manifest import SpecError
 
 _COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
 """Those of cephadm for a service without a placement. Others get one daemon."""
+_MOST = {"mon": 9, "mgr": 5}
+"""Every cluster has these, and the manifest allows no more of them."""
+_SPARE_PORTS = (7480, 7481)
 _ALWAYS = (
     "Specs have no pools, users, exports, active MDS or release. Pools got three copies here.",
     "Labels and patterns became lists of hosts, so add a new host to these lists too.",
@@ -30,10 +33,10 @@ class Translation:
 def translate(files: Mapping[str, str], name: str) -> Translation:
     hosts, services = specs.read(files)
     draft = _Draft(hosts)
-    draft.notes += (
-        f"{one.name}: left out, as it is unmanaged" for one in services if one.unmanaged
-    )
-    managed = [one for one in services if not one.unmanaged]
+    managed = [one for one in services if not one.unmanaged or one.service_type in _MOST]
+    for one in (one for one in services if one.unmanaged):
+        fate = "it is managed here" if one in managed else "left out, as it is unmanaged"
+        draft.notes.append(f"{one.name}: {fate}")
     usual = [Service(service_type=kind) for kind in ("mon", "mgr")]
     # An ingress follows the service that it stands before.
     for service in (*usual, *sorted(managed, key=lambda one: one.service_type == "ingress")):
@@ -102,8 +105,10 @@ class _Draft:
         self._lose(service.name, list(rest))
 
     def _add_to_others(self, kind: str, hosts: Sequence[str], where: Fields, rest: Fields) -> bool:
-        if kind in {"mon", "mgr"}:
-            self.spec[kind] = {"count": len(hosts)}
+        if kind in _MOST:
+            self.spec[kind] = {"count": min(len(hosts), _MOST[kind])}
+            if len(hosts) > _MOST[kind]:
+                self.notes.append(f"{kind}: {_MOST[kind]} is the most, not {len(hosts)}")
             self.spec["placement"] = without_empty(
                 **{**self.spec.get("placement", {}), kind: where}
             )
@@ -114,29 +119,46 @@ class _Draft:
         elif kind == "alertmanager":
             self.notes.append("alertmanager: it runs on the hosts of Prometheus")
         elif kind == "ingress":
-            return self._add_address(rest)
+            return self._add_address(rest, where)
         else:
             return kind == "crash"
         return True
 
-    def _add_address(self, rest: Fields) -> bool:
+    def _add_address(self, rest: Fields, where: Fields) -> bool:
         name = str(rest.pop("backend_service", ""))
-        if (
-            name not in self.resources
-            or not name.startswith(("rgw.", "nfs."))
-            or "virtual_ip" not in rest
-        ):
+        if name not in self.resources or not name.startswith(("rgw.", "nfs.")):
             return False
-        backend, wishes = (
-            self.resources[name],
-            {addon_requests.ADDRESS: str(rest.pop("virtual_ip"))},
-        )
-        if "frontend_port" in rest and name.startswith("nfs."):
-            backend.spec["server"]["port"] = rest.pop("frontend_port")
-        elif "frontend_port" in rest and not rest.keys() & {"ssl", "ssl_cert"}:
-            wishes[addon_requests.PORT] = str(rest.pop("frontend_port"))
+        if "virtual_ip" not in rest:
+            self.notes.append(f"{name}: it gets no address; of virtual_ips_list, choose one")
+            return True
+        backend, port = self.resources[name], rest.pop("frontend_port", None)
+        wishes = {addon_requests.ADDRESS: str(rest.pop("virtual_ip"))}
+        daemons = backend.spec["server" if name.startswith("nfs.") else "gateway"]
+        if name.startswith("nfs."):
+            daemons |= {"port": port} if port else {}
+        else:
+            tls = [rest.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
+            wishes |= self._frontend(backend, port, is_secure=any(tls))
+        if where != daemons.get("placement", {}):
+            self.notes.append(f"{name}: its address is on its own hosts, not those of the ingress")
         self.resources[name] = replace(backend, annotations=wishes)
         return True
+
+    def _frontend(self, store: Document, port: object, *, is_secure: bool) -> dict[str, str]:
+        """Clients keep their port and their protocol. The gateways make room on these hosts."""
+        gateway = store.spec["gateway"]
+        if is_secure and "port" in gateway:
+            gateway |= _ports(store.name, {"ssl": True, "rgw_frontend_port": gateway.pop("port")})
+        key, wish = ("port", addon_requests.PORT)
+        if "securePort" in gateway:
+            key, wish = ("securePort", addon_requests.SECURE_PORT)
+            secret = gateway["sslCertificateRef"]
+            text = f"give its certificate as the Secret {secret}; port 80 serves plain HTTP too"
+            self.notes.append(f"rgw.{store.name}: {text}")
+        if port == gateway[key]:
+            gateway[key] = _SPARE_PORTS[port == _SPARE_PORTS[0]]
+            self.notes.append(f"rgw.{store.name}: its gateways listen on port {gateway[key]}")
+        return {wish: str(port)} if port else {}
 
     def _affinity(self, hosts: Sequence[str]) -> Fields:
         return {} if len(hosts) == len(self.hosts) else specs.on_hosts(hosts)

@@ -84,6 +84,13 @@ class Placement(_Model):
     def _glob(cls, value: object) -> object:
         return {"pattern": value} if isinstance(value, str) else value
 
+    @field_validator("hosts", mode="before")
+    @classmethod
+    def _names(cls, value: object) -> object:
+        if not isinstance(value, list | tuple):
+            return value
+        return [one.get("hostname") if isinstance(one, Mapping) else one for one in value]
+
     @property
     def selects(self) -> bool:
         return bool(self.hosts or self.label or self.host_pattern)

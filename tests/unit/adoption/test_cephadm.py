@@ -7,6 +7,7 @@ from click.testing import CliRunner
 from orchestrator.adoption import cephadm
 from orchestrator.cli import cli
 from orchestrator.model.manifest import SpecError
+from orchestrator.model.spec import sizes
 
 HOSTS = """\
 {hostname: a1, addr: 192.0.2.1, labels: [_admin, edge], status: ''}
@@ -69,7 +70,8 @@ def test_services_become_resources_and_the_rest_is_named():
 @pytest.mark.parametrize("pattern", ["'a*'", "{pattern: a, pattern_type: regex}"])
 def test_a_filter_goes_to_the_hosts_of_its_pattern(pattern):
     spec = "spec: {data_devices: {rotational: false}, encrypted: true, filter_logic: AND}"
-    selection = {"useAllDevices": True, "config": {"encryptedDevice": "true", "rotational": "0"}}
+    config = {"encryptedDevice": "true", "rotational": "0", "wholeDisks": "true"}
+    selection = {"useAllDevices": True, "config": config}
     found, _ = nodes(spec, placement=f"{{host_pattern: {pattern}}}")
     assert found == [{"name": name, **selection} for name in ("a1", "a2")]
 
@@ -87,13 +89,85 @@ def test_the_paths_of_two_specs_keep_their_own_settings():
 
 
 @pytest.mark.parametrize(
+    ("specs", "config"),
+    [
+        (["data_devices: {all: 'true', limit: 0}, extra_container_args: [-v]"], {}),
+        (["data_devices: {rotational: 1}", "data_devices: {rotational: 0}"], {}),
+        (
+            ["data_devices: {rotational: 1}, db_devices: {rotational: 0}, block_db_size: 60G"],
+            {"rotational": "1", "metadataRotational": "0", "databaseSizeMB": "61440"},
+        ),
+        (
+            ["data_devices: {model: ST}, wal_devices: {paths: [/dev/sdd]}"],
+            {"model": "ST", "walDevice": "/dev/sdd"},
+        ),
+    ],
+)
+def test_the_usual_specs_give_whole_disks(specs, config):
+    assert nodes(*specs)[0][0]["config"] == {**config, "wholeDisks": "true"}
+
+
+def test_named_disks_are_spread_over_named_database_devices():
+    data = "[/dev/sda, /dev/sdb, {path: /dev/sdc, crush_device_class: slow}]"
+    (node,), _ = nodes(f"data_devices: {{paths: {data}}}, db_devices: {{paths: [/dev/x, /dev/y]}}")
+    assert [one["config"] for one in node["devices"]] == [
+        {"metadataDevice": "/dev/x"},
+        {"metadataDevice": "/dev/x"},
+        {"metadataDevice": "/dev/y", "deviceClass": "slow"},
+    ]
+
+
+@pytest.mark.parametrize(
+    ("size", "disk", "is_taken"),
+    [
+        ("2TB:", 2000398934016, False),
+        (":2TB", 2000398934016, True),
+        ("3.64TB", 4000787030016, True),
+        ("4TB", 4000787030016, False),
+        ("1TB:", 1000204886016, False),
+        ("1TB:", 1000 << 30, True),
+        ("400G:1500G", 1600321314816, True),
+        ("447.13G", 480103981056, True),
+    ],
+)
+def test_a_size_means_what_ceph_volume_prints(size, disk, is_taken):
+    (node,), _ = nodes(f"data_devices: {{size: '{size}'}}")
+    assert sizes.parse(node["config"]["size"]).holds(disk) is is_taken
+
+
+def test_an_ingress_keeps_https_and_its_port():
+    kinds, found = translated(
+        "service_type: rgw, service_id: s3, placement: {label: edge}, rgw_frontend_port: 443",
+        "service_type: ingress, placement: {hosts: [ba]}, backend_service: rgw.s3,"
+        " virtual_ip: 192.0.2.9/24, frontend_port: 443, ssl_cert: hunter2",
+    )
+    store = kinds["CephObjectStore"]
+    gateway = store["spec"]["gateway"]
+    assert ("port" in gateway, gateway["securePort"]) == (False, 7480)
+    assert store["metadata"]["annotations"]["ceph-orchestrator/virtual-secure-port"] == "443"
+    assert "not those of the ingress" in found.notes
+    assert "hunter2" not in str(found)
+
+
+def test_unmanaged_mons_keep_their_hosts():
+    hosts = "[{hostname: a2, name: '', network: ''}]"
+    kinds, _ = translated(f"service_type: mon, unmanaged: true, placement: {{hosts: {hosts}}}")
+    spec = kinds["CephCluster"]["spec"]
+    assert (spec["mon"], "'values': ['a2']" in str(spec["placement"])) == ({"count": 1}, True)
+
+
+@pytest.mark.parametrize(
     ("specs", "words"),
     [
         (["data_devices: {all: true}, unmanaged: true"], "unmanaged"),
         (["data_devices: {all: true}, preview_only: true"], "preview_only"),
         (["data_devices: {all: false}"], "data_devices"),
         (["data_devices: {all: true, actuators: 2}"], "data_devices"),
-        (["data_devices: {rotational: 1}, db_devices: {rotational: 0}"], "db_devices"),
+        (["data_devices: {rotational: '0'}"], "data_devices"),
+        (["data_devices: {size: '1.5T:'}"], "data_devices"),
+        (["data_devices: {all: true}, db_devices: {paths: [/dev/sdb, /dev/sdc]}"], "db_devices"),
+        (["data_devices: {rotational: 1}, db_devices: {rotational: 0}, db_slots: 6"], "db_slots"),
+        (["data_devices: {rotational: 1, size: '2T:'}", "data_devices: {rotational: 0}"], "beside"),
         (["data_devices: {all: true}", "data_devices: {paths: [/dev/sdb]}"], "beside another"),
     ],
 )

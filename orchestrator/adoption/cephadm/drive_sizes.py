@@ -1,0 +1,65 @@
+"""Translates the sizes in cephadm's OSD specs.
+
+cephadm compares a filter with the text that ceph-volume prints. That has two decimals and binary
+units, so a disk that is sold as 2 TB is "1.82 TB".
+"""
+
+import re
+from decimal import Decimal
+
+_LETTERS = "KMGT"
+_HALF = Decimal("0.005")
+_EXACT = re.compile(r"(\d{1,9}(?:\.\d{0,6})?)([KMGT])B?")
+_LIMIT = re.compile(r"(\d{1,9})([KMGT])B?")
+_VOLUME = re.compile(r"(\d{1,15}(?:\.\d{1,6})?) ?([KMGT]?)B?", re.IGNORECASE)
+
+
+def of_filter(text: str) -> str | None:
+    """Return a filter that takes no disk which cephadm leaves, or None if cephadm takes none.
+
+    The two differ only if a limit is near 1000 of a unit, for disks between 1000 and 1049 of it.
+    """
+    if exact := _EXACT.fullmatch(text):
+        number, power = _as_printed(exact)
+        if number != round(number, 2):
+            return None
+        return f"{_binary(max(number - _HALF, Decimal(1)), power)}:{_binary(number + _HALF, power)}"
+    low, colon, high = text.partition(":")
+    lowest, highest = _LIMIT.fullmatch(low), _LIMIT.fullmatch(high)
+    if not colon or (low and not lowest) or (high and not highest) or not (low or high):
+        return None
+    first = _lowest(*_as_printed(lowest)) if lowest else ""
+    return f"{first}:{_highest(*_as_printed(highest)) if highest else ''}"
+
+
+def _as_printed(size: re.Match[str]) -> tuple[Decimal, int]:
+    number, power = Decimal(size[1]), _LETTERS.index(size[2])
+    while number >= 1000 and power + 1 < len(_LETTERS):  # noqa: PLR2004
+        number, power = number / 1000, power + 1
+    while number < 1 and power:
+        number, power = number * 1000, power - 1
+    return number, power
+
+
+def _lowest(number: Decimal, power: int) -> str:
+    if number == 1 and power:
+        return _binary(1000 - _HALF, power - 1)
+    return _binary(number.quantize(Decimal("0.01"), "ROUND_CEILING") - _HALF, power)
+
+
+def _highest(number: Decimal, power: int) -> str:
+    if number < Decimal("1.024") and power:
+        return _binary(number * 1000 + _HALF, power - 1)
+    return _binary(number.quantize(Decimal("0.01"), "ROUND_FLOOR") + _HALF, power)
+
+
+def _binary(number: Decimal, power: int) -> str:
+    return f"{number.normalize():f}{_LETTERS[power]}i"
+
+
+def megabytes(size: object) -> int | None:
+    """Read the size of a database or a log. A bare number means bytes."""
+    if not (found := _VOLUME.fullmatch(str(size))):
+        return None
+    power = _LETTERS.index(found[2].upper()) + 1 if found[2] else 0
+    return int(Decimal(found[1]) * 1024**power) >> 20 or None
