@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ..common.crush_rules import named_steps
 from .maps import HOLE
 
 if TYPE_CHECKING:
@@ -43,7 +44,7 @@ class Judge:
     """With each new map, the mons drop the upmaps of a PG that break the rule of its pool."""
 
     def __init__(self, crush: CrushMap, pool: Json, out: Collection[int]) -> None:
-        steps = crush.rules[pool["crush_rule"]]["steps"]
+        steps = named_steps(crush.rules[pool["crush_rule"]])
         taken = {osd for one in steps if one["op"] == "take" for osd in crush.osds_in(one["item"])}
         self._usable = {osd for osd in taken if crush.weights[osd] and osd not in out}
         self._choices = [(one, crush.domains(one["type"])) for one in steps if "type" in one]

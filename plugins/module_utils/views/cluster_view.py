@@ -30,6 +30,7 @@ from ..cluster.mirroring import mirror_view
 from ..cluster.osds import grown_osds, osd_usage, retirement_checks, spare_osds, stoppable
 from ..cluster.pool import pools, rados_namespaces
 from ..cluster.rgw import gateway_options, zone_peers
+from ..common.crush_rules import named_steps
 from ..mon import own_mon
 from ..s3 import store_view
 from ..sites import realm_view
@@ -367,7 +368,7 @@ def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: 
             str(step["type"])
             for rule in rules
             if rule["rule_id"] in used
-            for step in rule["steps"]
+            for step in named_steps(rule)
             if str(step["op"]).startswith("choose")
         }
     )

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...common.crush_rules import named_steps
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
 
@@ -18,7 +20,7 @@ class Crush:
         self._parents = {
             child: node["id"] for node in tree["nodes"] for child in node.get("children", ())
         }
-        self._steps = {rule["rule_id"]: rule["steps"] for rule in rules}
+        self._steps = {rule["rule_id"]: named_steps(rule) for rule in rules}
         self._sites: dict[tuple[int, int], dict[int, int]] = {}
 
     def domain(self, osd: int, rules: Iterable[int]) -> frozenset[int]:

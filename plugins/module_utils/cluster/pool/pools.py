@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...common.crush_rules import named_steps
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
@@ -117,7 +119,7 @@ def rules(dump: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
 
 
 def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
-    steps = rule["steps"]
+    steps = named_steps(rule)
     taken = next((str(one["item_name"]) for one in steps if one["op"] == "take"), "")
     chosen = [str(one["type"]) for one in steps if str(one["op"]).startswith("choose")]
     root, __, device_class = taken.partition("~")
