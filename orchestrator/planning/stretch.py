@@ -17,14 +17,13 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name
-from orchestrator.planning.upgrades import releases
+from orchestrator.planning.upgrades import known_versions, releases
 
 RULE = "default_stretch_cluster_rule"
 COPIES_IN_ZONE = 2
 _POOLS_OF_MGR = (".mgr", "device_health_metrics")
 _WEIGHT_UNITS = 0x10000
 _TOLERANCE, _DEFAULT_TOLERANCE = "mon_stretch_max_bucket_weight_delta", 0.1
-_TOLERANT_SINCE = (19, 2, 7)
 
 NOT_IN_MANIFEST = Reason(
     code="StretchNotInManifest",
@@ -117,7 +116,8 @@ def _weights_in(cluster: Cluster, level: str, zone: str) -> dict[int, int]:
 
 def _weight_tolerance(cluster: Cluster) -> float:
     """Return by which part of the lighter site's weight the mons let the sites differ."""
-    if any(mon < _TOLERANT_SINCE for mon in releases.count_daemons_by_version(cluster, "mon")):
+    mons = releases.count_daemons_by_version(cluster, "mon")
+    if any(mon not in known_versions.UNEQUAL_SITES for mon in mons):
         return 0.0
     values = {option.who: option.value for option in cluster.config if option.name == _TOLERANCE}
     return float(values.get("mon") or values.get("global") or _DEFAULT_TOLERANCE)

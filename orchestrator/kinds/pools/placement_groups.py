@@ -6,11 +6,12 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Reason
+from orchestrator.planning.upgrades import known_versions, releases
 
 DEFAULT_PGS = 32
 """Ceph's default for `osd_pool_default_pg_num`."""
-MOST_PGS = 250
-"""Ceph's default for `mon_max_pg_per_osd`."""
+MOST_PGS, MOST_PGS_OF_LATER_RELEASES = 250, 500
+"""Ceph's defaults for `mon_max_pg_per_osd`."""
 LEAST_OSDS = 3
 """The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
 AUTOSCALER_THRESHOLD = 3
@@ -25,6 +26,9 @@ class Budget:
 
     def __init__(self, cluster: Cluster) -> None:
         self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
+        mons = releases.count_daemons_by_version(cluster, "mon")
+        is_later = min(mons, default=None) in known_versions.MORE_PGS
+        self._most = MOST_PGS_OF_LATER_RELEASES if is_later else MOST_PGS
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -52,7 +56,7 @@ class Budget:
         the pools in the reason's message, for example "all planned pools".
         """
         each = (self._used + added_replicas) // self._osds
-        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), MOST_PGS)
+        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._most)
         if not added_replicas or each <= limit:
             return ()
         text = (

@@ -9,6 +9,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.hosts import host_names
+from orchestrator.planning.upgrades import known_versions
 
 DASHBOARD = "ceph-mgr-dashboard"
 VOLUME = "ceph-volume"
@@ -22,8 +23,7 @@ KINDS = {
 }
 """Maps optional daemon types to the kind of resource that needs them, such as CephFilesystem."""
 
-_VOLUME_APART = 17
-"""The first Ceph release with a separate package for ceph-volume. Earlier, it was in ceph-osd."""
+_MGR_MODULES = "ceph-mgr-modules-standard"
 
 
 def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
@@ -69,13 +69,16 @@ def lacking(host: Host, needed: Collection[str]) -> tuple[str, ...]:
     )
 
 
-def packages(host: Host, needed: Collection[str], release: int = _VOLUME_APART) -> tuple[str, ...]:
+def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ...]:
     names = {
         "ceph": "ceph-common",
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
-        VOLUME: VOLUME if release >= _VOLUME_APART else "ceph-osd",
+        VOLUME: VOLUME if release >= known_versions.VOLUME_APART else "ceph-osd",
     }
-    return tuple(dict.fromkeys(names.get(one, one) for one in needed if one != GANESHA))
+    found = [names.get(one, one) for one in needed if one != GANESHA]
+    if DaemonType.MGR.about.program in needed and release >= known_versions.MGR_MODULES_APART:
+        found.append(_MGR_MODULES)
+    return tuple(dict.fromkeys(found))
 
 
 def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:

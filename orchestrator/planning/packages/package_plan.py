@@ -209,8 +209,10 @@ def _changes_version(demand: Demand) -> bool:
 def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
     resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
     tag = asked if demand.upgrades or resumed else demand.tag
+    # Before a version is chosen, the repositories are asked for all that it may need.
+    release = max(tag[0], known_versions.VOLUME_APART) if tag else max(releases.NAMES)
     order = Order(
-        names=needs.packages(demand.host, demand.programs),
+        names=needs.packages(demand.host, demand.programs, release),
         others=needs.other_packages(demand.host, demand.programs),
         release=_release(tag),
         tag=releases.format_version(tag),

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from orchestrator.model.disks import logical_volumes, retirement
+from orchestrator.model.disks.decisions import Mode
 from orchestrator.model.disks.retirement import OsdGoal, OsdRequest
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
@@ -19,8 +20,10 @@ from orchestrator.planning.disks.selectors import Request, device_names, find_de
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.hosts import host_names
 from orchestrator.planning.retirement.proposal import Proposal, RefusedError, require_cluster
+from orchestrator.planning.upgrades import known_versions, releases
 
 MIB = 1 << 20
+_PLAIN_DISK = Device(name="", path="", by_id="", type="disk", size=0)
 ENOUGH = 0.99
 """A volume may be this much of its wanted size, because LVM keeps a little of each device."""
 
@@ -67,6 +70,10 @@ class Successor:
                 f"{self.host.name} gets no new OSDs: {why}. Change that, or use "
                 f"`orchestrator osd remove {self.request.id}`"
             )
+        fault = known_versions.RAW_OSD_ID
+        is_raw = not self._databases and self._settings.mode(_PLAIN_DISK) is Mode.RAW
+        if releases.parse_version(self.host.ceph_version) in fault and is_raw:
+            yield f"Ceph {self.host.ceph_version} {fault.effect}. Upgrade it first"
         if self.request.database and not self._databases:
             return  # it is unknown what the wipe will free
         for key, name in self._settings.other_devices.items():

@@ -57,11 +57,25 @@ BAD_JUMPS = {
 ELASTIC_SHARED_BLOBS = Fault((19, 2, 0), (19, 2, 4), "can lose data of erasure-coded pools")
 READ_AFFINITY = Fault((20, 2, 0), (20, 2, 1), "filesystems can lose data")
 
+RAW_OSD_ID = Fault((19, 2, 0), (19, 2, 1), "gives a new OSD without LVM another id")
+
 KEY_TYPES = Since(((19, 2, 6), (20, 2, 4)))
 """Cephx has the key type aes256k, and reports HEALTH_ERR for daemons with older keys."""
 
 STRICT_SIGNATURES = Since(((19, 2, 6), (20, 2, 4)))
 """Gateways reject the signatures that older gateways of other zones send."""
 
-GUARDED_MAX_MDS = Since(((20, 0, 0),))
+GUARDED_MAX_MDS = Since(((19, 2, 4), (20, 0, 0)))
 """The mons change `max_mds` only with a confirmation while any MDS has a warning."""
+
+UNEQUAL_SITES = Since(((19, 2, 7), (20, 2, 2)))
+"""Stretch mode begins although the weights of the two sites differ a little."""
+
+MORE_PGS = Since(((21, 0, 0),))
+"""The default of `mon_max_pg_per_osd` is 500 in place of 250."""
+
+VOLUME_APART = 17
+"""The first release with a package for ceph-volume. Earlier, it was in ceph-osd."""
+
+MGR_MODULES_APART = 21
+"""The first release in which the mgr's modules for metrics, NFS and schedules are optional."""

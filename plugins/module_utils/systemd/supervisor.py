@@ -64,8 +64,13 @@ class Programs:
 
     def path_of(self, name: str) -> str:
         folders = (self.root / folder.lstrip("/") for folder in _PATH.split(":"))
-        found = filter(None, (shutil.which(name, path=folder) for folder in folders))
+        found = filter(None, (self._in_folder(folder, name) for folder in folders))
         return next((path for path in found if os.path.realpath(path) != image_view.PROGRAM), "")
+
+    def _in_folder(self, folder: Path, name: str) -> str | None:
+        """A link in an image, as ceph-osd of Ceph 21 is, may lead nowhere on the host."""
+        is_link = self.image and (folder / name).is_symlink()
+        return str(folder / name) if is_link else shutil.which(name, path=folder)
 
     def mgr_modules(self) -> list[str]:
         return sorted(path.parent.name for path in (self.root / MGR_MODULES).glob("*/module.py"))

@@ -143,6 +143,7 @@ def weighing(version, last, **view):
         ("18.2.7", 10, True),
         ("18.2.7", 10.0001, False),
         ("19.2.3", 11, False),
+        ("20.2.1", 11, False),
         ("20.2.4", 12, True),
         ("20.2.4", 12.1, False),
     ],

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import errno
 import json
+import re
 import subprocess
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -32,6 +33,7 @@ DISABLED, INIT_ONLY = "disabled", "init-only"
 SCHEDULE = "rbd mirror snapshot schedule"
 _SECONDS = 60.0
 _MINUTES = {"d": 24 * 60, "h": 60, "m": 1}
+_TIME_ALONE = re.compile(r"\d\d:")
 
 
 def query(place: str, what: str, seconds: float = _SECONDS) -> dict[str, Any]:
@@ -179,12 +181,20 @@ class Mirroring:
                 self._tell("add", one)
 
     def _tell(self, verb: str, schedule: Entry) -> None:
-        self._session.tell_mgr(
+        """Ceph 21 refuses a time without a date. It gives stored ones the first day of 1970."""
+        tell = partial(
+            self._session.tell_mgr,
             f"{SCHEDULE} {verb}",
             level_spec=f"{self._place}/",
             interval=schedule["interval"],
-            start_time=schedule["start"],
         )
+        start = schedule["start"]
+        try:
+            tell(start_time=start)
+        except CephError as error:
+            if error.errno != errno.EINVAL or not _TIME_ALONE.match(start):
+                raise
+            tell(start_time=f"1970-01-01T{start}")
 
 
 def _run(session: mirror_steps.Session, *words: str) -> None:

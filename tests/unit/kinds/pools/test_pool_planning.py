@@ -283,6 +283,12 @@ def test_placement_groups_are_counted_with_their_copies(spec, there, refused):
     assert codes == (["TooManyPlacementGroups"] if refused else [])
 
 
+def test_ceph_21_allows_twice_as_many_placement_groups():
+    seen = room()
+    cluster = replace(seen.cluster, versions={"mon": {"ceph version 21.2.0": 3}})
+    assert not planned({"parameters": {"pg_num": "256"}}, replace(seen, cluster=cluster)).blocked
+
+
 @pytest.mark.parametrize(("each", "made"), [("1", 50), ("64", 3)])
 def test_new_pools_count_together(each, made):
     spec = BlockPoolSpec.model_validate({"replicated": {"size": 3}, "parameters": {"pg_num": each}})

@@ -352,3 +352,15 @@ def test_a_failed_repository_of_the_host_is_named_and_stops_nothing() -> None:
 
     assert installs(found) == dict.fromkeys(ALL, NEW)
     assert told(found)["RepositoryFailed"].endswith("404")
+
+
+@pytest.mark.parametrize(("version", "is_needed"), [(NEW, False), ("21.2.0", True)])
+def test_the_mgrs_optional_modules_are_installed_where_they_are_apart(version, is_needed):
+    name = "ceph-mgr-modules-standard"
+    offers = Offers(versions={version: dict.fromkeys((*NAMES, name), f"{version}-1")})
+    packages = Packages(manager="apt", offers=offers)
+    hosts = (fake.host(one, binaries=(), packages=packages) for one in ALL)
+    found = plan(fake.changed(fake.empty(), *hosts))
+    assert (name in found.first.hosts["store-a"].names) is is_needed
+    asked = plan(fake.changed(fake.empty(), *map(empty, ALL))).package_queries
+    assert name in asked["store-a"].names

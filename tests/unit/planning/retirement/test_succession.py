@@ -135,3 +135,10 @@ def test_a_cancelled_drain_is_not_done_while_its_gentle_move_lasts():
     proposal, plan = osd_requests.cancel(asked("drain"), [2]), Plan()
     assert proposal.is_carried_out(plan, cluster())
     assert not proposal.is_carried_out(plan, in_ceph(cluster(), move=Move(due=True)))
+
+
+def test_a_release_that_would_give_the_new_osd_another_id_is_refused():
+    found = with_host(cluster(), ceph_version="19.2.0")
+    with pytest.raises(RefusedError, match=r"19\.2\.0 gives a new OSD without LVM another id"):
+        notes(found)
+    assert notes(found, encryptedDevice="true") == ""

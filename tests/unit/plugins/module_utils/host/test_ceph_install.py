@@ -114,3 +114,9 @@ def test_a_program_that_hangs_is_named(programs: Path, monkeypatch: pytest.Monke
     monkeypatch.setattr(child, "run_with_timeout", output)
     assert supervisor.SUPERVISOR.version(errors) == ""
     assert errors == ["version of Ceph: no answer within 5 s"]
+
+
+def test_a_link_in_an_image_is_not_followed_on_the_host(tmp_path: Path) -> None:
+    (tmp_path / "usr/bin").mkdir(parents=True)
+    (tmp_path / "usr/bin/ceph-osd").symlink_to("/etc/alternatives/no-such-ceph-osd")
+    assert ceph_install.programs(supervisor.Programs(tmp_path)) == ["ceph-osd"]
