@@ -285,9 +285,13 @@ class Living(Machines):
         are_there = [f"mon.{x['id']}" in self.machines[variables.targets[0]].units for x in mons]
         if self.fsids and not (self.quorum() or any(are_there)):
             raise TaskError("the mons do not answer")
+        renewed = variables.extra.get("ceph_renewed", ())
+        for machine in (self.machines[host] for host in variables.targets):
+            for unit in (machine.units[name] for name in machine.units.keys() & {*renewed}):
+                if unit.type == "mon" and unit.id not in self.members_in_map:
+                    unit.image = machine.image  # the role renews it before it joins
         for operation in playbooks.operations(self, variables):
             self.act(f"a task of {variables.playbook}", operation)
-        renewed = variables.extra.get("ceph_renewed", ())
         for name in (*variables.extra.get("upgrade_daemons", ()), *renewed):
             for machine in (self.machines[host] for host in variables.targets):
                 unit = machine.units.get(name)
