@@ -23,8 +23,8 @@ from orchestrator.model.formats.raw import Raw, mapping_at, value_at
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import budgets
-from orchestrator.planning.osds import drains, stop_consent
+from orchestrator.planning import budgets, stop_consent
+from orchestrator.planning.osds import drains
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, CONFIG_MAP
 from orchestrator.stores.kubernetes.events import WARNING
@@ -138,5 +138,5 @@ def _own_fields(raw: Raw) -> CephClusterSpec:
 def _essence(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
     """Leave out what changes all the time, such as the number of PGs that are being scrubbed."""
     pgmap, pattern = pulse["pgmap"], spec.disruption_management.pg_healthy_regex
-    data = drains.have_all_copies(pgmap), stop_consent.are_pgs_healthy(pgmap, pattern)
+    data = stop_consent.have_all_copies(pgmap), stop_consent.are_pgs_healthy(pgmap, pattern)
     return pulse["osds"], pulse["hosts"], data

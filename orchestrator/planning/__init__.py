@@ -54,11 +54,11 @@ from orchestrator.planning.osds import (
     osds,
     passphrases,
 )
-from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.recovery import census
 from orchestrator.planning.retirement import in_service, retirement_plan
 from orchestrator.planning.services import host_services, read_affinity
+from orchestrator.planning.stop_consent import is_whole
 from orchestrator.planning.upgrades import upgrade_reasons, upgrade_refusals
 from orchestrator.planning.users import (
     bootstrap_users,

@@ -5,7 +5,7 @@ counts what is down, and also what is promised: a host in maintenance may be swi
 moment, and a cordoned node may be drained. Ceph knows nothing of these promises.
 
 The copies of each placement group are too many for the facts. The look counts them
-(`osds/stop_consent.py`), and the modules ask Ceph again right before they act.
+(`stop_consent.py`), and the modules ask Ceph again right before they act.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -29,9 +29,8 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning import stop_consent
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
-from orchestrator.planning.osds import stop_consent
-from orchestrator.planning.osds.drains import is_whole
 from orchestrator.planning.placement import placing, tolerations
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
@@ -82,7 +81,8 @@ class Gate:
             return None
         osd, down = OsdId(int(number)), {one.id for one in cluster.osds if not one.up}
         is_asked = stop_consent.restart_policy(self.spec, len(cluster.osds)).asked
-        return osd if is_asked and osd not in down and (down or not is_whole(cluster)) else None
+        lacks_copies = down or not stop_consent.is_whole(cluster)
+        return osd if is_asked and osd not in down and lacks_copies else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
         answers = self.facts.cluster and self.facts.cluster.ok_to_stop

@@ -12,9 +12,8 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import operations
+from orchestrator.planning import operations, stop_consent
 from orchestrator.planning.gate import Gate
-from orchestrator.planning.osds import stop_consent
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"

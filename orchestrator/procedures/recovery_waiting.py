@@ -8,7 +8,7 @@ from orchestrator.console import plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Plan
-from orchestrator.planning.osds import stop_consent
+from orchestrator.planning import stop_consent
 from orchestrator.procedures import mon_errands
 
 _PAUSE_SECONDS = 10.0

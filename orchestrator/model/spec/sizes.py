@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 
-_UNITS = {
+_UNITS: dict[str, int] = {
     f"{letter}{mark}": base**power
     for power, letter in enumerate("KMGT", start=1)
     for mark, base in (("", 1000), ("i", 1024))

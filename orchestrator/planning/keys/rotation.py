@@ -18,10 +18,10 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import stop_consent
 from orchestrator.planning.context import Context
 from orchestrator.planning.keys import members, releases
 from orchestrator.planning.keys.members import Member
-from orchestrator.planning.osds import stop_consent
 
 FIELD = "spec.security.cephx.daemon"
 SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})

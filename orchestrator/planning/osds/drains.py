@@ -13,15 +13,14 @@ In a stretch cluster, the failure domain is the one inside a site, never the sit
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 from functools import cached_property
-from typing import Any
 
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Osd
 from orchestrator.model.formats import durations
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning import stop_consent
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
-from orchestrator.planning.osds import stop_consent
 
 SETTLING = 60.0
 """How many seconds we give Ceph to notice the evicted OSDs after a node drain starts."""
@@ -35,13 +34,6 @@ UNKNOWN_SECONDS = 5.0
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
 """Failure domains, narrowest first."""
-
-WEAK = ("degraded", "undersized", "stale", "down", "incomplete")
-"""A placement group in one of these states has too few copies.
-
-The states for creating or moving a placement group are left out. No copy is missing then, so a
-node drain can continue.
-"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -179,22 +171,7 @@ class _Drain:
             return 0
         if self.down:
             return 1 if self.level == OSD else len(self.down) + 1
-        return 1 if self.clean or is_whole(self.cluster) else 0
-
-
-def is_whole(cluster: Cluster) -> bool:
-    """Return whether all placement groups have all their copies.
-
-    This is also true if Ceph does not list any placement groups.
-    """
-    return have_all_copies(stop_consent.pgmap(cluster))
-
-
-def have_all_copies(pgmap: Mapping[str, Any]) -> bool:
-    states = pgmap.get("pgs_by_state")
-    listed = states if isinstance(states, list) else []
-    names = [str(one.get("state_name", "")) for one in listed if isinstance(one, Mapping)]
-    return not any(word in name for name in names for word in WEAK)
+        return 1 if self.clean or stop_consent.is_whole(self.cluster) else 0
 
 
 def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]) -> Wanted | None:
@@ -255,4 +232,5 @@ def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
     if draining:
         names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}
         failed = {drain.domain(osd) for osd in drain.down if osd.in_} - {"", draining}
-        yield from sorted(names if failed and not is_whole(drain.cluster) else names - {draining})
+        lacks_copies = failed and not stop_consent.is_whole(drain.cluster)
+        yield from sorted(names if lacks_copies else names - {draining})

@@ -5,7 +5,7 @@ from typing import Any
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats import wording
-from orchestrator.planning.osds import stop_consent
+from orchestrator.planning import stop_consent
 
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
 """Placement group (PG) states which mean that the PG is waiting for a `down` OSD."""

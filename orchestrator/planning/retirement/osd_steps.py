@@ -14,10 +14,10 @@ from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeSt
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.disks import retired_disks
-from orchestrator.planning.osds import drains
 from orchestrator.planning.retirement import movement, retiring_osd, room, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.planning.stop_consent import is_whole
 
 TIB = 1024**4
 SAME_SIZE = 0.1
@@ -241,7 +241,7 @@ def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
 
 
 def _hint(osd: RetiringOsd) -> str:
-    if osd.old is None or osd.should_run or osd.host is None or drains.is_whole(osd.cluster):
+    if osd.old is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
         return ""
     if osd.unit and deleted_claims.lost_by(osd.facts, osd.unit.daemon):
         return " (it is down, and its claim is gone)"

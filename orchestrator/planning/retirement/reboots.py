@@ -17,7 +17,7 @@ from orchestrator.model.formats.wording import format_duration, join_limited, pl
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.osds import stop_consent
+from orchestrator.planning import stop_consent
 from orchestrator.planning.retirement import host_requests, work
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError, require_cluster
 from orchestrator.planning.retirement.work import RetirementChange

@@ -3,8 +3,8 @@
 import pytest
 
 from orchestrator.model.facts import StopAnswer
-from orchestrator.planning.osds import stop_consent
-from orchestrator.planning.osds.stop_consent import Batch, Consent
+from orchestrator.planning import stop_consent
+from orchestrator.planning.stop_consent import Batch, Consent
 from tests.fakes import facts
 
 

@@ -21,6 +21,13 @@ HEALTHY_PGS = (
 )
 """The states of healthy placement groups, as in Rook. Scrubbing and snaptrim count as healthy."""
 
+WEAK = ("degraded", "undersized", "stale", "down", "incomplete")
+"""A placement group in one of these states has too few copies.
+
+The states for creating or moving a placement group are left out. No copy is missing then, so a
+node drain can continue.
+"""
+
 SHOWN_STATES = 5
 
 FEW = 3
@@ -36,6 +43,21 @@ def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
     The result is empty if that is unknown.
     """
     return mapping_at(cluster.status, "pgmap") if cluster else {}
+
+
+def is_whole(cluster: Cluster) -> bool:
+    """Return whether all placement groups have all their copies.
+
+    This is also true if Ceph does not list any placement groups.
+    """
+    return have_all_copies(pgmap(cluster))
+
+
+def have_all_copies(pgmap: Mapping[str, Any]) -> bool:
+    states = pgmap.get("pgs_by_state")
+    listed = states if isinstance(states, list) else []
+    names = [str(one.get("state_name", "")) for one in listed if isinstance(one, Mapping)]
+    return not any(word in name for name in names for word in WEAK)
 
 
 def are_pgs_healthy(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
