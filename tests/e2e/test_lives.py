@@ -24,6 +24,7 @@ pytestmark = pytest.mark.long
 LIVES = {
     "an edit meets a maintenance": "maintenance:2 edit_mons run return_host:2 run",
     "a restart meets a lost host": "restart_osd:0 host_fails:2 run host_returns:2 run",
+    "a recovery meets a maintenance": "maintenance:1 stores_fail:0 recover return_host:1 run",
 }
 POOL = "ceph osd pool create data 32 --autoscale-mode off && rbd pool init data"
 """As in the model, each OSD has PGs."""
@@ -97,6 +98,17 @@ class Played:
 
     def host_returns(self, number):
         self._site.lab("start", bad_days.HOSTS[number])
+
+    def stores_fail(self, _number):
+        """The first mon stays. Until its lease ends, it still calls itself the leader."""
+        for host in bad_days.HOSTS[1:]:
+            self._site.ssh(host, bad_days.NO_STORE)
+        eventually(lambda: "recover" in self._command("plan").text, 120, pause=2)
+
+    def recover(self, _number):
+        """The mon of a host in maintenance is made when that host is back."""
+        done = self._command("recover", "--yes", "--timeout=30")
+        assert (done.code in {0, BLOCKED}, "has a quorum" in done.text) == (True, True), done.text
 
     def _osds_up(self):
         places = {one["id"]: one["hostname"][-1] for one in self._site.ceph("osd", "metadata")}

@@ -64,6 +64,7 @@ SHARED = {
             k8s_mirroring="mirror_daemons mirroring peers",
             k8s_daily="daily",
             k8s_stores="stores",
+            k8s_overlaps="overlaps",
         ),
         **_laws("k8s-laws", "kubernetes"),
         **_in(
@@ -120,6 +121,7 @@ ALONE = {
         forecasts="wide_moves",
         gentle="gentle",
         lives="lives",
+        overlaps="overlaps",
         watch="watch",
         shared_conf="shared_conf",
         recovery_encrypted="recovery_encrypted",

@@ -1,0 +1,140 @@
+"""One operation begins during another, while a client writes. The tests follow each other."""
+
+import re
+import signal
+import subprocess
+from dataclasses import replace
+from functools import partial
+
+import pytest
+import yaml
+
+from tests.applications import witness
+from tests.e2e import cuts
+from tests.e2e.retirement import ask, osd_on, osds, set_pace, wait_until_clean
+from tests.e2e.site import BIN, BLOCKED, call, checked, thrown_away
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+BORROWED = "intents/move|initial_weight|balancer/active"
+
+
+@pytest.fixture(scope="module")
+def site():
+    with thrown_away("overlaps", "--hosts", "3") as lab:
+        config = yaml.safe_load(lab.manifest.read_text())["spec"]["cephConfig"]
+        config["osd"] |= {"osd_mclock_profile": "high_recovery_ops"}
+        path = lab.changed_manifest("cluster", cephConfig=config, crashCollector={"disable": True})
+        found = replace(lab, manifest=path, longest_command=1500)
+        if not found.home.exists():
+            checked(found.orchestrator("run"))
+            found.ssh(
+                "ceph-1",
+                "ceph osd pool create witness 32 --autoscale-mode off;",
+                "ceph osd pool application enable witness a;",
+                "rados -p witness bench 300 write -b 64K --max-objects 1000 --no-cleanup",
+            )
+        yield found
+
+
+@pytest.fixture(autouse=True)
+def client(site):
+    wait_until_clean(site)
+    with witness.writing(partial(site.ssh, "ceph-1")):
+        yield
+
+
+def command(site, line):
+    files = ("-f", str(site.manifest), "-i", str(site.inventory))
+    return [str(BIN / "orchestrator"), *line.split(), *files]
+
+
+def from_elsewhere(site, line):
+    """Run a command as a colleague would, who has a state folder of their own."""
+    state = {"XDG_STATE_HOME": str(site.folder / "colleague")}
+    return call(command(site, line), env=site.environment() | state)
+
+
+def noout(site):
+    return sorted(site.ceph("osd dump")["crush_node_flags"])
+
+
+def stored(site):
+    return site.ssh("ceph-1", "ceph config-key ls | grep -v history; ceph config dump")
+
+
+def test_a_colleague_sees_a_rotation_that_was_killed(site):
+    keys = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}
+    site.changed_manifest("cluster", security={"cephx": {"daemon": keys}})
+    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+        eventually(lambda: "intents/keys/mon/mon.a" in stored(site), 300)
+        process.kill()
+        cuts.end_all(cuts.processes(site))
+    assert re.search(r"key rotation.* \d+ of \d+", from_elsewhere(site, "status").out)
+    checked(site.orchestrator("run"))
+    assert "key rotation" not in checked(from_elsewhere(site, "status"))
+
+
+def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
+    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    words = command(site, "host reboot ceph-2 ceph-3 --yes")
+    with subprocess.Popen(words, env=site.environment(), text=True, **pipes) as process:
+        first = next(line for line in process.stdout if "rebooting" in line).partition(":")[0]
+        next(line for line in process.stdout if f"{first} does not answer" in line)
+        process.send_signal(signal.SIGINT)
+        assert "the same command goes on" in process.communicate(timeout=120)[0]
+    (second,) = {"ceph-2", "ceph-3"} - {first}
+    assert "orchestrator host reboot --all" in site.orchestrator("status").out
+
+    site.lab("start", first)
+    eventually(lambda: len(site.ceph("status")["quorum_names"]) == 3, 300, pause=2)
+    checked(from_elsewhere(site, f"host maintenance {second} --force"))
+    refused = ask(site, "host reboot --all --check")
+    assert (refused.code, f"{second}: " in refused.err) == (BLOCKED, True), refused.text
+    checked(ask(site, "host reboot --cancel"))
+    assert noout(site) == [second]
+    checked(from_elsewhere(site, f"host return {second} --yes"))
+    assert noout(site) == []
+
+
+def test_a_cancelled_replacement_is_done_when_nothing_of_it_is_left(site):
+    osd = osd_on(site, "ceph-2")
+    set_pace(site, share="5%")
+    site.ssh("ceph-1", "ceph osd set nobackfill; ceph osd set norecover")
+    checked(ask(site, f"osd replace {osd} --yes"))
+    assert "intents/move" in stored(site)
+    site.ssh("ceph-1", "ceph osd unset nobackfill; ceph osd unset norecover")
+    checked(ask(site, f"osd cancel {osd} --yes --wait"))
+    assert not re.search(BORROWED, stored(site))
+    assert (osds(site)[osd]["weight"], site.ceph("osd dump")["pg_upmap"]) == (1, [])
+
+
+def test_the_copies_of_a_dead_host_are_restored_after_an_undo(site):
+    site.lab("up", "--hosts", "4")
+    with cuts.begin(site, site.manifest, "--output", "plain") as process:
+        eventually(lambda: site.ceph("osd ls-tree default")[7:], 300, pause=2)
+        eventually(lambda: "misplaced_objects" in site.ceph("status")["pgmap"], 300)
+        checked(from_elsewhere(site, "move pause"))
+        assert "paused" in process.communicate(timeout=300)[0]
+    checked(ask(site, "move undo"))
+    site.orchestrator("run", "--timeout", "30")
+
+    lost = site.ceph("osd ls-tree ceph-3")
+    site.lab("kill", "ceph-3")
+    eventually(lambda: not any(osds(site)[osd]["up"] for osd in lost), 120, pause=2)
+    assert "the loss of any one" not in site.orchestrator("status").out.replace("WARNING: the", "")
+    site.ssh("ceph-1", "ceph config set mon mon_osd_down_out_interval 5")
+    eventually(lambda: not any(osds(site)[osd]["in"] for osd in lost), 120, pause=2)
+    eventually(lambda: has_all_copies(site, lost), 300, pause=2)  # nobody runs
+
+    said = ask(site, "host drain ceph-3 --yes --wait")
+    checked(said)
+    assert not re.search("no place to go|no such host|no host of the inventory", said.text)
+    assert osds(site).keys().isdisjoint(lost)
+    assert has_all_copies(site, lost)
+
+
+def has_all_copies(site, lost):
+    pgs = site.ceph("pg ls")["pg_stats"]
+    return all(len({*pg["acting"]} - {*lost}) == 3 and "degraded" not in pg["state"] for pg in pgs)

@@ -1,0 +1,101 @@
+"""Edits and deletions meet cordons and drains, while a client writes."""
+
+import time
+from functools import partial
+
+import pytest
+
+from lab.kubernetes import demo
+from lab.proc import LabError
+from tests.applications import witness
+from tests.contract.paths import ROOT
+from tests.kubernetes.site import until
+from tests.kubernetes.test_beside import DRAINED, ONE, allowed, budgeted, down, drain, on, uncordon
+
+__all__ = ["budgeted"]
+
+pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
+
+POLICY = str(ROOT / "deploy" / "admission.yaml")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def client(built):
+    shell = partial(built.toolbox, "bash", "-c")
+    witness.create_pool(shell)
+    with witness.writing(shell):
+        yield
+    shell("ceph config set mon mon_allow_pool_delete true")
+    witness.remove_pool_and_user(shell)
+
+
+def pods(site, kind):
+    return set(site.names("pods", f"app=rook-ceph-{kind}"))
+
+
+def settled(site, generation):
+    def is_ready():
+        status = site.status()
+        return (status["observedGeneration"], status["phase"]) == (generation, "Ready")
+
+    until(is_ready, 300, "the edit is carried out")
+
+
+def test_no_mon_restarts_while_a_node_is_cordoned(built):
+    before = pods(built, "mon")
+    built.kubectl("cordon", DRAINED)
+    generation = built.patch({"labels": {"mon": {"team": "storage"}}})
+    until(lambda: f"uncordon {DRAINED}" in built.status()["message"], 120, "the status says why")
+    osd = min(on(built, DRAINED))
+    assert "is cordoned" in built.orchestrator("restart", f"osd.{osd}", "--check", code=3)
+    assert pods(built, "mon") == before
+    built.kubectl("uncordon", DRAINED)
+    settled(built, generation)
+    assert before.isdisjoint(pods(built, "mon"))
+
+
+def test_a_drain_meets_a_roll_of_osds(budgeted):
+    before = pods(budgeted, "osd")
+    generation = budgeted.patch({"labels": {"osd": {"team": "storage"}}})
+    until(lambda: pods(budgeted, "osd") - before, 120, "the roll has begun")
+    drain(budgeted)
+    until(lambda: f"{DRAINED} is drained" in budgeted.status()["message"], 60, "it is named")
+    assert "continueUpgrade" not in budgeted.status()["message"]
+    assert down(budgeted) == on(budgeted, DRAINED)
+    uncordon(budgeted)
+    settled(budgeted, generation)
+    assert before.isdisjoint(pods(budgeted, "osd"))
+
+
+def test_no_node_is_drained_while_an_osd_of_another_is_down(budgeted):
+    deployment = f"deployment/rook-ceph-osd-{min(on(budgeted, 'node-3'))}"
+    budgeted.kubectl("label", deployment, "ceph.rook.io/do-not-reconcile=true")
+    budgeted.kubectl("scale", deployment, "--replicas=0")
+    until(lambda: down(budgeted), 60, "the OSD is down", pause=0.5)
+    began = time.monotonic()
+    until(
+        lambda: allowed(budgeted).get(f"rook-ceph-osd-host-{DRAINED}") == 0, 60, "none may go", 0.5
+    )
+    print(f"the budgets followed in {time.monotonic() - began:.0f} s")  # noqa: T201
+    words = ("drain", DRAINED, "--pod-selector=app=rook-ceph-osd", "--timeout=20s", "--force")
+    with pytest.raises(LabError, match="disruption budget"):
+        budgeted.kubectl(*words)
+    budgeted.kubectl("uncordon", DRAINED)
+    budgeted.kubectl("label", deployment, "ceph.rook.io/do-not-reconcile-")
+    until(lambda: not down(budgeted) and allowed(budgeted) == ONE, 180, "one OSD may go again")
+
+
+def test_a_foreground_deletion_takes_no_daemon_away(built):
+    def refusal(*words):
+        try:
+            built.kubectl("delete", demo.NAME, "--cascade=foreground", "--wait=false", *words)
+        except LabError as error:
+            return str(error)
+        return ""
+
+    before = built.names("pods", "ceph_daemon_id")
+    built.kubectl("apply", "--filename", POLICY)
+    until(lambda: refusal("--dry-run=server"), 30, "the policy is in force")
+    assert "--cascade=background" in refusal()
+    assert built.names("pods", "ceph_daemon_id") == before
+    built.kubectl("delete", "--filename", POLICY)
