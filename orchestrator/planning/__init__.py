@@ -48,6 +48,7 @@ from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
 from orchestrator.planning.osds import (
     lockboxes,
+    osd_memory,
     osd_moves,
     osd_removal,
     osd_updates,
@@ -333,6 +334,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
             *firewall.notices(later, steps),
             *_notices(context, later, facts),
             *disks.notices,
+            *osd_memory.notices(context.spec, facts, later.survey.devices),
         ),
         fsid=mon_plan.fsid,
         mons=mon_plan.mons,

@@ -13,14 +13,13 @@ from orchestrator.console import plans
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
+from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ImageStep, PackageStep, Plan
 
 COPIES = 3
 _QUESTIONS = 4
 _DRIFT_SECONDS = 0.05  # mon_clock_drift_allowed
-_MEMORY = 4 << 30  # osd_memory_target; the system, a mon and a mgr need as much together
 _SYNCHRONIZED = ("timedatectl", "show", "--value", "--property=NTPSynchronized")
 
 
@@ -62,7 +61,8 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     yield from (
         Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
     )
-    notices = (note for note in plan.notices if note.code != "NoDevices")  # it blames the manifest
+    # The first blames the manifest, and the second has a topic of its own.
+    notices = (note for note in plan.notices if note.code not in {"NoDevices", "MemoryTight"})
     yield from (Check("warning", "plan", plans.reason_text(note)) for note in notices)
     if not plan.steps:
         return
@@ -72,7 +72,8 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
     )
     if addresses and not any(host.mon_ports or host.closed_ports for host in facts.hosts.values()):
         yield Check("ok", "ports", "those of the mons are free, and firewalld closes none")
-    yield from _warnings("memory", _memory(facts, osds), "4 GiB for each OSD, and 4 more")
+    tight = (note.message for note in plan.notices if note.code == "MemoryTight")
+    yield from _warnings("memory", tight, "4 GiB for each OSD, and 4 more")
     orders = (
         one for step in plan.steps if isinstance(step, PackageStep) for one in step.hosts.values()
     )
@@ -97,13 +98,6 @@ def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
 
 def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
     return [Check("warning", topic, text) for text in texts] or [Check("ok", topic, otherwise)]
-
-
-def _memory(facts: Facts, osds: Mapping[HostName, int]) -> Iterator[str]:
-    for host in facts.hosts.values():
-        if host.memory_bytes < 0.9 * (needed := _MEMORY * (osds[host.name] + 1)):
-            has = f"{format_bytes(host.memory_bytes)}, and needs {format_bytes(needed)}"
-            yield f"{host.name} has {has}; use fewer disks, or lower osd_memory_target"
 
 
 def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[str]:

@@ -1,0 +1,98 @@
+"""Compares the memory that the OSDs of a host aim at with the memory that it has."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import NamedTuple
+
+from orchestrator.model.derived import derived
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
+from orchestrator.model.formats import quantities
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.wording import format_bytes, pluralize
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.options import resources
+
+OPTION = "osd_memory_target"
+USUAL = 4 << 30
+"""Ceph's default. The system, a mon and a mgr need as much together."""
+_SLACK = 0.9  # the kernel keeps some of the memory that was bought
+
+
+class Promise(NamedTuple):
+    host: Host
+    targets: Sequence[int]
+
+    @property
+    def is_beyond(self) -> bool:
+        return 0 < self.host.memory_bytes < sum(self.targets)
+
+    @property
+    def is_tight(self) -> bool:
+        needed = _SLACK * (sum(self.targets) + USUAL)
+        return self.is_beyond or bool(self.targets and 0 < self.host.memory_bytes < needed)
+
+    @property
+    def fitting(self) -> int:
+        """A target for each OSD that leaves room for the rest. Ceph refuses a lower one."""
+        return max(896, (self.host.memory_bytes - USUAL) // len(self.targets) >> 20) << 20
+
+    def __str__(self) -> str:
+        has, aimed = format_bytes(self.host.memory_bytes), format_bytes(sum(self.targets))
+        osds = pluralize(len(self.targets), "OSD")
+        return f"{self.host.name} has {has} of memory, and promises {aimed} to {osds}"
+
+
+def promise(host: Host, cluster: Cluster | None) -> Promise:
+    classes = _classes(cluster)
+    targets = []
+    for osd in host.daemons_of(DaemonType.OSD):
+        asked = mapping_at(osd.described, "resources").get("memory_request", USUAL)
+        masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
+        targets.append(_target(host, masks, _stored(cluster)) or int(asked))
+    return Promise(host, targets)
+
+
+def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) -> Iterator[Reason]:
+    """A target that was tuned for fewer OSDs also holds for the new ones."""
+    new: Counter[str] = Counter()
+    for device in (one for one in devices if one.state is State.SELECTED and one.wanted):
+        new[device.host] += device.wanted.osds_per_device if device.wanted else 0
+    wished = {who: str(own[OPTION]) for who, own in spec.ceph_config.items() if OPTION in own}
+    asked = resources.for_osd(spec, None, "").memory_request or USUAL
+    for host in (host for host in facts.hosts.values() if new[host.name]):
+        each = _target(host, _masks(host, ""), {**_stored(facts.cluster), **wished}) or asked
+        old = [each for _ in host.daemons_of(DaemonType.OSD)] if wished else None
+        after = Promise(
+            host, [*(old or promise(host, facts.cluster).targets), *[each] * new[host.name]]
+        )
+        if after.is_tight:
+            text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"
+            yield Reason(code="MemoryTight", message=text)
+
+
+def _masks(host: Host, device_class: str) -> tuple[str, ...]:
+    """The most special one comes first."""
+    bucket = (host.hostname or host.name).partition(".")[0]
+    return (f"osd/host:{bucket}", f"osd/class:{device_class}", "osd", "global")
+
+
+def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
+    in_file = (host.conf.sections.get(who, {}).get(OPTION) for who in masks)
+    text = next(filter(None, (*in_file, *map(stored.get, masks))), "0").replace("_", "")
+    with suppress(ArithmeticError, LookupError, ValueError):  # for Ceph, 4G means 4Gi
+        text = text.removesuffix("B").removesuffix("i")
+        return quantities.whole(text if text[-1].isdecimal() else f"{text}i")
+    return 0
+
+
+@derived
+def _stored(cluster: Cluster | None) -> dict[str, str]:
+    return {one.who: one.value for one in cluster.config if one.name == OPTION} if cluster else {}
+
+
+@derived
+def _classes(cluster: Cluster | None) -> dict[str, str]:
+    return {str(osd.id): osd.device_class for osd in cluster.osds} if cluster else {}
