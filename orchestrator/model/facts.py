@@ -624,6 +624,7 @@ class Pool:
     """A pool as the OSD map describes it.
 
     - `size`: the number of copies, or the number of chunks in an erasure-coded pool
+    - `sure_chunks`: with LRC and SHEC, how many chunks are enough, whichever they are
     - `max_bytes`, `max_objects`: the quotas; 0 means no limit
     - `parameters`: the values that were set with `ceph osd pool set`
     - `stored`: how many bytes users have written
@@ -640,6 +641,7 @@ class Pool:
     rule: str = ""
     profile: str = ""
     data_chunks: int = 0
+    sure_chunks: int = 0
     applications: tuple[str, ...] = ()
     max_bytes: int = 0
     max_objects: int = 0
@@ -834,6 +836,8 @@ class Cluster:
       separately, so one invalid value does not affect the others.
     - `unanswered`: the queries that Ceph did not answer; their empty fields mean "unknown"
     - `crush_hosts`: for each host, the CRUSH buckets above it, such as `{"rack": "a"}`
+    - `crush_links`: the further places of the hosts that are in several trees
+    - `osd_flags`: flags such as `noout`, by OSD, bucket or device class; "" is the whole cluster
     - `crush_weights`: the weight of each OSD in the CRUSH map
     - `failure_domains`: the failure domains of the pools, such as `host`
     - `safe_to_destroy`: OSDs that are down and out, and whose data has copies on other OSDs; None
@@ -868,6 +872,8 @@ class Cluster:
     mons: tuple[MonMember, ...]
     osds: tuple[Osd, ...] = ()
     crush_hosts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    crush_links: Mapping[str, tuple[Mapping[str, str], ...]] = field(default_factory=dict)
+    osd_flags: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     crush_weights: Mapping[OsdId, float] = field(default_factory=dict)
     failure_domains: tuple[str, ...] = ()
     safe_to_destroy: tuple[OsdId, ...] | None = None

@@ -69,7 +69,8 @@ options:
     description:
       - A question about the places of data, with one of three keys.
       - C(lose) names OSDs and CRUSH buckets that fail together. C(each) names types, such as
-        C(host), of which any one fails.
+        C(host), of which any one fails. Beside it, C(healings) limits for how many of each type the
+        recovery is worked out.
       - C(edits) lists changes of the maps. Those with the same C(key) are judged together. If they
         are C(forced), the figures include them even if they do harm. Beside it, C(ratios) may
         replace C(backfillfull_ratio) and C(full_ratio).
@@ -560,6 +561,8 @@ cluster:
         host: ceph-1
         device_class: hdd
     crush_hosts: {ceph-1: {rack: r1, root: default}}
+    crush_links: {ceph-1: [{root: fast}]}
+    osd_flags: {"": [noscrub], ceph-1: [noout]}
     crush_weights: {"0": 0.4366}
     failure_domains: [host]
     crush_rules: [{name: images, root: default, device_class: ssd, failure_domain: host}]

@@ -49,6 +49,7 @@ class Maps:
             {
                 "pool": number,
                 "crush_rule": number,
+                "size": min_size + 1,
                 "min_size": min_size,
                 "peering_crush_bucket_count": 2 if stretched else 0,
                 "peering_crush_bucket_barrier": TYPES["zone"] if stretched else 0,

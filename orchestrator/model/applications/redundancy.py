@@ -62,7 +62,7 @@ class Redundancy:
     @property
     def fatal_for_new_writes(self) -> int:
         """The fewest failed disks that lose what was written while the pool was degraded."""
-        return self.min_size - self.needed + 1
+        return max(0, self.min_size - self.needed) + 1
 
     @property
     def survives_one_failure(self) -> bool:
@@ -94,7 +94,7 @@ def find_rule(name: str, cluster: Cluster) -> CrushRule | None:
 def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
     return Redundancy(
         size=pool.size,
-        needed=pool.data_chunks or 1,
+        needed=pool.sure_chunks or pool.data_chunks or 1,
         min_size=pool.min_size,
         spread=spread_of(find_rule(pool.rule, cluster)),
     )

@@ -11,6 +11,7 @@ from operator import itemgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..ceph.ceph_client import CephError
+from ..common import erasure_codes
 from .crush_map import CrushMap
 
 if TYPE_CHECKING:
@@ -103,8 +104,8 @@ def read(client: CephClient) -> Maps:
         own = [groups.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
         if raw.get(number) and any(group.state == UNKNOWN.state for group in own):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
-        profile = dump["erasure_code_profiles"].get(entry["erasure_code_profile"], {})
-        pools[number] = Pool(entry, int(profile.get("k", 0)), own, is_counted * raw.get(number, 0))
+        data_chunks = erasure_codes.of_pool(entry, dump).data
+        pools[number] = Pool(entry, data_chunks, own, is_counted * raw.get(number, 0))
     return Maps(
         dump=dump,
         crush=crush,

@@ -317,14 +317,32 @@ def osd_hosts_and_classes(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]
 
 def crush_hosts(tree: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     """Map each host in the CRUSH map to the buckets above it, such as {"rack": "r1"}."""
-    parents = {child: node for node in tree["nodes"] for child in node.get("children", ())}
-    return {
-        str(node["name"]): {
-            str(one["type"]): str(one["name"]) for one in _ancestor_buckets(node, parents)
-        }
-        for node in tree["nodes"]
-        if node.get("type") == "host"
-    }
+    return {host: paths[-1] for host, paths in _paths_of_hosts(tree).items()}
+
+
+def crush_links(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
+    """Map each host that is linked into several trees to the places that `crush_hosts` lacks."""
+    return {host: paths[:-1] for host, paths in _paths_of_hosts(tree).items() if paths[1:]}
+
+
+def _paths_of_hosts(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
+    parents: dict[int, dict[int, Mapping[str, Any]]] = {}
+    for node in tree["nodes"]:
+        for child in node.get("children", ()):
+            parents.setdefault(child, {})[node["id"]] = node
+    names = {node["id"]: node.get("name") for node in tree["nodes"]}
+
+    def paths(item: int, below: tuple[int, ...]) -> Iterator[dict[str, str]]:
+        if item in below:
+            raise ValueError(f"bucket {names[item]} stands above itself")
+        for parent in parents.get(item, {}).values():
+            own = {str(parent["type"]): str(parent["name"])}
+            yield from ({**own, **above} for above in paths(parent["id"], (*below, item)))
+        if item not in parents:
+            yield {}
+
+    hosts = (node for node in tree["nodes"] if node.get("type") == "host")
+    return {str(node["name"]): list(paths(node["id"], ())) for node in hosts}
 
 
 def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
@@ -336,20 +354,16 @@ def crush_weights(tree: Mapping[str, Any]) -> dict[str, float]:
     }
 
 
-def _ancestor_buckets(
-    node: Mapping[str, Any], parents: Mapping[int, Mapping[str, Any]]
-) -> Iterator[Mapping[str, Any]]:
-    """Return all buckets above a node of the CRUSH map, the nearest first.
-
-    Raise ValueError if the buckets form a cycle.
-    """
-    seen = {node["id"]}
-    while node["id"] in parents:
-        node = parents[node["id"]]
-        if node["id"] in seen:
-            raise ValueError(f"bucket {node['name']} stands above itself")
-        seen.add(node["id"])
-        yield node
+def osd_flags(dump: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Map OSDs, buckets and device classes to the flags that hold them. "" is the whole cluster."""
+    every = {
+        "": dump.get("flags_set", ()),
+        **dump.get("crush_node_flags", {}),
+        **dump.get("device_class_flags", {}),
+        **{f"osd.{osd['osd']}": osd.get("state", ()) for osd in dump["osds"]},
+    }
+    holding = {name: [x for x in every[name] if x.startswith(("no", "pause"))] for name in every}
+    return {name: flags for name, flags in holding.items() if flags}
 
 
 def required_release(dump: Mapping[str, Any]) -> str:
@@ -458,6 +472,8 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
     "crush_hosts": (("osd tree",), crush_hosts),
+    "crush_links": (("osd tree",), crush_links),
+    "osd_flags": (("osd dump",), osd_flags),
     "crush_weights": (("osd tree",), crush_weights),
     "failure_domains": (("osd dump", "osd crush rule dump"), failure_domains),
     "crush_rules": (("osd crush rule dump",), pools.rules),

@@ -1,7 +1,8 @@
 """Works out which placement groups (PGs) would not be active if some OSDs stopped.
 
 The rule is the one that OSDs follow when they peer. A PG is active with `min_size` copies, or
-shards if it is erasure-coded. In a stretched pool, these must also be in enough sites.
+shards if it is erasure-coded; LRC and SHEC may need more. In a stretched pool, these must also be
+in enough sites.
 
 This file does no I/O.
 """
@@ -12,6 +13,8 @@ from collections import defaultdict
 from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING, Any
+
+from ...common import erasure_codes
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
@@ -56,6 +59,7 @@ class Copies:
     def __init__(self, osd_map: Mapping[str, Any], crush: failure_domains.Crush) -> None:
         self.up_since = boot_epochs(osd_map)
         self._pools = {pool["pool"]: pool for pool in osd_map["pools"]}
+        self._codes = {x["pool"]: erasure_codes.of_pool(x, osd_map) for x in osd_map["pools"]}
         self._crush = crush
         self._groups_on: dict[int, dict[str, _Group]] = defaultdict(dict)
 
@@ -93,7 +97,7 @@ class Copies:
         return None
 
     def _shortage(self, pool: Mapping[str, Any], copies: Collection[int]) -> Danger | None:
-        if len(copies) < pool["min_size"]:
+        if len(copies) < max(pool["min_size"], self._codes[pool["pool"]].enough):
             return Danger.TOO_FEW_COPIES
         if pool.get("peering_crush_bucket_count") and not self._spans_sites(pool, copies):
             return Danger.TOO_FEW_SITES

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...common import erasure_codes
 from ...common.crush_rules import named_steps
 
 if TYPE_CHECKING:
@@ -67,8 +68,10 @@ def pools(
 
 
 def _data_chunks(pool: Mapping[str, Any], dump: Mapping[str, Any]) -> dict[str, int]:
-    profile = dump.get("erasure_code_profiles", {}).get(pool.get("erasure_code_profile"), {})
-    return {"data_chunks": int(profile["k"])} if "k" in profile else {}
+    code = erasure_codes.of_pool(pool, dump)
+    if code.enough > code.data > 0:
+        return {"data_chunks": code.data, "sure_chunks": code.enough}
+    return {"data_chunks": code.data} if code.data else {}
 
 
 def owner(applications: Mapping[str, Any]) -> str:

@@ -380,7 +380,7 @@ def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> No
             },
         ),
         ("osd crush rule dump", "x", {"crush_rules", "failure_domains", "pools"}),
-        ("osd tree", [], {"osds", "crush_hosts", "crush_weights"}),
+        ("osd tree", [], {"osds", "crush_hosts", "crush_links", "crush_weights"}),
         ("fs dump", {"filesystems": [{}]}, {"filesystems"}),
         ("mgr dump", "x", {"mgr", "mgr_modules"}),
         ("config dump", {"x": 1}, {"config"}),

@@ -1,0 +1,104 @@
+"""Says which shards of an erasure-coded PG are enough. Only LRC and SHEC need more than any `k`."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import combinations
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+_LAYER = re.compile(r'"([Dc_]+)"')
+_MOST_TRIED = 4
+"""An LRC code is taken to survive no more losses than this, as all cases must be tried."""
+
+
+@dataclass(frozen=True)
+class Code:
+    """`data` of the `size` shards have the data; it is 0 for copies. None means "cannot tell"."""
+
+    size: int
+    data: int
+
+    @cached_property
+    def enough(self) -> int:
+        """A PG can peer with this many shards, whichever they are."""
+        return self.data or 1
+
+    def is_readable(self, left: Collection[int]) -> bool | None:
+        """Return whether the shards at these positions have all data."""
+        if len(left) < (self.data or 1):
+            return False
+        return True if len(left) >= self.enough else None
+
+    def can_peer(self, left: Collection[int]) -> bool | None:
+        return self.is_readable(left)
+
+
+@dataclass(frozen=True)
+class Shec(Code):
+    """It promises to survive `durability` losses. Beyond that, only its matrix can tell."""
+
+    durability: int
+
+    @cached_property
+    def enough(self) -> int:
+        return self.size - self.durability
+
+
+@dataclass(frozen=True)
+class Lrc(Code):
+    """`mapping` and `layers` are written as in Ceph's profiles."""
+
+    mapping: str
+    layers: tuple[str, ...]
+
+    @cached_property
+    def enough(self) -> int:
+        for losses in range(1, _MOST_TRIED + 1):
+            if any(map(self._unrepaired, combinations(range(self.size), losses))):
+                return self.size - losses + 1
+        return self.size - _MOST_TRIED
+
+    def is_readable(self, left: Collection[int]) -> bool:
+        return all(self.mapping[shard] != "D" for shard in self._missing(left))
+
+    def can_peer(self, left: Collection[int]) -> bool:
+        """The OSDs ask whether they can rebuild all shards, not only those with data."""
+        return not self._missing(left)
+
+    def _missing(self, left: Collection[int]) -> set[int]:
+        return self._unrepaired({*range(self.size)}.difference(left))
+
+    def _unrepaired(self, lost: Collection[int]) -> set[int]:
+        """Ceph tries each layer once, the last one first."""
+        missing = set(lost)
+        for layer in reversed(self.layers):
+            own = {shard for shard in missing if layer[shard] != "_"}
+            if len(own) <= layer.count("c"):
+                missing -= own
+        return missing
+
+
+def of_pool(pool: Mapping[str, Any], osd_map: Mapping[str, Any]) -> Code:
+    profile = osd_map.get("erasure_code_profiles", {}).get(pool.get("erasure_code_profile"), {})
+    size, data = int(pool["size"]), int(profile.get("k", 0))
+    if profile.get("plugin") == "shec":
+        return Shec(size, data, int(profile["c"]))
+    if profile.get("plugin") != "lrc":
+        return Code(size, data)
+    if data > 0:
+        return _simple_lrc(data, int(profile["m"]), int(profile["l"]))
+    mapping = profile["mapping"]
+    return Lrc(size, mapping.count("D"), mapping, tuple(_LAYER.findall(profile["layers"])))
+
+
+def _simple_lrc(data: int, coding: int, locality: int) -> Lrc:
+    groups = (data + coding) // locality
+    whole = f"{'D' * (data // groups)}{'c' * (coding // groups)}_" * groups
+    empty = "_" * (locality + 1)
+    local = (f"{empty * at}{'D' * locality}c{empty * (groups - at - 1)}" for at in range(groups))
+    return Lrc(len(whole), data, whole.replace("c", "_"), (whole, *local))
