@@ -168,8 +168,8 @@ class Gate:
 
     def _to_last_of_its_service(self, name: str, going: Collection[str]) -> Iterator[Reason]:
         rows = self._rows if self._promised else ()
-        service = {row.service for row in rows if row.name == name}
-        peers = [x.name for x in rows if x.service in service and x.serves and x.name not in going]
+        own = {row.set_name for row in rows if row.name == name}
+        peers = [x.name for x in rows if x.set_name in own and x.serves and x.name not in going]
         if all(peer in self._promised for peer in peers):
             yield from self._promises_of(peers)
 

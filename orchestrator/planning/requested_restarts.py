@@ -102,7 +102,7 @@ def _obstacles(host: Host, daemon: Daemon, facts: Facts) -> Iterator[str]:
 
 
 def peers(own: Row, rows: Sequence[Row]) -> list[Row]:
-    return [row for row in rows if row.service == own.service and row != own]
+    return [row for row in rows if row.set_name == own.set_name and row != own]
 
 
 def _idle_peers(own: Row, rows: Sequence[Row]) -> list[str]:

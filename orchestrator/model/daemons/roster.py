@@ -1,12 +1,13 @@
 """Lists each daemon with its host and its state, as people want to see them."""
 
-from collections.abc import Iterator
-from dataclasses import dataclass
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 
@@ -42,10 +43,17 @@ class Row(Process):
 
     type: DaemonType
     cephadm_service: str = ""
+    zone: str = ""
+
+    @property
+    def set_name(self) -> str:
+        """That of the daemons that stand in for each other. Adopted gateways join by their zone."""
+        is_adopted = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
+        return f"{self.type}.{self.zone}" if self.zone and is_adopted else self.service
 
     @property
     def service(self) -> str:
-        """The name of the daemons that can stand in for each other, such as `rgw.objects`."""
+        """The name for it and its siblings in commands, such as `rgw.objects`."""
         mark = {DaemonType.MDS: "-", DaemonType.RGW: ".", DaemonType.NFS: "."}.get(self.type)
         owner = self.id.rpartition(mark)[0] if mark else ""
         if mark and self.cephadm_service:
@@ -60,6 +68,10 @@ def rows(facts: Facts) -> list[Row]:
         for host in facts.hosts.values()
         for daemon in host.daemons
     ]
+    zones = _zones(facts, found)
+    found = [
+        replace(row, zone=zones[row.service]) if row.service in zones else row for row in found
+    ]
     names = {row.name for row in found}
     unseen = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
     order = list(DaemonType)
@@ -67,6 +79,15 @@ def rows(facts: Facts) -> list[Row]:
         (*found, *unseen.values()),
         key=lambda row: (order.index(row.type), row.service, len(row.id), row.id),
     )
+
+
+def _zones(facts: Facts, found: Sequence[Row]) -> dict[str, str]:
+    """Only a gateway that runs tells its zone, so it speaks for its service."""
+    status = facts.cluster.status if facts.cluster else {}
+    listed = mapping_at(status, "servicemap", "services", "rgw", "daemons").values()
+    zones = {text_at(x, "metadata", "id"): text_at(x, "metadata", "zone_name") for x in listed}
+    gateways = (row for row in found if row.type is DaemonType.RGW and zones.get(row.id))
+    return {row.service: zones[row.id] for row in gateways}
 
 
 def addons(facts: Facts) -> list[Process]:

@@ -127,8 +127,8 @@ def lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
             yield f"{number}. {names}: has begun its reboot; wait until it is back"
             continue
         yield f"{number}. {names}: {join_limited(serving(facts, group)) or 'no daemons'}"
-        staying = {row.service for row in rows if row.host not in group}
-        for service in sorted({row.service for row in rows} - staying):
+        staying = {row.set_name for row in rows if row.host not in group}
+        for service in sorted({row.set_name for row in rows} - staying):
             yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
         for name in (x for host in group for x in facts.hosts[host].containers.unmanaged):
             yield f"   warning: {name} of cephadm stops with the host"
