@@ -21,6 +21,8 @@ _CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
 _SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
 _DAY = 24 * 60
 _WEIGHT_OF_NEWS = 0.2
+_TRICKLE = 1 << 16
+"""New pools and restarts recover a few tiny objects. That says nothing of the pace."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +90,7 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     """Return the bytes per second that Ceph has recovered lately, or 0 if it was never seen to."""
     now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)
-    seen = [rate for rate in (before, now) if isinstance(rate, int) and 0 < rate < 1 << 60]
+    seen = [rate for rate in (before, now) if isinstance(rate, int) and _TRICKLE < rate < 1 << 60]
     return round(seen[0] + (seen[-1] - seen[0]) * _WEIGHT_OF_NEWS) if seen else 0
 
 
