@@ -43,6 +43,7 @@ not_in_nav: /decisions/0*.md
 nav:
   - Home: index.md
   - Start:
+      - Audit any cluster: audit.md
       - A first cluster on hosts: first-cluster.md
       - Begin on your own hosts: init.md
       - A first cluster on Kubernetes: first-cluster-kubernetes.md
@@ -106,6 +107,7 @@ nav:
       - COSI and NVMe-oF: cosi-and-nvmeof.md
   - Reference:
       - Every command: commands.md
+      - The checks of the audit: audit-checks.md
       - CephCluster: manifest.md
       - Other kinds: kinds/
       - The Ansible collection: collection.md

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from handbook import commands, decisions, diagram, kinds, manifest
+from handbook import checks, commands, decisions, diagram, kinds, manifest
 from orchestrator.cli import cli
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
@@ -10,6 +10,7 @@ DOCS = Path(__file__).resolve().parents[1] / "docs"
 
 def made() -> dict[str, str]:
     return {
+        "audit-checks.md": checks.page(),
         "commands.md": commands.page(cli),
         "decisions/index.md": decisions.page(DOCS / "decisions"),
         "images/pass.svg": diagram.drawn(DOCS / "images" / "pass.yaml"),

@@ -40,7 +40,7 @@ from orchestrator.model.plan import (
 from orchestrator.model.spec import CephCluster
 from orchestrator.planner import Memory, Release
 from orchestrator.planning import operations
-from orchestrator.planning.moves import consequences
+from orchestrator.planning.moves import consequences, survived
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
@@ -474,6 +474,7 @@ def _write_status(
             counts |= overview.wanted_by_resources(wanted)
         if facts:
             summary = overview.after_look(summary, facts, counts, timestamp(now))
+            summary = survived.into_status(summary, facts)
             summary = operations.into_status(summary, cluster.spec, facts)
         return refusal.with_refused_since(status.with_devices(summary, devices), since)
 

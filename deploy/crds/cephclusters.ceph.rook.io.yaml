@@ -4510,12 +4510,16 @@ spec:
                             type: string
                           nullable: true
                           description: The types of which one can take the quorum with it.
+                        unknown:
+                          type: string
+                          nullable: true
+                          description: What would have to be known to promise more.
                         warning:
                           type: string
                           nullable: true
-                          description: What the pools promise by their rules, and do not get today.
+                          description: What the pools promise by their rules, and clients do not get today.
                       nullable: true
-                      description: Which single loss the pools and the mons are sure to survive.
+                      description: Which single loss clients are sure to survive.
                   nullable: true
                   description: Which daemons serve, which hosts do not answer, and which requests are
                     open.

@@ -142,12 +142,13 @@ model.crd.status.Overview:
   silentHosts: The hosts that did not answer the last look.
   move: How far a gentle move of data is.
   recoveryBytesPerSecond: How fast Ceph has recovered lately. Plans take their times from it.
-  survives: Which single loss the pools and the mons are sure to survive.
+  survives: Which single loss clients are sure to survive.
 
 model.crd.status.Survival:
   level: The widest type of which any one may fail, such as `host`.
   noQuorum: The types of which one can take the quorum with it.
-  warning: What the pools promise by their rules, and do not get today.
+  unknown: What would have to be known to promise more.
+  warning: What the pools promise by their rules, and clients do not get today.
 
 model.crd.status.DaemonCount:
   down: The ids of up to 50 daemons that exist and do not serve.

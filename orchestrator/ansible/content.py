@@ -4,8 +4,11 @@ After an installation, these files are inside the Python package. In a git clone
 are in the folder above the Python package.
 """
 
+import importlib
+import sys
 from functools import cache
 from pathlib import Path
+from types import ModuleType
 
 COLLECTION = ("ceph_orchestrator", "ceph")
 
@@ -20,6 +23,14 @@ def root() -> Path:
 
 def playbook(name: str) -> Path:
     return root() / "playbooks" / name
+
+
+def module_util(name: str) -> ModuleType:
+    """Import a file of `plugins/module_utils`, such as `common.redact`. This needs no Ansible."""
+    package = ModuleType("ceph_orchestrator_module_utils")
+    package.__path__ = [str(root() / "plugins" / "module_utils")]
+    sys.modules.setdefault(package.__name__, package)
+    return importlib.import_module(f"{package.__name__}.{name}")
 
 
 def link_collection(directory: Path) -> Path:

@@ -16,6 +16,7 @@ import click
 from orchestrator import __version__
 from orchestrator.cli import (
     adopt,
+    audit,
     backup,
     credentials,
     delete,
@@ -68,6 +69,7 @@ for command in (
     osd.osd,
     host.host,
     move.move,
+    audit.audit,
     what_if.what_if,
     credentials.credentials,
     status.status,

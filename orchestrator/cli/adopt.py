@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from orchestrator.model.facts import Facts
 
 MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
+_WORST = 3
 
 
 @click.command()
@@ -95,6 +96,7 @@ def adopt(  # noqa: PLR0913 - one for each option
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
     given = [word for path in inventories for word in ("-i", str(path))]
     click.echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
+    _show_risks(facts, given)
     click.echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *given])}")
     sys.exit(ending.CONVERGED)
 
@@ -151,32 +153,23 @@ def _find_all_hosts(
 def _gather_facts(
     inventories: tuple[Path, ...], given: Passwords
 ) -> tuple[Facts, dict[str, dict[str, Any]]]:
-    """Gather facts, and return them with the inventory's variables.
+    """Return the facts, and the inventory's variables."""
+    from orchestrator.cli import looks
 
-    Nothing is saved in the state directory.
-    """
-    from orchestrator import app, reconcile
-    from orchestrator.ansible.results import facts as answers
-    from orchestrator.ansible.run import Runner
-    from orchestrator.cli import reading
+    with tempfile.TemporaryDirectory() as scratch:
+        hosts = looks.Hosts(inventories, given, Path(scratch))
+        return hosts.facts(), hosts.runner.variables
 
-    interruption = app.Interruption()
-    with tempfile.TemporaryDirectory() as scratch, interruption.noticed():
-        runner = Runner(
-            inventories=inventories,
-            artifacts=Path(scratch) / "runs",
-            on_progress=reading.quiet_progress_view().on_progress,
-            canceled=interruption.event.is_set,
-            passwords=given,
-        )
-        seen = runner.observe()
-        members = runner.members()
-    if seen.canceled:
-        sys.exit(ending.INTERRUPTED + interruption.number)
-    if reconcile.failed_before_any_result(seen):
-        ending.print_to_stderr(ending.failure_text(seen))
-        sys.exit(ending.FAILED)
-    return answers.build_facts(members, seen), runner.variables
+
+def _show_risks(facts: Facts, given: list[str]) -> None:
+    from orchestrator import audit
+    from orchestrator.console import findings
+
+    if facts.cluster and audit.is_known(facts.cluster):
+        found = audit.audit(facts, facts.cluster).findings
+        if worst := [one for one in found if one.severity > audit.Severity.HINT][:_WORST]:
+            click.echo("\n".join(findings.printable(findings.line(one)) for one in worst))
+            click.echo(f"all findings, with remedies: orchestrator audit {shlex.join(given)}")
 
 
 def _write(folder: Path, files: Mapping[str, str]) -> None:

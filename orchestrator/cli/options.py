@@ -186,7 +186,9 @@ def looks_first(command: Callable[..., R]) -> Callable[..., R]:
 
     @wraps(command)
     def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
-        is_plain = not (target.kubeconfig or target.asked or given.get("watching"))
+        is_plain = not (
+            target.kubeconfig or target.asked or given.get("watching") or given.get("named")
+        )
         is_program = click.get_current_context().obj is PROGRAM
         if not (target.manifest and target.inventories and is_plain and is_program):
             return command(target=target, **given)

@@ -7,6 +7,8 @@ from typing import NoReturn
 import click
 
 from orchestrator.cli import ending, options, report, what_if
+from orchestrator.cli.audit import sources
+from orchestrator.cli.daily import daemons
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -53,7 +55,11 @@ def plan(  # noqa: PLR0913 - one for each option
         )
     if page:
         told = wanted.forecast
-        told = told if told and told.osds else what_if.ask(station, edits=list(wanted.edits))
+        facts = daemons.look(station)
+        if not (told and told.osds):
+            told = what_if.forecast(sources.asker(station), list(wanted.edits), facts.pace)
         rows = (*forecasts.summary(told), *(("blocked", one.message) for one in wanted.blocked))
-        report.write_picture(page, station, "after the plan", rows, told)
+        report.write_picture(
+            page, facts.cluster, f"{station.cluster.key} after the plan", rows, told
+        )
     sys.exit(ending.plan_exit_code(wanted))

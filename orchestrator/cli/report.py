@@ -14,8 +14,9 @@ from orchestrator.cli import ending, options
 from orchestrator.cli.sources import Sources
 
 if TYPE_CHECKING:
-    from orchestrator import app
+    from orchestrator.console.findings import Shown
     from orchestrator.model.disks.forecast import Forecast
+    from orchestrator.model.facts import Cluster
 
 page_option = click.option(
     "--report",
@@ -51,29 +52,34 @@ def report(manifest: Sources | None, name: str, output: Path) -> None:
             f"Error: no run of {key} is known here; use `orchestrator run` first"
         )
         sys.exit(ending.FAILED)
-    _write(output, page)
+    write_whole(output, page)
     if str(output) != "-":
         ending.print_to_stderr(f"{key}: the report of the last run is in {output}")
 
 
 def write_picture(
     output: Path,
-    station: "app.Workstation",
+    cluster: "Cluster | None",
     title: str,
     rows: Iterable[tuple[str, str]],
     forecast: "Forecast",
 ) -> None:
     from orchestrator.report import page
 
-    key = station.cluster.key
-    cluster = station.world.cache.facts[key].cluster
     ratios = cluster.full_ratios if cluster else {}
-    _write(output, page.picture(f"{key} {title}", rows, forecast, ratios, datetime.now(UTC)))
-    ending.print_to_stderr(f"{key}: the page is in {output}")
+    write_whole(output, page.picture(title, rows, forecast, ratios, datetime.now(UTC)))
+    ending.print_to_stderr(f"the page is in {output}")
 
 
-def _write(output: Path, page: str) -> None:
-    """Write the HTML page to a file or to stdout. If the disk is full, the old file is kept."""
+def write_audit(output: Path, shown: "Shown") -> None:
+    from orchestrator.report import page
+
+    write_whole(output, page.audit(shown, datetime.now(UTC)))
+    ending.print_to_stderr(f"the page is in {output}")
+
+
+def write_whole(output: Path, page: str) -> None:
+    """Write the text to a file or to stdout. If the disk is full, the old file is kept."""
     if str(output) == "-":
         click.echo(page, nl=False)
         return

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import sys
+from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli import ending, options, report
 
 if TYPE_CHECKING:
     from orchestrator import app
@@ -37,6 +38,11 @@ if TYPE_CHECKING:
     help="With --watch: run again after this many seconds, even if nothing has changed. "
     "With 3 or more mons, half of their timeout is the limit.",
 )
+@click.option(
+    "--metrics-file",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="After each run, write the findings of `audit` there, for Prometheus' node exporter.",
+)
 @options.looks_first
 @ending.report_user_errors
 def run(  # noqa: PLR0913 - one for each option
@@ -50,6 +56,7 @@ def run(  # noqa: PLR0913 - one for each option
     yes: bool,
     watching: bool,
     interval: float,
+    metrics_file: Path | None,
 ) -> NoReturn:
     """Change the hosts, or the daemons in Kubernetes, until they match the manifest."""
     from orchestrator.cli import consent, reading, stations, watch
@@ -57,6 +64,8 @@ def run(  # noqa: PLR0913 - one for each option
 
     if check and watching:
         raise click.UsageError("--check and --watch cannot be used together")
+    if metrics_file and not metrics_file.parent.is_dir():
+        raise click.UsageError(f"--metrics-file {metrics_file}: its folder does not exist; make it")
     view = reading.progress_view(output)
     asks = not yes and consent.has_terminal(target)
 
@@ -71,6 +80,7 @@ def run(  # noqa: PLR0913 - one for each option
         result = consent.run_and_ask(station.world, once) if asks and not watching else once()
         if output == "json":
             click.echo(documents.dumps_line("result", documents.result_document(result)))
+        _write_metrics(metrics_file, station, result)
         return result
 
     if watching:
@@ -82,6 +92,19 @@ def run(  # noqa: PLR0913 - one for each option
         station.world.thorough = thorough
         _run_check_mode(station, view, output)
     ending.finish(station, bring(station))
+
+
+def _write_metrics(path: Path | None, station: app.Workstation, result: Result) -> None:
+    if path is None:
+        return
+    from orchestrator import audit
+    from orchestrator.console import findings
+
+    labels = {"namespace": station.cluster.key.namespace, "name": station.cluster.key.name}
+    try:
+        report.write_whole(path, findings.metrics(labels, audit.severities(result.facts)))
+    except click.FileError as error:  # the cluster is kept all the same
+        ending.print_to_stderr(f"Warning: {error.format_message()}")
 
 
 def _run_check_mode(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:

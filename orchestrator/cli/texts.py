@@ -38,11 +38,14 @@ def read_manifest_text(path: Path) -> str:
     return kept[path]
 
 
+def encoding_of(content: bytes) -> str:
+    return next((name for mark, name in _MARKS if content.startswith(mark)), "utf-8")
+
+
 def _read_text(path: Path) -> str:
     found = _read_bytes(path)
-    encoding = next((name for mark, name in _MARKS if found.startswith(mark)), "utf-8")
     try:
-        decoded = found.decode(encoding)
+        decoded = found.decode(encoding_of(found))
     except UnicodeDecodeError as error:
         words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
         raise click.UsageError(f"{source_name(path)}: {words}") from error

@@ -3,34 +3,30 @@
 from __future__ import annotations
 
 import sys
-import time
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
 from orchestrator.cli import ending, options, report
-from orchestrator.cli.daily import daemons
+from orchestrator.cli.audit import sources
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from pathlib import Path
 
-    from orchestrator import app
     from orchestrator.model.disks.forecast import Edit, Forecast
-    from orchestrator.planning.moves.what_if import Judge, Part, Verdict
+    from orchestrator.planning.moves.what_if import Ask, Judge, Part, Verdict
 
 EXIT_CODES = """
 \b
-Exit codes: 0 clients would be served, 1 the cluster cannot tell now,
+Exit codes: 0 clients would be served, 1 it cannot be told,
 2 wrong usage, 3 clients would stop, or data would have no room.
 """
-# Seconds before each try. After a split, or a change of the mgr, PGs take some seconds to report.
-_PAUSES = (0, 5, 10, 15)
 
 
 @click.command(name="what-if", epilog=EXIT_CODES)
-@options.target_options
+@sources.source_options
 @click.option(
     "--lose",
     multiple=True,
@@ -55,6 +51,8 @@ _PAUSES = (0, 5, 10, 15)
 def what_if(  # noqa: PLR0913 - one for each option
     target: options.Target,
     *,
+    named: str | None,
+    ssh_words: str,
     lose: tuple[str, ...],
     levels: tuple[str, ...],
     must_heal: bool,
@@ -64,95 +62,103 @@ def what_if(  # noqa: PLR0913 - one for each option
 ) -> NoReturn:
     """Say what stops, what is lost and whether Ceph heals, if a part of the cluster fails.
 
-    Without --lose, it shows the worst single loss at each level. Nothing is changed.
+    Without --lose, it shows the worst single loss at each level. Nothing is changed. As `audit`,
+    it also reads the output of `ceph report`, or asks one host of any cluster.
     """
-    from orchestrator.cli import reading, stations
-    from orchestrator.console import documents, verdicts
     from orchestrator.model.daemons import survival
     from orchestrator.planning.moves.what_if import Judge, UnknownPartError
 
     if sum(map(bool, (lose, levels, moves))) > 1:
         raise click.UsageError("use only one of --lose, --level and --move")
-    station = stations.build_workstation(target, reading.quiet_progress_view())
-    facts = daemons.look(station)
-    if not (facts.cluster and facts.cluster.osds) or facts.cluster.filesystems is None:
-        raise click.ClickException("Ceph does not answer, or has no OSD; see `orchestrator plan`")
-    for host in (host for host in facts.hosts.values() if not host.reachable):
-        ending.print_to_stderr(
-            f"Warning: {host.name} does not answer; if it is off, add `--lose host/{host.name}`"
-        )
-    judge = Judge(facts, facts.cluster)
-    try:
-        parts = [judge.find(name) for text in lose for name in text.split(",")]
-        if moves:
-            _show_moves(station, [judge.move(text) for text in moves], output, page)
-    except UnknownPartError as error:
-        raise click.UsageError(str(error)) from None
-    if parts:
-        found = [_lose(station, judge, parts)]
-    else:
-        found = list(_worst(station, judge, levels or survival.levels(facts.cluster)))
-    is_fine = all(one.survives and (one.can_heal or not must_heal) for one, _ in found)
+    with sources.opened(named, ssh_words, target) as source:
+        if source.lacks:
+            ending.print_to_stderr(
+                f"Warning: {'not known: ' * bool(named)}{'; '.join(source.lacks)}"
+            )
+        judge = Judge(source.facts, source.cluster)
+        try:
+            parts = [judge.find(name) for text in lose for name in text.split(",")]
+            if moves:
+                _show_moves(source, [judge.move(text) for text in moves], output, page)
+        except UnknownPartError as error:
+            raise click.UsageError(str(error)) from None
+        if parts:
+            found = [_lose(judge, parts, source.ask)]
+        else:
+            found = list(_worst(judge, levels or survival.levels(source.cluster), source.ask))
+        verdicts = [verdict for verdict, _ in found]
+        code = _exit_code(verdicts, must_heal=must_heal)
+        _show(verdicts, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
+        if page:
+            _draw(page, source, judge, *max(found, key=lambda pair: pair[0].gravity))
+    sys.exit(code)
+
+
+def _exit_code(verdicts: Sequence[Verdict], *, must_heal: bool) -> int:
+    if any(one.stops or (must_heal and one.cannot_heal) for one in verdicts):
+        return ending.BLOCKED
+    is_sure = all(one.survives and (one.can_heal or not must_heal) for one in verdicts)
+    return ending.CONVERGED if is_sure else ending.FAILED
+
+
+def _show(
+    found: Sequence[Verdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
+) -> None:
+    from orchestrator.console import documents, findings, verdicts
+
     if output == "text":
-        heading = [] if parts else ["The worst single loss at each level:"]
-        click.echo("\n\n".join((*heading, *(verdicts.text(one, facts.pace) for one, _ in found))))
+        heading = ["The worst single loss at each level:"] if is_chosen else []
+        text = "\n\n".join((*heading, *(verdicts.text(one, pace) for one in found)))
+        click.echo("\n".join(map(findings.printable, text.split("\n"))))
     else:
-        losses = [verdicts.document(one) for one, _ in found]
+        losses = list(map(verdicts.document, found))
         click.echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
-    if page:
-        worst, told = max(found, key=lambda pair: pair[0].gravity)
-        told = told if told.osds else _lose(station, judge, worst.lost)[1]
-        rows = verdicts.rows(worst, facts.pace)
-        report.write_picture(page, station, verdicts.headline(worst), rows, told)
-    sys.exit(ending.CONVERGED if is_fine else ending.BLOCKED)
 
 
-def ask(station: app.Workstation, **question: Any) -> Forecast:  # noqa: ANN401 - JSON
-    from orchestrator import reconcile
+def _draw(page: Path, source: sources.Source, judge: Judge, worst: Verdict, told: Forecast) -> None:
+    from orchestrator.console import verdicts
 
-    for pause in _PAUSES:
-        time.sleep(pause)
-        with station.interruption.noticed():
-            told = reconcile.ask(station.world, question)
-        if not (told and told.forecast and told.forecast.transient):
-            break
-    if not (told and told.forecast) or told.forecast.error:
-        why = told.forecast.error if told and told.forecast else "it does not answer"
+    told = told if told.osds else _lose(judge, worst.lost, source.ask)[1]
+    rows, title = verdicts.rows(worst, source.facts.pace), verdicts.headline(worst)
+    report.write_picture(page, source.cluster, f"{source.name} {title}", rows, told)
+
+
+def forecast(ask: Ask, edits: Sequence[Edit], pace: int) -> Forecast:
+    told = ask({"edits": edits})
+    _refuse(told.error)
+    return replace(told, asked=tuple(edits), pace=pace)
+
+
+def _refuse(why: str) -> None:
+    if why:
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")
-    return replace(told.forecast, asked=question.get("edits", ()), pace=daemons.look(station).pace)
 
 
-def _lose(
-    station: app.Workstation, judge: Judge, parts: Sequence[Part]
-) -> tuple[Verdict, Forecast]:
-    told = ask(station, lose=[item for part in parts for item in judge.items(part)])
-    return judge.verdict(parts, told.losses[0]), told
+def _lose(judge: Judge, parts: Sequence[Part], ask: Ask) -> tuple[Verdict, Forecast]:
+    """Without a mgr, the states of the PGs are old too. Then the rules do not help."""
+    verdict, told = judge.lose(parts, ask)
+    _refuse(told.error if told.transient else "")
+    return verdict, told
 
 
-def _worst(
-    station: app.Workstation, judge: Judge, levels: Sequence[str]
-) -> Iterator[tuple[Verdict, Forecast]]:
+def _worst(judge: Judge, levels: Sequence[str], ask: Ask) -> Iterator[tuple[Verdict, Forecast]]:
     known = dict.fromkeys(part.level for part in judge.parts.values())
     for level in (level for level in levels if level not in known):
         raise click.UsageError(f"the cluster has no level {level}; it has {', '.join(known)}")
-    told = ask(station, each=list(levels))
+    told = ask({"each": list(levels)})
+    _refuse(told.error if told.transient else "")
     for level in levels:
-        scattered = [
-            x for x in judge.parts.values() if x.level == level and len(judge.items(x)) > 1
-        ]
-        own = (replace(_lose(station, judge, [x])[0].damage, name=x.item) for x in scattered)
-        worst = judge.worst(level, [*told.losses, *own])
-        yield (worst, told) if worst.damage.healing else _lose(station, judge, worst.lost)
+        worst = judge.each(level, told, ask)[0]
+        yield (worst, told) if worst.damage.healing else _lose(judge, worst.lost, ask)
 
 
 def _show_moves(
-    station: app.Workstation, edits: Sequence[Edit], output: str, page: Path | None
+    source: sources.Source, edits: Sequence[Edit], output: str, page: Path | None
 ) -> NoReturn:
     from orchestrator.console import documents, forecasts
 
-    told = ask(station, edits=edits)
-    cluster = daemons.look(station).cluster
-    places = cluster.crush_hosts.values() if cluster else ()
+    told = forecast(source.ask, edits, source.facts.pace)
+    places = source.cluster.crush_hosts.values()
     known = {" ".join(pair) for above in places for pair in above.items()}
     tops = sorted({osd.place[0] for osd in told.osds} - known)
     harms = [*told.harms.values(), *(f"{top} would be outside all roots in use" for top in tops)]
@@ -162,5 +168,6 @@ def _show_moves(
         document = {"ok": not harms, "warnings": harms, "data": forecasts.document(told)}
         click.echo(documents.dumps(document, output))
     if page:
-        report.write_picture(page, station, "after the move", forecasts.summary(told), told)
+        title = f"{source.name} after the move"
+        report.write_picture(page, source.cluster, title, forecasts.summary(told), told)
     sys.exit(ending.BLOCKED if harms else ending.CONVERGED)

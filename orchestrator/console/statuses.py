@@ -154,6 +154,7 @@ def _data(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if found := seen.get("survives"):
         level, warning = found.get("level", "").replace("osd", "OSD"), found.get("warning")
         text = f"the loss of any one {level}" if level else "no further loss for certain"
+        text += f"; for more, it is not known {found['unknown']}" if found.get("unknown") else ""
         yield "survives", f"{text}; WARNING: {warning}" if warning else text
     if seen.get("move") and "operations" not in seen:
         yield "move", seen["move"]

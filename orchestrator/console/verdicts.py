@@ -7,10 +7,12 @@ from orchestrator.model.disks.forecast import Healing, time_text
 from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
 from orchestrator.planning.moves.what_if import Verdict
 
+_MOST_POOLS = 3
+
 
 def headline(verdict: Verdict) -> str:
-    end = "clients are served" if verdict.survives else "CLIENTS STOP"
-    end = "DATA IS LOST" if verdict.damage.lost_pgs else end
+    end = "CLIENTS STOP" if verdict.stops else "CANNOT TELL"
+    end = "DATA IS LOST" if verdict.emptied else "clients are served" if verdict.survives else end
     return f"without {', '.join(map(str, verdict.lost))}: {end}"
 
 
@@ -19,10 +21,10 @@ def text(verdict: Verdict, pace: float) -> str:
 
 
 def rows(verdict: Verdict, pace: float) -> Iterator[tuple[str, str]]:
-    damage, healing = verdict.damage, verdict.damage.healing or Healing()
+    damage, healing = verdict.damage, verdict.healing
     quorum = "a quorum" if verdict.has_quorum else "NO QUORUM"
     yield "mons", f"{verdict.mons_left} of {verdict.mons} are left: {quorum}"
-    if not verdict.has_mgr:
+    if verdict.has_mgr is False:
         yield "mgr", "none is left: no metrics, no dashboard and no new subvolumes"
     pools = _groups(damage.inactive_pgs) if verdict.has_quorum else "all"
     for name, stopped in (
@@ -30,21 +32,34 @@ def rows(verdict: Verdict, pace: float) -> Iterator[tuple[str, str]]:
         ("filesystems", join_limited(verdict.filesystems)),
         ("gateways", join_limited(verdict.gateways)),
     ):
-        yield name, f"STOP: {stopped}" if stopped else "none stops"
-    lost = f"NO COPY of {format_bytes(damage.lost_bytes)} in {_groups(damage.lost_pgs)}"
-    yield "data", lost if damage.lost_pgs else "all of it has a copy left"
-    if damage.recovering_pgs:
         yield (
-            "warning",
-            f"{pluralize(damage.recovering_pgs, 'PG')} in recovery may have fewer copies",
+            name,
+            f"STOP: {stopped}"
+            if stopped
+            else f"none {'is known to stop' if verdict.unknown else 'stops'}",
         )
+    yield "data", _data(verdict)
+    yield from (("not known", text) for text in verdict.unknown)
     yield "healing", _healing(verdict, healing, pace)
     if osd := healing.fullest:
         yield "fullest OSD", f"osd.{osd.id}, {osd.after:.0%} afterwards (now {osd.now or 0:.0%})"
 
 
+def _data(verdict: Verdict) -> str:
+    damage = verdict.damage
+    if verdict.emptied:
+        groups = _groups({pool: damage.lost_pgs[pool] for pool in verdict.emptied})
+        return f"NO COPY of {format_bytes(damage.lost_bytes)} in {groups}"
+    if damage.may_lose or damage.doubt or damage.recovering_pgs:
+        return "none is known to be lost"
+    empty = f"; no copy is left of these empty PGs: {_groups(damage.lost_pgs)}"
+    return f"all of it has a copy left{empty if damage.lost_pgs else ''}"
+
+
 def _groups(counts: Mapping[str, int]) -> str:
-    return join_limited([f"{pool} ({pluralize(counts[pool], 'PG')})" for pool in sorted(counts)])
+    return join_limited(
+        [f"{pool} ({pluralize(counts[pool], 'PG')})" for pool in sorted(counts)], _MOST_POOLS
+    )
 
 
 def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
@@ -54,6 +69,8 @@ def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
         return f"no: too few failure domains are left for {_groups(healing.short_pgs)}"
     if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
         return f"no room: {full} would pass the backfillfull ratio"
+    if not verdict.can_heal:
+        return f"not known: {healing.unknown or 'data may be lost'}"
     time = time_text(healing.recovered_bytes, pace)
     work = f"{format_bytes(healing.moved_bytes)} to copy, time {time}"
     return (
@@ -62,11 +79,12 @@ def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
 
 
 def document(verdict: Verdict) -> dict[str, Any]:
-    damage, healing = verdict.damage, verdict.damage.healing or Healing()
+    damage, healing = verdict.damage, verdict.healing
     osd = healing.fullest
     return {
         "lost": list(map(str, verdict.lost)),
         "survives": verdict.survives,
+        "unknown": list(verdict.unknown),
         "quorum": verdict.has_quorum,
         "mgr": verdict.has_mgr,
         "stopped": {x: list(getattr(verdict, x)) for x in ("pools", "filesystems", "gateways")},
@@ -76,6 +94,7 @@ def document(verdict: Verdict) -> dict[str, Any]:
         "recovering_pgs": damage.recovering_pgs,
         "healing": {
             "possible": verdict.can_heal,
+            "unknown": healing.unknown,
             "by_itself": verdict.heals_by_itself,
             "held_by": healing.held_by,
             "short_pgs": dict(healing.short_pgs),

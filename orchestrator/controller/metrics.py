@@ -6,6 +6,7 @@ from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, generate_latest
 
+from orchestrator import audit
 from orchestrator.model import certificates
 from orchestrator.model.applications.replication import Health
 from orchestrator.model.names import ClusterKey
@@ -68,6 +69,7 @@ class Metrics:
         self.expiry = gauge(
             certificates.METRIC, "When the certificate of a Secret ends", (*CLUSTER, "secret")
         )
+        self.findings = gauge(audit.METRIC, audit.METRIC_HELP, (*CLUSTER, "code"))
         self.last_copy = gauge(
             "ceph_orchestrator_replication_last_copy_timestamp_seconds",
             "The copy has all that was written before this time",
@@ -99,12 +101,18 @@ class Metrics:
             end = datetime.fromisoformat(entry["expires"]).timestamp()
             self.expiry.labels(key.namespace, key.name, entry["secret"]).set(end)
 
+    def audited(self, key: ClusterKey, severities: Mapping[str, int]) -> None:
+        self.findings.remove_by_labels({"namespace": key.namespace, "name": key.name})
+        for code, severity in severities.items():
+            self.findings.labels(key.namespace, key.name, code).set(severity)
+
     def forget(self, key: ClusterKey) -> None:
         """Remove the gauges of a deleted cluster. Its counters stay."""
         for gauge in (
             self.health,
             self.ready,
             self.expiry,
+            self.findings,
             self.replication_health,
             self.last_copy,
         ):

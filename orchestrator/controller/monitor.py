@@ -7,12 +7,12 @@ triggers a reconcile pass. That pass then decides what to do.
 import threading
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field
-from typing import NamedTuple
+from dataclasses import dataclass, field, replace
+from typing import Any, NamedTuple
 
 import structlog
 
-from orchestrator import planning, status
+from orchestrator import audit, planning, status
 from orchestrator.ansible.results import facts as answers
 from orchestrator.controller.intervals import Intervals
 from orchestrator.controller.logs import log
@@ -20,6 +20,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.model.facts import Cluster
 from orchestrator.model.names import ClusterKey
+from orchestrator.planning.moves import survived
 from orchestrator.stores import StoreError
 
 SLACK = 0.25
@@ -124,9 +125,15 @@ class Monitor:
 
     def _write_health(self, cluster: Cluster | None, why: str) -> None:
         key, now = self.managed.key, self.managed.world.now()
-        self.managed.statuses.change(
-            key, lambda before: status.after_health_check(cluster, before, now, why)
-        )
+        known = self.managed.world.cache.facts.get(key)
+        facts = replace(known, cluster=cluster) if known and cluster else None
+
+        def updated(before: dict[str, Any]) -> dict[str, Any]:
+            after = status.after_health_check(cluster, before, now, why)
+            return survived.into_status(after, facts) if facts else after
+
+        self.managed.statuses.change(key, updated)
+        self.metrics.audited(key, audit.severities(facts))
         written = self.managed.statuses.get(key)
         self.metrics.healthy(key, str((written.get("ceph") or {}).get("health", "")))
         self.metrics.certified(key, written.get("overview", {}).get("certificates", ()))

@@ -4,7 +4,6 @@ The Ansible modules must hide secret keys too, so we share their function `redac
 by the report's template, not here.
 """
 
-import importlib.util
 import unicodedata
 from collections.abc import Callable
 from functools import cache
@@ -37,12 +36,5 @@ def _escape_if_invisible(character: str) -> str:
 
 @cache
 def _load_redact_function() -> Callable[[str], str]:
-    """Load the function `redact` from the Ansible collection. This works without Ansible."""
-    path = content.root() / "plugins" / "module_utils" / "common" / "redact.py"
-    spec = importlib.util.spec_from_file_location("ceph_orchestrator_redact", path)
-    if spec is None or spec.loader is None:
-        raise ImportError(f"{path} cannot be loaded")
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    found: Callable[[str], str] = module.redact
+    found: Callable[[str], str] = content.module_util("common.redact").redact
     return found

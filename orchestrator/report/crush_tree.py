@@ -33,6 +33,8 @@ class Tree:
     is_dense: bool
     nearfull: float
     backfillfull: float
+    has_fills: bool = True
+    has_future: bool = True
 
     def mark(self, share: float) -> str:
         return (

@@ -1,6 +1,7 @@
 """Renders the report's template into one self-contained HTML file."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -9,6 +10,7 @@ import jinja2
 
 from orchestrator import __version__
 from orchestrator.console.explanations import explanations
+from orchestrator.console.findings import Shown
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.formats import wording
 from orchestrator.model.formats.wording import format_bytes
@@ -29,6 +31,7 @@ SAYINGS = {
 }
 GOING_ON = "still goes on"
 MARKS = {"ok": "good", "converged": "good", "blocked": "warn", "open": "warn", "failed": "bad"}
+MARKS |= {"warning": "warn", "critical": "bad"}
 HEALTHS = {"HEALTH_OK": "good", "HEALTH_WARN": "warn", "HEALTH_ERR": "bad"}
 
 
@@ -82,8 +85,22 @@ def picture(
     return _template("picture.html.j2").render(
         title=title,
         rows=rows,
-        pools=forecast.pools,
+        pools=[
+            x for x in forecast.pools if format_bytes(x.room_before) != format_bytes(x.room_after)
+        ],
         tree=crush_tree.tree(forecast.osds, ratios),
+        made=created_at,
+        version=__version__,
+    )
+
+
+def audit(shown: Shown, created_at: datetime) -> str:
+    cluster = shown.cluster
+    fills = crush_tree.at_rest(replace(cluster, osd_usage=cluster.osd_usage or None))
+    tree = crush_tree.tree(fills, cluster.full_ratios)
+    return _template("audit.html.j2").render(
+        shown=shown,
+        tree=replace(tree, has_fills=cluster.osd_usage != {}, has_future=False),
         made=created_at,
         version=__version__,
     )

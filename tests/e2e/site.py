@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -64,14 +65,22 @@ class Site:
 
     def ssh(self, host: str, *words: str) -> str:
         """Run a command on a host. This is like `python -m lab ssh`, but faster."""
-        lab = Lab.at(self.folder)
-        names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
-        login = ssh_command(lab, dict(names)[host])
+        login = self._login(host)
         if runtime.PODMAN:
             return runtime.in_packages_terms(
                 lambda text: checked(call([*login, text])), " ".join(words)
             )
         return checked(call([*login, *words]))
+
+    def _login(self, host: str) -> list[str]:
+        lab = Lab.at(self.folder)
+        names = (line.split()[0].split(",") for line in known_hosts(lab).read_text().splitlines())
+        return ssh_command(lab, dict(names)[host])
+
+    def through(self, host: str, *words: str) -> Done:
+        """Call `audit` or `what-if` with one host, and no inventory."""
+        _, *options, login = self._login(host)
+        return self.cli(*words, login, f"--ssh-common-args={shlex.join(options)}")
 
     def orchestrator(self, verb: str, *words: str, manifest: Path | None = None) -> Done:
         files = ["-f", str(manifest or self.manifest), "-i", str(self.inventory)]

@@ -30,6 +30,8 @@ def test_a_small_cluster_is_taken_over_gets_a_disk_and_goes_back():
         cluster.cephadm.pull()
         cluster.cephadm.build()
         before = cluster.processes()
+        audit = json.loads(site.through("ceph-1", "audit", "-o", "json").out)
+        assert "OneLossEndsQuorum" in {finding["code"] for finding in audit["findings"]}, audit
         cluster.follow(LOOK)
         with cluster.edited() as (main, *_):
             main["spec"]["storage"]["nodes"][0]["devices"].append(

@@ -14,6 +14,7 @@ from lab import podman
 from lab.kubernetes import demo
 from lab.kubernetes.cluster import Cluster
 from tests.applications import use
+from tests.kubernetes import workstation
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until
 from tests.waiting import eventually
@@ -131,6 +132,11 @@ def test_a_pool_with_data_gets_no_size_that_has_no_places(built: Site) -> None:
         built.kubectl("patch", POOL, "--type", "merge", "--patch", size % 3)
     until_ready(built)
     assert "a quorum" in built.orchestrator("what-if", "--lose", "osd.0")
+
+
+def test_the_audit_needs_only_kubectl_and_finds_the_nodes_of_the_mons(built: Site) -> None:
+    said = workstation.orchestrator(built, "audit", codes=(0, 3), kubectl=True)
+    assert (" OSDs on " in said, "where the mons" in said) == (True, False), said
 
 
 def test_nothing_is_lost_when_the_mds_and_the_gateway_are_killed(

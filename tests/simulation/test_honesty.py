@@ -54,7 +54,7 @@ FAULTS = [
     (f"{MOVE}._give_back", answer(None), GENTLE, "add_host run", "balancer"),
     (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
     (
-        *("orchestrator.model.daemons.survival._may_stop", answer(value=False), THREE),
+        *("orchestrator.planning.moves.what_if.Verdict.survives", True, THREE),
         *("host_fails:2 status", "status promises"),
     ),
 ]

@@ -17,6 +17,7 @@ AREAS = {
     r"mirror": "*mirroring *laws-daemons",
     r"bucket|notification": "*buckets* *stores *sites",
     r"cephadm": "cephadm runtimes",
+    r"audit|views/report_": "audit cephadm k8s-rook gentle",
     r"backup": "backups *recovery* k8s-rebuild k8s-cluster",
     r"recover": "*recovery* quorum-* k8s-rebuild",
     r"stretch": "*stretch",

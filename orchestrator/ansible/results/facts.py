@@ -14,6 +14,7 @@ from pydantic import TypeAdapter, ValidationError
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Offers, Policy
+from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName, is_localhost
@@ -221,6 +222,10 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     unanswered = tuple(name for name in PLANNED_FROM if name not in kept)
     found = _CLUSTER.validate_python({**kept, "errors": noted, "unanswered": unanswered})
     return found if {mon.name for mon in found.mons} >= set(found.quorum_names) else None
+
+
+def parse_forecast(raw: Mapping[str, Any]) -> Forecast:
+    return TypeAdapter(Forecast).validate_python(raw)
 
 
 def _invalid_sections(values: Mapping[str, Any]) -> set[str]:

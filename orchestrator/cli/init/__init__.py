@@ -64,7 +64,7 @@ def init(  # noqa: PLR0913 - one for each option
         "ceph_runtime": runtime,
         "ceph_allow_loop_devices": allow_loop_devices,
     }
-    logins = [_login(word) for word in dict.fromkeys(hosts)]
+    logins = [parse_login(word) for word in dict.fromkeys(hosts)]
     files, checks = survey.examine(name, logins, shared, passwords.prompt_for_passwords(asked))
     for check in checks:
         click.echo(f"{check.verdict:<8} {check.topic:<9} {check.text}")
@@ -101,7 +101,7 @@ def _check_arguments(name: str, folder: Path) -> None:
         raise click.UsageError(f"this workstation knows a cluster {name}; choose another --name")
 
 
-def _login(word: str) -> dict[str, object]:
+def parse_login(word: str) -> dict[str, object]:
     if not (found := _HOST.fullmatch(word)):
         raise click.UsageError(
             f"{word!r} is no host; write ceph-1, root@192.0.2.1 or [2001:db8::1]:22"

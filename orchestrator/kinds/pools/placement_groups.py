@@ -28,7 +28,11 @@ class Budget:
         self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
         mons = releases.count_daemons_by_version(cluster, "mon")
         is_later = min(mons, default=None) in known_versions.MORE_PGS
-        self._most = MOST_PGS_OF_LATER_RELEASES if is_later else MOST_PGS
+        self.usual_limit = MOST_PGS_OF_LATER_RELEASES if is_later else MOST_PGS
+
+    @property
+    def for_each_osd(self) -> int:
+        return self._used // self._osds
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -56,7 +60,7 @@ class Budget:
         the pools in the reason's message, for example "all planned pools".
         """
         each = (self._used + added_replicas) // self._osds
-        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._most)
+        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self.usual_limit)
         if not added_replicas or each <= limit:
             return ()
         text = (

@@ -177,6 +177,7 @@ class Survival(Section):
 
     level: str = ""
     no_quorum: tuple[str, ...] = ()
+    unknown: str = ""
     warning: str = ""
 
 

@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from orchestrator.model import certificates
-from orchestrator.model.daemons import survival
 from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
@@ -87,8 +86,7 @@ def after_look(
         if made := last_backup.made(facts.cluster):
             overview["lastBackup"] = made
     if facts.cluster:
-        no_quorum = survival.levels_without_quorum(facts, facts.cluster)
-        overview = _with_data(overview, facts.cluster, no_quorum, facts.pace)
+        overview = _with_move(overview, facts.cluster, facts.pace)
     return with_counts({**status, FIELD: overview}, facts, wanted, stamp)
 
 
@@ -118,18 +116,12 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
     if FIELD in status and (made := last_backup.made(cluster)):
         status = {**status, FIELD: {**status[FIELD], "lastBackup": made}}
     if FIELD in status:
-        no_quorum = status[FIELD].get("survives", {}).get("noQuorum", ())
-        seen = _with_data(status[FIELD], cluster, no_quorum, pace.shown(cluster, status))
-        status = {**status, FIELD: seen}
+        status = {**status, FIELD: _with_move(status[FIELD], cluster, pace.shown(cluster, status))}
     return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
 
 
-def _with_data(
-    seen: Status, cluster: Cluster, no_quorum: Sequence[str], rate: int
-) -> dict[str, Any]:
-    is_known = cluster.pools and cluster.crush_rules and cluster.crush_hosts
+def _with_move(seen: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
     fresh = {
-        "survives": is_known and survival.summary(cluster, no_quorum),
         "move": cluster.move and pace.progress_text(cluster.move, cluster, rate),
         pace.STATUS_FIELD: rate,
     }

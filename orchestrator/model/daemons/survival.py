@@ -1,17 +1,28 @@
-"""Which single loss the data and the mons are sure to survive today.
+"""The parts of a cluster that can fail, and what the rules of the pools say about their loss.
 
-This follows from the rules of the pools, so each look can tell. `what-if` looks at each PG.
+The rules need no look at the PGs, so each look can tell. They name the worst that can happen.
 """
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
+from orchestrator.model.applications import redundancy
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import rule_places
-from orchestrator.model.facts import Cluster, DaemonType, Facts, Host, Pool
+from orchestrator.model.disks.forecast import Damage, Healing
+from orchestrator.model.disks.rule_places import Leaf
+from orchestrator.model.facts import Cluster, DaemonType, Host, Pool
 from orchestrator.model.formats.raw import mapping_at
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import mon_zones
+from orchestrator.model.names import OsdId
+
+_DOUBTS = {
+    "undersized": "PGs lack copies",
+    "unknown": "PGs have not reported",
+    "stale": "PGs have not reported",
+}
+"""With PGs in these states, the rules do not tell how many copies there are, nor where."""
 
 
 def levels(cluster: Cluster) -> list[str]:
@@ -23,7 +34,7 @@ def levels(cluster: Cluster) -> list[str]:
 
 
 def location(host: Host, cluster: Cluster) -> dict[str, str]:
-    """A host without OSDs is not in the CRUSH map, so its labels must tell."""
+    """A host without OSDs is not in the CRUSH map, so its labels or its mon must tell."""
     ids = {osd.id for osd in host.daemons_of(DaemonType.OSD)}
     names = (
         *(osd.host for osd in cluster.osds if str(osd.id) in ids),
@@ -32,68 +43,80 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
     bucket = next((name for name in names if name in cluster.crush_hosts), host.name)
     labels = mon_zones.TOPOLOGY_LABELS.items()
     labelled = {kind: host.labels[x].replace(".", "-") for kind, x in labels if host.labels.get(x)}
-    return {**labelled, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
+    mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
+    told = (
+        x.split("=") for mon in cluster.mons if mon.name in mons for x in mon.location.split(",")
+    )
+    of_mon = {pair[0]: pair[1] for pair in told if pair[1:]}
+    return {**labelled, **of_mon, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
 
 
-def levels_without_quorum(facts: Facts, cluster: Cluster) -> list[str]:
-    voting = (host for host, mon in facts.daemons(DaemonType.MON) if mon.id in cluster.quorum_names)
-    places = [location(host, cluster) for host in voting]
-    spare = len(cluster.quorum_names) - len(cluster.mons) // 2 - 1
+@dataclass(frozen=True, slots=True)
+class Alike:
+    """Pools with the same rule and sizes."""
 
-    def most(level: str) -> int:
-        names = [place[level] for place in places if level in place]
-        return max(map(names.count, names), default=1)
+    pools: Sequence[Pool]
+    takes: Sequence[rule_places.Take]
 
-    return [level for level in levels(cluster)[1:] if most(level) > spare]
+    @property
+    def domain(self) -> str:
+        return self.takes[0].levels[0][1] if self.takes else ""
 
-
-def summary(cluster: Cluster, no_quorum: Collection[str]) -> dict[str, Any]:
-    """Return the status field. `warning` says what pools promise by their rules, and do not get."""
-    survived, warnings, is_broken = "", [], False
-    kinds = grouped(cluster.pools or (), lambda pool: (pool.rule, pool.size, pool.min_size))
-    rules = {rule.name: rule for rule in cluster.crush_rules}
-    alike = [
-        (pools, list(rule_places.takes(rules[rule], size)))
-        for (rule, size, _), pools in kinds.items()
-        if rule in rules
-    ]
-    promised = {takes[0].levels[0][1] for _, takes in alike if takes}
-    for level in dict.fromkeys((*levels(cluster), *sorted(promised))):
-        stopped = [pair for pair in alike if _may_stop(pair[0][0], pair[1], level, cluster)]
-        is_broken = is_broken or bool(stopped) or level in no_quorum
-        survived = survived if is_broken else level
-        if level in no_quorum and any(_promising(alike, level)):
-            warnings.append(f"the loss of one {level} can end the mons' quorum")
-        if names := join_limited(list(_promising(stopped, level))):
-            warnings.append(f"the loss of one {level} can stop the pools {names}")
-    return {"level": survived, "warning": "; ".join(warnings), "noQuorum": list(no_quorum)}
+    def copies_on(self, osds: Sequence[Leaf]) -> int:
+        return sum(min(take.copies, take.places(osds)) for take in self.takes)
 
 
-Alike = tuple[Sequence[Pool], Sequence[rule_places.Take]]
+class Rules:
+    """Counts the copies that each pool can have on the OSDs that are lost or down."""
 
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster, self._osds = cluster, rule_places.weighted(cluster)
+        self._down = {osd.id for osd in cluster.osds if not osd.up}
+        rules = {rule.name: rule for rule in cluster.crush_rules}
+        kinds = grouped(cluster.pools or (), lambda x: (x.rule, x.size, x.min_size, x.profile))
+        self.alike = [
+            Alike(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
+            for (rule, size, *_), pools in kinds.items()
+        ]
+        lacks_one = _has_state(cluster.status, "degraded") and not any(
+            osd.id in self._down for osd in self._osds
+        )
+        self._copies = [
+            min(one.copies_on(self._osds), one.pools[0].size - lacks_one) for one in self.alike
+        ]
+        self._doubt = next((_DOUBTS[x] for x in _DOUBTS if _has_state(cluster.status, x)), "")
+        self._moves = _has_state(cluster.status, "remapped")
 
-def _promising(alike: Sequence[Alike], level: str) -> Iterator[str]:
-    for pools, takes in alike:
-        if takes and takes[0].levels[0][1] == level and pools[0].size > (pools[0].data_chunks or 1):
-            yield from (pool.name for pool in pools)
+    def damage(self, lost: Collection[OsdId]) -> Damage:
+        gone = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
+        may_stop, may_lose = list[str](), list[str]()
+        for one, copies in zip(self.alike, self._copies, strict=True):
+            left, pool = copies - one.copies_on(gone), one.pools[0]
+            needed = redundancy.of_pool(pool, self._cluster).needed
+            if left < needed:
+                may_lose += (pool.name for pool in one.pools)
+            if left < max(needed, 1 if self._has_one_site(one, gone) else pool.min_size):
+                may_stop += (pool.name for pool in one.pools)
+        # Until PGs have arrived, their copies follow the rules and the tree of before.
+        is_moving = self._moves and len(lost) > 1
+        doubt = self._doubt or ("data is being moved" if is_moving else "")
+        return Damage(may_stop=tuple(may_stop), may_lose=tuple(may_lose), doubt=doubt)
 
+    def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
+        """The rules tell whether there are places, but not whether these have room."""
+        staying = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
+        short = (
+            x for one in self.alike if one.copies_on(staying) < one.pools[0].size for x in one.pools
+        )
+        short_pgs = {pool.name: pool.pg_num for pool in short}
+        return Healing(short_pgs=short_pgs, unknown="" if short_pgs else unknown)
 
-def _may_stop(pool: Pool, takes: Sequence[rule_places.Take], level: str, cluster: Cluster) -> bool:
-    def copies_on(osds: Sequence[rule_places.Leaf]) -> int:
-        return sum(min(take.copies, take.places(osds)) for take in takes)
-
-    if _has_state(cluster.status, "undersized"):
-        return True  # the rules do not tell how many copies are missing, nor where
-    osds, up = rule_places.weighted(cluster), {osd.id for osd in cluster.osds if osd.up}
-    down = [osd for osd in osds if osd.id not in up]
-    buckets = grouped((osd for osd in osds if level in osd.location), lambda x: x.location[level])
-    if level == "osd":  # those of one host and class are alike
-        alive = (osd for osd in osds if osd.id in up)
-        buckets = {f"{osd.location['host']} {osd.device_class}": [osd] for osd in alive}
-    lost = max((copies_on([*bucket, *down]) for bucket in buckets.values()), default=0)
-    is_site = cluster.tiebreaker and takes and takes[0].levels[0][1] == level
-    copies = min(copies_on(osds), pool.size - (not down and _has_state(cluster.status, "degraded")))
-    return copies - lost < (1 if is_site else pool.min_size)
+    def _has_one_site(self, one: Alike, gone: Sequence[Leaf]) -> bool:
+        """In stretch mode, the mons lower `min_size` when a whole site has gone."""
+        if not self._cluster.tiebreaker:
+            return False
+        ids = {osd.id for osd in gone}
+        return len({osd.location.get(one.domain) for osd in self._osds if osd.id not in ids}) == 1
 
 
 def _has_state(status: Mapping[str, Any], word: str) -> bool:

@@ -41,8 +41,12 @@ class PoolForecast:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Healing:
-    """The cluster after lost OSDs are out. `held_by` says why Ceph does not get there by itself."""
+    """The cluster after lost OSDs are out. `held_by` says why Ceph does not get there by itself.
 
+    `unknown` says why it could not be worked out.
+    """
+
+    unknown: str = ""
     held_by: str = ""
     short_pgs: Mapping[str, int] = field(default_factory=dict)
     overfull: tuple[OsdId, ...] = ()
@@ -53,13 +57,20 @@ class Healing:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Damage:
-    """What the loss of an OSD or a bucket does to the PGs of each pool."""
+    """What the loss of an OSD or a bucket does to the PGs of each pool.
+
+    For the pools in `may_stop` and `may_lose`, that cannot be ruled out. `doubt` says why it cannot
+    be ruled out for any pool.
+    """
 
     name: str = ""
     inactive_pgs: Mapping[str, int] = field(default_factory=dict)
     lost_pgs: Mapping[str, int] = field(default_factory=dict)
     lost_bytes: int = 0
     recovering_pgs: int = 0
+    may_stop: tuple[str, ...] = ()
+    may_lose: tuple[str, ...] = ()
+    doubt: str = ""
     healing: Healing | None = None
 
 

@@ -14,16 +14,25 @@ Levels = tuple[tuple[int, str], ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Leaf:
-    """An OSD in the CRUSH map. `location` has its bucket of each type, and itself as `osd`."""
+    """An OSD in the CRUSH map. `location` has its bucket of each type, and itself as `osd`.
+
+    `links` has its locations in further trees.
+    """
 
     id: OsdId
     device_class: str
     location: Mapping[str, str]
+    links: tuple[Mapping[str, str], ...] = ()
 
 
 def leaf(osd: Osd, cluster: Cluster) -> Leaf:
-    location = {**cluster.crush_hosts.get(osd.host, {}), "host": osd.host, "osd": f"osd.{osd.id}"}
-    return Leaf(id=osd.id, device_class=osd.device_class, location=location)
+    own = {"host": osd.host, "osd": f"osd.{osd.id}"}
+    return Leaf(
+        id=osd.id,
+        device_class=osd.device_class,
+        location={**cluster.crush_hosts.get(osd.host, {}), **own},
+        links=tuple({**above, **own} for above in cluster.crush_links.get(osd.host, ())),
+    )
 
 
 def weighted(cluster: Cluster) -> list[Leaf]:
@@ -42,11 +51,15 @@ class Take:
     copies: int
 
     def reaches(self, osd: Leaf) -> bool:
-        return self.device_class in {"", osd.device_class} and self.root in osd.location.values()
+        return self._location(osd) is not None
 
     def places(self, osds: Sequence[Leaf]) -> int:
         """Return how many copies find a place on these OSDs."""
-        return _places(list(filter(self.reaches, osds)), self.levels)
+        return _places(list(filter(None, map(self._location, osds))), self.levels)
+
+    def _location(self, osd: Leaf) -> Mapping[str, str] | None:
+        every = (osd.location, *osd.links) if self.device_class in {"", osd.device_class} else ()
+        return next((location for location in every if self.root in location.values()), None)
 
 
 def takes(rule: CrushRule, size: int) -> Iterator[Take]:
@@ -75,13 +88,10 @@ def _parts(rule: CrushRule) -> Iterator[tuple[str, str, Levels]]:
                 yield root, device_class, levels
 
 
-def _buckets(osds: Sequence[Leaf], kind: str) -> Mapping[str, Sequence[Leaf]]:
-    return grouped((osd for osd in osds if kind in osd.location), lambda osd: osd.location[kind])
-
-
-def _places(osds: Sequence[Leaf], levels: Levels) -> int:
+def _places(osds: Sequence[Mapping[str, str]], levels: Levels) -> int:
     if not levels:
         return 1
     count, kind = levels[0]
-    inside = (_places(bucket, levels[1:]) for bucket in _buckets(osds, kind).values())
+    buckets = grouped((osd for osd in osds if kind in osd), lambda osd: osd[kind])
+    inside = (_places(bucket, levels[1:]) for bucket in buckets.values())
     return sum(sorted(inside, reverse=True)[:count])

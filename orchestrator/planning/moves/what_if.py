@@ -1,16 +1,30 @@
-"""Says what clients notice if OSDs, hosts or racks are lost."""
+"""Says what clients notice if OSDs, hosts or racks are lost.
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+`status`, `what-if` and `audit` all ask this. What happens to the PGs comes from their places if
+somebody has looked at them, and else from the rules of the pools.
+"""
 
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, NamedTuple
+
+from orchestrator.model.applications import redundancy
 from orchestrator.model.daemons import roster, survival
 from orchestrator.model.derived import grouped
-from orchestrator.model.disks.forecast import Damage, Edit, Healing
+from orchestrator.model.disks.forecast import Damage, Edit, Forecast, Healing
 from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.formats.wording import join_limited
-from orchestrator.model.names import HostName
+from orchestrator.model.formats.wording import join_limited, pluralize
+from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush import topology
+
+Ask = Callable[[Mapping[str, Any]], Forecast]
+"""Takes the option `question` of the module ceph_host_info."""
+
+OTHER_SERVICES = "other services"
+"""In `Cluster.unanswered`, this says that the NFS servers and proxies could not be listed."""
+
+_WITH_CLIENTS = frozenset({"nfs", "haproxy", "iscsi", "nvmeof", "smb"})
 
 
 class UnknownPartError(Exception):
@@ -19,12 +33,19 @@ class UnknownPartError(Exception):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """Something that can be lost. `item` is its name in the CRUSH map."""
+    """Something that can be lost. `item` is its name in the CRUSH map.
+
+    - `perhaps`: hosts of which it is not known whether they are in it
+    - `unseen`: its hosts in the CRUSH map that nobody has looked at
+    """
 
     level: str
     name: str
     item: str
+    osds: frozenset[OsdId] = frozenset()
     hosts: frozenset[HostName] = frozenset()
+    perhaps: frozenset[HostName] = frozenset()
+    unseen: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return self.name if self.level == "osd" else f"{self.level}/{self.name}"
@@ -32,49 +53,109 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Verdict:
-    """`pools`, `filesystems` and `gateways` are those that stop, for all or some of their data."""
+    """`pools`, `filesystems` and `gateways` are those that stop, for all or some of their data.
+
+    `emptied` are the pools that lose data. `feared` says what else cannot be ruled out, and
+    `blind_spots` what could not be seen.
+    """
 
     lost: tuple[Part, ...]
     mons_left: int
     mons: int
-    has_mgr: bool
+    has_mgr: bool | None
     pools: tuple[str, ...]
     filesystems: tuple[str, ...]
     gateways: tuple[str, ...]
+    emptied: tuple[str, ...]
+    feared: tuple[str, ...]
+    blind_spots: tuple[str, ...]
     damage: Damage
+
+    @property
+    def unknown(self) -> tuple[str, ...]:
+        return (*self.blind_spots, *self.feared)
 
     @property
     def has_quorum(self) -> bool:
         return 2 * self.mons_left > self.mons
 
     @property
+    def stops(self) -> bool:
+        return not self.has_quorum or bool(self.pools or self.filesystems or self.gateways)
+
+    @property
     def survives(self) -> bool:
-        return self.has_quorum and not (self.pools or self.filesystems or self.gateways)
+        return not (self.stops or self.unknown)
+
+    @property
+    def healing(self) -> Healing:
+        return self.damage.healing or Healing(unknown="it was not worked out")
+
+    @property
+    def cannot_heal(self) -> bool:
+        has_no_room = self.healing.short_pgs or self.healing.overfull
+        return bool(not self.has_quorum or self.damage.lost_pgs or has_no_room)
 
     @property
     def can_heal(self) -> bool:
-        """Whether all copies come back once the lost OSDs are out."""
-        healing = self.damage.healing or Healing()
-        return self.has_quorum and not (
-            self.damage.lost_pgs or healing.short_pgs or healing.overfull
-        )
+        """Whether all copies are known to come back once the lost OSDs are out."""
+        return not (self.cannot_heal or self.healing.unknown or self.damage.may_lose)
 
     @property
     def heals_by_itself(self) -> bool:
-        return self.can_heal and not (self.damage.healing or Healing()).held_by
+        return self.can_heal and not self.healing.held_by
 
     @property
     def gravity(self) -> tuple[float, ...]:
-        fullest = (self.damage.healing or Healing()).fullest
+        fullest = self.healing.fullest
         return (
             sum(self.damage.lost_pgs.values()),
             not self.has_quorum,
             len((*self.pools, *self.filesystems, *self.gateways)),
             sum(self.damage.inactive_pgs.values()),
-            not self.can_heal,
-            not self.heals_by_itself,
+            len(self.damage.may_lose),
+            len(self.unknown),
+            self.cannot_heal,
+            bool(self.healing.held_by),
             (fullest.after or 0) if fullest else -1,
         )
+
+
+class _Stopped(NamedTuple):
+    mons_left: int
+    pools: tuple[str, ...]
+    filesystems: tuple[str, ...]
+    gateways: tuple[str, ...]
+
+    @property
+    def names(self) -> list[str]:
+        return [*(f"mds.{name}" for name in self.filesystems), *self.gateways]
+
+
+class _Server(NamedTuple):
+    """A daemon other than an OSD, and the name of those that stand in for each other."""
+
+    type: str
+    id: str
+    set_name: str
+    host: HostName | None
+    serves: bool
+
+
+def _servers(facts: Facts) -> Iterator[_Server]:
+    for row in (row for row in roster.rows(facts) if row.type is not DaemonType.OSD):
+        yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
+    for one in (one for one in roster.addons(facts) if one.type in _WITH_CLIENTS and one.host):
+        service = facts.hosts[HostName(one.host or "")].containers.services.get(one.name)
+        serves = one.state == "running" and one.serves is not False
+        yield _Server(one.type, one.id, service or one.service, one.host, serves)
+
+
+def _feared(damage: Damage) -> Iterator[str]:
+    if names := join_limited([x for x in damage.may_stop if x not in damage.inactive_pgs]):
+        yield f"whether these pools stop: {names}"
+    if names := join_limited([x for x in damage.may_lose if x not in damage.lost_pgs]):
+        yield f"whether these pools lose data: {names}"
 
 
 class Judge:
@@ -82,22 +163,46 @@ class Judge:
 
     def __init__(self, facts: Facts, cluster: Cluster) -> None:
         self._facts, self._cluster = facts, cluster
-        self._rows = [row for row in roster.rows(facts) if row.type is not DaemonType.OSD]
+        self._servers = list(_servers(facts))
+        self._leaves = {osd.id: leaf(osd, cluster) for osd in cluster.osds}
+        self._pools = {pool.name: pool for pool in cluster.pools or ()}
+        self.rules = survival.Rules(cluster)
         self.parts = {str(part): part for part in self._parts()}
 
     def _parts(self) -> Iterator[Part]:
-        cluster = self._cluster
-        yield from (Part(level="osd", name=f"osd.{x.id}", item=f"osd.{x.id}") for x in cluster.osds)
-        places = {
-            name: survival.location(host, cluster) for name, host in self._facts.hosts.items()
+        for osd in self._leaves:
+            yield Part(level="osd", name=f"osd.{osd}", item=f"osd.{osd}", osds=frozenset({osd}))
+        cluster, hosts = self._cluster, self._facts.hosts
+        places = {name: survival.location(host, cluster) for name, host in hosts.items()}
+        running = {
+            name: {OsdId(int(x.id)) for x in host.daemons_of(DaemonType.OSD) if x.id.isdecimal()}
+            for name, host in hosts.items()
         }
+        inside = grouped(
+            ((pair, osd) for osd in self._leaves.values() for pair in osd.location.items()),
+            lambda entry: entry[0],
+        )
+        seen, unplaced = set().union(*running.values()), self._unplaced(places)
+        buckets = {place["host"] for place in places.values()}
+        unseen = {x.id for x in cluster.osds if x.up and x.id not in seen and x.host not in buckets}
         of_map = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
         for level, item in sorted(
             {pair for x in (*of_map, *places.values()) for pair in x.items()}
         ):
-            hosts = frozenset(name for name in places if places[name].get(level) == item)
-            name = min(hosts) if level == "host" and hosts else item
-            yield Part(level=level, name=name, item=item, hosts=hosts)
+            own = frozenset(name for name in places if places[name].get(level) == item)
+            osds = {osd.id for _, osd in inside.get((level, item), ())}
+            yield Part(
+                level=level,
+                name=min(own) if level == "host" and own else item,
+                item=item,
+                osds=frozenset(osds.union(*map(running.__getitem__, own)) & self._leaves.keys()),
+                hosts=own,
+                perhaps=frozenset(name for name in unplaced if level not in places[name]),
+                unseen=tuple(sorted({self._leaves[x].location["host"] for x in osds & unseen})),
+            )
+
+    def _unplaced(self, places: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
+        return [name for name in places if places[name]["host"] not in self._cluster.crush_hosts]
 
     def find(self, text: str) -> Part:
         """A name alone is enough, because CRUSH gives each name only once."""
@@ -112,9 +217,7 @@ class Judge:
 
     def items(self, part: Part) -> list[str]:
         """Name the part for CRUSH. OSDs that run on its hosts may be elsewhere in the map."""
-        hosts = (self._facts.hosts[name] for name in part.hosts)
-        ids = {osd.id for host in hosts for osd in host.daemons_of(DaemonType.OSD)}
-        osds = (leaf(osd, self._cluster) for osd in self._cluster.osds if str(osd.id) in ids)
+        osds = (self._leaves[osd] for osd in sorted(part.osds))
         return [
             part.item,
             *(f"osd.{x.id}" for x in osds if x.location.get(part.level) != part.item),
@@ -134,40 +237,115 @@ class Judge:
         )
         return {"key": "move", "forced": True, **what, "location": place}
 
-    def worst(self, level: str, damages: Sequence[Damage]) -> Verdict:
-        known = {damage.name: damage for damage in damages}
-        parts = (part for part in self.parts.values() if part.level == level)
-        verdicts = (self.verdict([part], known.get(part.item, Damage())) for part in parts)
-        return max(verdicts, key=lambda verdict: verdict.gravity)
+    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[Verdict, Forecast]:
+        """Judge the loss of these parts at once."""
+        told = ask({"lose": [item for part in parts for item in self.items(part)]})
+        if told.error:
+            return self.by_rules(parts, told.error), told
+        return self._with_places(parts, told.losses[0]), told
+
+    def each(self, level: str, told: Forecast, ask: Ask) -> list[Verdict]:
+        """Judge each part of a level, the worst first. `told` has the answer for their buckets."""
+        known = {damage.name: damage for damage in told.losses}
+
+        def judged(part: Part) -> Verdict:
+            if told.error:
+                return self.by_rules([part], told.error)
+            if len(self.items(part)) > 1:
+                return self.lose([part], ask)[0]
+            return self._with_places([part], known.get(part.item, Damage()))
+
+        parts = self.unlike(level) if told.error else self._of_level(level)
+        return sorted(map(judged, parts), key=lambda verdict: verdict.gravity, reverse=True)
+
+    def _of_level(self, level: str) -> list[Part]:
+        return [part for part in self.parts.values() if part.level == level]
+
+    def unlike(self, level: str) -> list[Part]:
+        """For the rules, the OSDs of one host and class are alike."""
+        if level != "osd":
+            return self._of_level(level)
+        alike = {(x.host, x.device_class, x.up, x.in_): x for x in reversed(self._cluster.osds)}
+        return [self.parts[f"osd.{osd}"] for osd in sorted(x.id for x in alike.values())]
+
+    def by_rules(self, parts: Sequence[Part], why: str = "") -> Verdict:
+        """`why` says why the PGs were not looked at. Without it, healing is not asked for."""
+        osds = {osd for part in parts for osd in part.osds}
+        healing = self.rules.healing(osds, why) if why else None
+        return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
+
+    def _with_places(self, parts: Sequence[Part], damage: Damage) -> Verdict:
+        if damage.healing and damage.healing.unknown:
+            osds = {osd for part in parts for osd in part.osds}
+            damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
+        return self.verdict(parts, damage)
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> Verdict:
-        left, cluster = list(self._staying(lost)), self._cluster
-        mons = sum(row.type is DaemonType.MON for row in left)
-        every = [pool.name for pool in cluster.pools or ()]
-        pools = tuple(damage.inactive_pgs if 2 * mons > len(cluster.mons) else every)
+        left = list(self._staying(lost))
+        stopped = self._stopped(left, damage.inactive_pgs.keys())
+        sure = [one for one in left if not self._may_go(one, lost)]
+        at_worst = self._stopped(sure, damage.inactive_pgs.keys())
+        has_mgr = any(one.type == DaemonType.MGR for one in left)
+        knows_mgrs = any(one.type == DaemonType.MGR for one in self._servers)
         return Verdict(
             lost=tuple(lost),
-            mons_left=mons,
-            mons=len(cluster.mons),
-            has_mgr=any(row.type is DaemonType.MGR for row in left),
-            pools=tuple(sorted(pools)),
-            filesystems=(filesystems := tuple(self._filesystems(left, pools))),
-            gateways=tuple(self._gateways(left, pools, filesystems)),
+            mons=len(self._cluster.mons),
+            has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.unanswered else None,
+            emptied=tuple(filter(self._has_data, sorted(damage.lost_pgs))),
+            feared=tuple(_feared(damage)),
+            blind_spots=tuple(self._blind_spots(lost, damage, stopped, at_worst)),
             damage=damage,
+            **stopped._asdict(),
         )
 
-    def _staying(self, lost: Sequence[Part]) -> Iterator[roster.Row]:
+    def _has_data(self, name: str) -> bool:
+        if name not in self._pools or "pools" not in self._cluster.df:
+            return True
+        return redundancy.has_data(self._pools[name], self._cluster)
+
+    def _blind_spots(
+        self, lost: Sequence[Part], damage: Damage, stopped: _Stopped, at_worst: _Stopped
+    ) -> Iterator[str]:
+        if names := join_limited([host for part in lost for host in part.unseen]):
+            yield f"which daemons run on {names}, as the inventory lacks these hosts"
+        if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
+            mons = (x for x in self._servers if x.type == DaemonType.MON and self._may_go(x, lost))
+            yield f"where the mons {join_limited([x.id for x in mons])} are"
+        elif more := [name for name in at_worst.names if name not in stopped.names]:
+            yield f"where the daemons of {join_limited(more)} are"
+        if damage.doubt:
+            yield f"which copies there are, as {damage.doubt}"
+        if damage.recovering_pgs:
+            groups = pluralize(damage.recovering_pgs, "PG")
+            yield f"which copies are whole, with {groups} in recovery"
+        if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
+            yield from {"where the NFS servers are" for x in lost if x.hosts}
+
+    def _staying(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
         has_silent = not all(self._facts.hosts[host].reachable for host in hosts)
-        for row in self._rows:
-            comes_back = self._facts.platform.places_daemons and row.type is not DaemonType.MON
-            is_lost = row.host in hosts if row.host else has_silent
-            if row.serves and (comes_back or not is_lost):
-                yield row
+        for one in self._servers:
+            is_lost = one.host in hosts if one.host else has_silent
+            if one.serves and (self._comes_back(one) or not is_lost):
+                yield one
 
-    def _filesystems(self, left: Sequence[roster.Row], pools: Collection[str]) -> Iterator[str]:
+    def _comes_back(self, server: _Server) -> bool:
+        return self._facts.platform.places_daemons and server.type != DaemonType.MON
+
+    def _may_go(self, server: _Server, lost: Sequence[Part]) -> bool:
+        wide = (part for part in lost if part.level != "osd" and not self._comes_back(server))
+        return any(server.host is None or server.host in part.perhaps for part in wide)
+
+    def _stopped(self, left: Sequence[_Server], pools: Collection[str]) -> _Stopped:
+        mons = sum(one.type == DaemonType.MON for one in left)
+        pools = pools if 2 * mons > len(self._cluster.mons) else self._pools.keys()
+        filesystems = tuple(self._filesystems(left, pools))
+        gateways = tuple(self._gateways(left, pools, filesystems))
+        return _Stopped(mons, tuple(sorted(pools)), filesystems, gateways)
+
+    def _filesystems(self, left: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
         every = self._cluster.filesystems or ()
-        alive = {row.id: row.service for row in left if row.type is DaemonType.MDS}
+        alive = {one.id: one.set_name for one in left if one.type == DaemonType.MDS}
         free = alive.keys() - {name for one in every for name in one.active}
         for one in every:
             states, vacant = one.mds_states or {}, one.ranks - len(alive.keys() & one.active)
@@ -179,14 +357,15 @@ class Judge:
                 yield one.name
 
     def _gateways(
-        self, left: Sequence[roster.Row], pools: Collection[str], filesystems: Collection[str]
+        self, left: Sequence[_Server], pools: Collection[str], filesystems: Collection[str]
     ) -> Iterator[str]:
-        rows = (row for row in self._rows if row.type in {DaemonType.RGW, DaemonType.NFS})
-        every = {pool.name for pool in self._cluster.pools or () if "rgw" in pool.applications}
-        for service in grouped(rows, lambda row: row.service):
+        servers = (one for one in self._servers if one.type in {DaemonType.RGW, *_WITH_CLIENTS})
+        every = {name for name, pool in self._pools.items() if "rgw" in pool.applications}
+        staying = {one.set_name for one in left}
+        for service in grouped(servers, lambda one: one.set_name):
             kind, _, name = service.partition(".")
             # Pools with other names may belong to any store, and an export to any filesystem.
             own = {pool for pool in every if pool.startswith(f"{name}.rgw.")} or every
-            lacks_data = own & {*pools} if kind == "rgw" else filesystems or ".nfs" in pools
-            if lacks_data or not any(row.service == service for row in left):
+            lacks_data = {"rgw": own & {*pools}, "nfs": filesystems or ".nfs" in pools}.get(kind)
+            if lacks_data or service not in staying:
                 yield service

@@ -25,11 +25,15 @@ def _versions(facts: Facts) -> set[Version]:
     return running or host_target.versions(host.ceph_version for host in facts.hosts.values())
 
 
+def faults(version: Version) -> Iterator[tuple[str, str]]:
+    """Yield the text of each fault that is known, and the first version without it."""
+    for fault in (fault for fault in known_versions.BAD_VERSIONS if version in fault):
+        yield f"Ceph {format_version(version)} {fault.effect}", format_version(fault.fixed)
+
+
 def _of_version(spec: CephClusterSpec, version: Version) -> Iterator[str]:
     name = f"Ceph {format_version(version)}"
-    for fault in known_versions.BAD_VERSIONS:
-        if version in fault:
-            yield f"{name} {fault.effect}; use {format_version(fault.fixed)} or later"
+    yield from (f"{text}; use {fixed} or later" for text, fixed in faults(version))
     if version[0] > known_versions.NEWEST and not spec.ceph_version.allow_unsupported:
         yield (
             f"{name} is newer than {format_release(known_versions.NEWEST)}, the newest release "

@@ -96,7 +96,7 @@ class CrushMap:
         return self._edited("--move", name, *_words(location))
 
     def with_rule(self, name: str, steps: Sequence[str]) -> CrushMap:
-        return _compiled(crush_text.with_rule(self._text(), name, steps))
+        return from_text(crush_text.with_rule(self._text(), name, steps))
 
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
         """`order` is that of the cluster's classes. It decides which ids new shadows get."""
@@ -106,7 +106,7 @@ class CrushMap:
             f"device {osd} osd.{osd}{classes[osd] and ' class '}{classes[osd]}\n"
             for osd in sorted(classes, key=lambda osd: rank(classes[osd]))
         )
-        return _compiled(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
+        return from_text(_DEVICE.sub("", self._text()).replace("# devices\n", devices))
 
     def places(self, pool: Json, seeds: range, reweights: Mapping[int, float]) -> list[list[int]]:
         """Return the OSDs for some PGs of a pool, without upmaps."""
@@ -128,16 +128,21 @@ class CrushMap:
         """Decompile the map. crushtool rounds the weights, and that alone would move some PGs."""
 
         def exact(item: re.Match[str]) -> str:
-            return f"\titem {item[1]} weight {(self.weights[self.ids[item[1]]] + 0.25) / ONE:.9f}"
+            return f"\titem {item[1]} weight {weight_text(self.weights[self.ids[item[1]]])}"
 
         return _ITEM.sub(exact, _convert(self.compiled, "-d").decode())
+
+
+def weight_text(weight: int) -> str:
+    """Write a weight so that crushtool reads exactly that."""
+    return f"{(weight + 0.25) / ONE:.9f}"
 
 
 def _words(location: Mapping[str, str]) -> list[str]:
     return [word for pair in location.items() for word in ("--loc", *pair)]
 
 
-def _compiled(text: str) -> CrushMap:
+def from_text(text: str) -> CrushMap:
     return CrushMap(_convert(text.encode(), "-c"))
 
 

@@ -82,6 +82,7 @@ class Forecast:
                 moved, read = moved + 1, read + group.bytes
                 copied += group.bytes * len(arrivals) // pool.needed
                 self._receivers.update(arrivals)
+        before, after = self._before.room(number), self._after.room(number)
         return {
             "name": pool.name,
             "pgs": len(pool.groups),
@@ -90,8 +91,9 @@ class Forecast:
             "recovered_bytes": read,
             "short_pgs": short,
             "lost_places": lacking,
-            "room_before": self._before.room(number),
-            "room_after": self._after.room(number),
+            "room_before": before,
+            # The missing copies will need their room again.
+            "room_after": min(before, after) if short else after,
         }
 
     def overfull(self) -> list[int]:

@@ -29,8 +29,6 @@ class Future:
     """The maps after the edits. Nothing is changed in the cluster."""
 
     def __init__(self, maps: Maps, edits: Iterable[Json] = ()) -> None:
-        if maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
-            raise HostError("crushtool cannot test a pool that has a weight set of its own")
         self.maps, self.crush, self.sizes = maps, maps.crush, dict(maps.sizes)
         self.pools = {number: dict(pool.entry) for number, pool in maps.pools.items()}
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
@@ -77,6 +75,8 @@ class Future:
     def _raw(self) -> dict[int, list[list[int]]]:
         from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few looks need it
 
+        if self.maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
+            raise HostError("crushtool cannot test a pool that has a weight set of its own")
         lowered = {osd: weight for osd, weight in self.reweights.items() if weight < 1}
         jobs = [
             (entry, range(entry["pg_placement_num"])[first : first + _SEEDS_AT_ONCE])

@@ -6,6 +6,8 @@ from collections import Counter, defaultdict
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
+from ..common import erasure_codes
+from ..common.managed_file import HostError
 from .forecast import Forecast
 from .maps import HOLE
 
@@ -16,8 +18,12 @@ if TYPE_CHECKING:
 
     Json = Mapping[str, Any]
 
-OPTIONS = ("mon_osd_down_out_interval", "mon_osd_down_out_subtree_limit", "mon_osd_min_in_ratio")
-"""They decide whether the mons mark a dead OSD out."""
+OPTIONS = {
+    "mon_osd_down_out_interval": "600",
+    "mon_osd_down_out_subtree_limit": "rack",
+    "mon_osd_min_in_ratio": "0.75",
+}
+"""They decide whether the mons mark a dead OSD out. The values are Ceph's defaults."""
 
 _PGS_FOR_EACH_LEVEL = 300_000
 _PGS_LIKE_ONE_START = 3_000
@@ -32,31 +38,38 @@ class Losses:
         self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
         self._groups_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
         self._unwell: list[tuple[int, int]] = []
+        self._codes = {x: erasure_codes.of_pool(maps.pools[x].entry, maps.dump) for x in maps.pools}
         self._sites = {
             number: maps.crush.domains(pool.entry["peering_crush_bucket_barrier"])
             for number, pool in maps.pools.items()
             if pool.entry.get("peering_crush_bucket_count")
         }
         for number, pool in maps.pools.items():
+            least = max(pool.entry["min_size"], self._codes[number].enough)
             for seed, group in enumerate(pool.groups):
                 name = (number, seed)
                 for osd in group.acting:
                     self._groups_on[osd].append(name)
-                if len(set(group.acting) - self._down) < pool.entry["min_size"]:
+                if len(set(group.acting) - self._down) < least:
                     self._unwell.append(name)
+
+    def answer(self, question: Json) -> dict[str, Any]:
+        if "lose" in question:
+            return self.together(question["lose"])
+        return self.each(question["each"], question.get("healings"))
 
     def together(self, names: Sequence[str]) -> dict[str, Any]:
         """Answer for the loss of these OSDs and CRUSH buckets at once."""
         crush = self._maps.crush
         osds = {osd for name in crush.ids.keys() & names for osd in crush.osds_in(crush.ids[name])}
-        forecast = self._forecast(osds)
-        loss = {"name": "", **self._damage(osds), "healing": self._healing(osds, forecast)}
-        return {**forecast.figures(), "losses": [loss]}
+        healing, figures = self._healing(osds)
+        return {**figures, "losses": [{"name": "", **self._damage(osds), "healing": healing}]}
 
-    def each(self, levels: Collection[str]) -> dict[str, Any]:
+    def each(self, levels: Collection[str], most: int | None = None) -> dict[str, Any]:
         """Answer for every single OSD or bucket of these types.
 
         In a large cluster, only the losses that press hardest on their neighbours get `healing`.
+        `most` limits their number for each type.
         """
         crush, losses = self._maps.crush, []
         cost = sum(len(pool.groups) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
@@ -68,9 +81,8 @@ class Losses:
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
             ]
             found.sort(key=lambda pair: self._rank(*pair), reverse=True)
-            for item, loss in found[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))]:
-                osds = set(crush.osds_in(item))
-                loss["healing"] = self._healing(osds, self._forecast(osds))
+            for item, loss in found[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))][:most]:
+                loss["healing"] = self._healing(set(crush.osds_in(item)))[0]
             losses += [loss for __, loss in found]
         return {"losses": losses}
 
@@ -90,16 +102,24 @@ class Losses:
         gone = osds | self._down
         inactive: Counter[str] = Counter()
         lost: Counter[str] = Counter()
+        may_stop, may_lose = set(), set()
         lost_bytes = recovering = 0
         sites = {pool: {of[osd] for osd in of.keys() - gone} for pool, of in self._sites.items()}
         for number, seed in {*self._unwell, *(x for osd in osds for x in self._groups_on[osd])}:
-            pool = self._maps.pools[number]
+            pool, code = self._maps.pools[number], self._codes[number]
             group = pool.groups[seed]
-            left = [osd for osd in group.acting if osd not in gone]
+            shards = [shard for shard, osd in enumerate(group.acting) if osd not in gone]
+            left = [group.acting[shard] for shard in shards]
             recovering += "recover" in group.state
-            if not self._is_active(pool, left, sites.get(number)):
+            is_active = self._is_active(pool, left, sites.get(number)) and code.can_peer(shards)
+            if is_active is None:
+                may_stop.add(pool.name)
+            elif not is_active:
                 inactive[pool.name] += 1
-            if group.acting and len(left) < pool.needed:
+            is_readable = code.is_readable(shards) if group.acting else None
+            if is_readable is None:
+                may_lose.add(pool.name)
+            elif not is_readable:
                 lost[pool.name] += 1
                 lost_bytes += group.bytes
         return {
@@ -107,6 +127,8 @@ class Losses:
             "lost_pgs": dict(lost),
             "lost_bytes": lost_bytes,
             "recovering_pgs": recovering,
+            "may_stop": sorted(may_stop),
+            "may_lose": sorted(may_lose),
         }
 
     def _is_active(self, pool: Pool, left: Sequence[int], sites: Collection[int] | None) -> bool:
@@ -118,11 +140,13 @@ class Losses:
         spanned = {self._sites[pool.entry["pool"]].get(osd) for osd in left}
         return enough and len(spanned) >= pool.entry["peering_crush_bucket_count"]
 
-    def _forecast(self, osds: set[int]) -> Forecast:
+    def _healing(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
+        """Also return the figures of all pools and OSDs. Only this needs crushtool."""
         gone = self._maps.osds.keys() & (osds | self._down)
-        return Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in gone])
-
-    def _healing(self, osds: set[int], forecast: Forecast) -> dict[str, Any]:
+        try:
+            forecast = Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in gone])
+        except HostError as error:
+            return {"unknown": str(error)}, {}
         figures = forecast.figures()
         staying = (osd for osd in figures["osds"] if osd["after"] is not None)
         return {
@@ -132,7 +156,7 @@ class Losses:
             "moved_bytes": sum(pool["moved_bytes"] for pool in figures["pools"]),
             "recovered_bytes": sum(pool["recovered_bytes"] for pool in figures["pools"]),
             "fullest": max(staying, key=lambda osd: osd["after"], default=None),
-        }
+        }, figures
 
     def _reasons_to_stay_in(self, lost: set[int]) -> Iterator[str]:
         dump, crush = self._maps.dump, self._maps.crush

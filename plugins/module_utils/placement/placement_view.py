@@ -22,11 +22,11 @@ def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> d
     """Return `move` while one is stored, and `forecast` if there is a question."""
     found = {}
     if is_moving:
-        found["move"] = _tried(lambda: gentle_move.Move(client, check=True).advance())
+        found["move"] = tried(lambda: gentle_move.Move(client, check=True).advance())
     if question and "edits" in question:
-        found["forecast"] = _tried(lambda: _forecast(client, question, is_moving=is_moving))
+        found["forecast"] = tried(lambda: _forecast(client, question, is_moving=is_moving))
     elif question:
-        found["forecast"] = _tried(lambda: _losses(client, question))
+        found["forecast"] = tried(lambda: _losses(client, question))
     return found
 
 
@@ -34,8 +34,7 @@ def _losses(client: CephClient, question: Json) -> dict[str, Any]:
     options = {
         x: str(client.command("config get", who="mon", key=x)).strip() for x in losses.OPTIONS
     }
-    judge = losses.Losses(maps.read(client), options)
-    return judge.together(question["lose"]) if "lose" in question else judge.each(question["each"])
+    return losses.Losses(maps.read(client), options).answer(question)
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
@@ -47,7 +46,7 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
     return {**told, "no_upmaps": gentle_move.old_clients(seen.dump)}
 
 
-def _tried(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+def tried(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     gc.disable()  # it would search the lists of all PGs again and again
     try:
         return ask()

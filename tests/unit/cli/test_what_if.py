@@ -7,6 +7,7 @@ import pytest
 
 from orchestrator import reconcile
 from orchestrator.cli import what_if
+from orchestrator.cli.audit import sources
 from orchestrator.model.disks.forecast import Forecast
 
 SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
@@ -14,9 +15,8 @@ SPLITTING = Forecast(error="PGs of pool images have not reported", transient=Tru
 
 def ask(monkeypatch, *answers):
     monkeypatch.setattr(reconcile, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
-    monkeypatch.setattr(what_if.daemons, "look", Mock())
-    monkeypatch.setattr(what_if, "time", Mock())
-    return what_if.ask(MagicMock(), lose=["osd.0"])
+    monkeypatch.setattr(sources, "time", Mock())
+    return what_if.forecast(sources.asker(MagicMock()), [], 0)
 
 
 def test_it_waits_for_new_pgs(monkeypatch):

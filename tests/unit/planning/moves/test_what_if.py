@@ -5,9 +5,10 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.console import verdicts
-from orchestrator.model.daemons import survival
-from orchestrator.model.disks.forecast import Damage, Healing
+from orchestrator.model.daemons.containers import Containers, OtherContainer
+from orchestrator.model.disks.forecast import Damage, Forecast, Healing
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
+from orchestrator.planning.moves import survived
 from orchestrator.planning.moves.what_if import Judge, UnknownPartError
 from tests.fakes import facts
 from tests.fakes.retirement import cluster, in_ceph, with_host, with_osd
@@ -26,7 +27,7 @@ def verdict(found, name, **damage):
 
 
 def test_a_rack_with_two_mons_is_the_worst_and_stops_all_pools():
-    worst = Judge(racked(), racked().cluster).worst("rack", [])
+    worst = Judge(racked(), racked().cluster).each("rack", Forecast(), None)[0]
     assert (str(*worst.lost), worst.has_quorum, worst.pools) == ("rack/r1", False, ("data",))
     assert verdict(racked(), "rack/r2").survives
 
@@ -59,6 +60,7 @@ def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
         (Healing(), "by itself"),
         (Healing(held_by="noout is set"), "only by hand"),
         (Healing(overfull=(1,)), "no room: osd.1"),
+        (Healing(unknown="no crushtool"), "not known: no crushtool"),
         (Healing(short_pgs={"data": 2}), "no: too few"),
     ],
 )
@@ -87,11 +89,86 @@ BY_RACK = (CrushRule(name="r", root="default", failure_domain="rack"),)
     ],
 )
 def test_the_status_warns_of_less_than_pools_promise(found, level, warning):
-    told = survival.summary(found.cluster, survival.levels_without_quorum(found, found.cluster))
+    told = survived.summary(found, found.cluster)
     assert (told["level"], told["warning"].rpartition("the loss of one ")[2]) == (level, warning)
 
 
-@pytest.mark.parametrize(("state", "level"), [("active+clean", "host"), ("active+undersized", "")])
+@pytest.mark.parametrize(
+    ("state", "level"),
+    [("active+clean", "host"), ("active+undersized", ""), ("active+remapped", "osd")],
+)
 def test_the_status_promises_nothing_while_pgs_lack_copies(state, level):
     found = in_ceph(cluster(3), status={"pgmap": {"pgs_by_state": [{"state_name": state}]}})
-    assert survival.summary(found.cluster, ())["level"] == level
+    assert survived.summary(with_two_osds(found), with_two_osds(found).cluster)["level"] == level
+
+
+def with_two_osds(found):
+    osds = found.cluster.osds
+    return in_ceph(found, osds=(*osds, *(replace(osd, id=osd.id + 10) for osd in osds)))
+
+
+def gateway(name):
+    return facts.daemon(DaemonType.RGW, name, running_seconds=9)
+
+
+def test_the_status_promises_no_host_that_has_the_only_gateway():
+    found = with_host(racked(), daemons=(facts.mon("c"), gateway("objects.a")))
+    told = survived.summary(found, found.cluster)
+    assert (told["level"], told["warning"]) == ("osd", "the loss of one host can stop rgw.objects")
+    assert verdict(found, "store-c").gateways == ("rgw.objects",)
+
+
+def test_an_adopted_gateway_stands_in_for_an_added_one():
+    daemons = {"7": {"metadata": {"id": "s3.store-a.xyzabc", "zone_name": "default"}}}
+    found = in_ceph(racked(), status={"servicemap": {"services": {"rgw": {"daemons": daemons}}}})
+    adopted = Containers(services={"rgw.s3.store-a.xyzabc": "rgw.s3"})
+    first = found.hosts["store-a"]
+    first = replace(
+        first, daemons=(*first.daemons, gateway("s3.store-a.xyzabc")), containers=adopted
+    )
+    found = with_host(facts.changed(found, first), daemons=(facts.mon("c"), gateway("default.a")))
+    assert verdict(found, "store-c").survives
+    assert verdict(found, "store-a").survives
+
+
+def test_the_nfs_server_of_cephadm_counts():
+    name = "nfs.share.0.0.store-c.abcdef"
+    server = OtherContainer(name=name, unit="", active="active")
+    found = with_host(
+        racked(), containers=Containers(others=(server,), services={name: "nfs.share"})
+    )
+    assert verdict(found, "store-c").gateways == ("nfs.share",)
+    assert verdict(found, "store-a").survives
+
+
+def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
+    found = replace(racked(), hosts={"store-a": racked().hosts["store-a"]})
+    judge = Judge(found, found.cluster)
+    told = judge.verdict([judge.find("store-b"), judge.find("store-c")], Damage())
+    assert verdicts.headline(told).endswith("CANNOT TELL")
+    assert "where the mons b, c are" in told.unknown
+
+
+def test_a_mon_without_a_rack_may_be_in_the_one_that_is_lost():
+    found = racked("123")
+    osds = tuple(
+        replace(x, host="store-b") if x.host == "store-c" else x for x in found.cluster.osds
+    )
+    above = {name: found.cluster.crush_hosts[name] for name in ("store-a", "store-b")}
+    found = with_host(in_ceph(found, osds=osds, crush_hosts=above), daemons=(facts.mon("c"),))
+    assert verdict(found, "rack/r1").unknown == ("where the mons c are",)
+
+
+def test_an_empty_pool_loses_no_data():
+    found = in_ceph(
+        racked(), df={"pools": {}}, pools=(replace(racked().cluster.pools[0], stored=0),)
+    )
+    told = verdict(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
+    assert verdicts.headline(told).endswith("CLIENTS STOP")
+
+
+def test_a_host_in_two_trees_serves_the_pools_of_both():
+    links = dict.fromkeys(racked().cluster.crush_hosts, ({"root": "fast"},))
+    rule = CrushRule(name="r", root="fast", failure_domain="host")
+    found = in_ceph(racked(), crush_links=links, crush_rules=(rule,))
+    assert survived.summary(found, found.cluster)["level"] == "host"

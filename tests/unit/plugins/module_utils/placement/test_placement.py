@@ -18,7 +18,6 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.f
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.pacing import Pacing
 
 DRAIN = {"key": "drain", "osd": 0, "reweight": 0}
-OPTIONS = dict(zip(losses.OPTIONS, ("600", "rack", "0.75"), strict=True))
 
 
 class FirstThatAreIn(CrushMap):
@@ -85,7 +84,7 @@ def test_a_dead_osd_has_lost_its_places_already():
     ],
 )
 def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
-    (told,) = losses.Losses(cluster(down=down), OPTIONS).together(lost)["losses"]
+    (told,) = losses.Losses(cluster(down=down), losses.OPTIONS).together(lost)["losses"]
     assert (sum(told["inactive_pgs"].values()), told["lost_bytes"]) == (inactive, gone)
     assert told["healing"]["held_by"].partition("(")[2] == held_by
 
@@ -117,3 +116,20 @@ def test_only_clients_before_luminous_are_too_old():
     names = ("unknown", "jewel", "luminous", "reef")
     old = [x for x in names if gentle_move.old_clients({"require_min_compat_client": x})]
     assert old == ["unknown", "jewel"]
+
+
+def test_a_pool_that_lacks_a_copy_gains_no_room():
+    (pool,) = forecast.answer(cluster((80, 40, 40, 0), down=[3]), [DRAIN, {**DRAIN, "osd": 3}])[
+        "pools"
+    ]
+    assert pool["room_after"] == pool["room_before"]
+
+
+def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
+    found = cluster(down=[1])
+    found.crush.dump["choose_args"] = {"1": []}
+    (told,) = losses.Losses(found, losses.OPTIONS).together(["osd.0"])["losses"]
+    assert (told["inactive_pgs"], "weight set" in told["healing"]["unknown"]) == (
+        {"data": 10},
+        True,
+    )

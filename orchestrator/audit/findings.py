@@ -1,0 +1,59 @@
+"""What a check gets, and what it finds."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from enum import IntEnum
+from typing import NamedTuple
+
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.planning.moves.what_if import Judge, Verdict
+
+
+class Severity(IntEnum):
+    """Critical means that one failure loses data."""
+
+    HINT = 1
+    WARNING = 2
+    CRITICAL = 3
+
+    def __str__(self) -> str:
+        return self.name.lower()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seen:
+    """`losses` has the verdicts of each level, the worst first. `today` is that for no loss."""
+
+    facts: Facts
+    cluster: Cluster
+    judge: Judge
+    today: Verdict
+    losses: Mapping[str, Sequence[Verdict]]
+
+
+class Found(NamedTuple):
+    severity: Severity
+    evidence: str
+    commands: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Check:
+    """A row of the table. `field` is where a manifest has the remedy."""
+
+    name: str
+    looks_for: str
+    danger: str
+    remedy: str
+    field: str
+    find: Callable[[Seen], Iterable[Found]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Finding:
+    """All that one check has found with one severity."""
+
+    check: Check
+    severity: Severity
+    evidence: tuple[str, ...]
+    commands: tuple[str, ...]

@@ -1,0 +1,125 @@
+"""Checks what the loss of a single OSD, host or rack would do."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+from orchestrator.audit import remedies
+from orchestrator.audit.findings import Found, Seen, Severity
+from orchestrator.model.applications import redundancy
+from orchestrator.model.disks.forecast import Damage
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.planning.moves.what_if import Verdict
+
+_MOST_PARTS = 3
+_TREE = "ceph osd df tree"
+
+
+def lost_data(seen: Seen) -> Iterator[Found]:
+    filled = {x.name for x in seen.cluster.pools or () if redundancy.has_data(x, seen.cluster)}
+
+    def pools(verdict: Verdict) -> set[str]:
+        return filled & {*verdict.damage.lost_pgs, *verdict.damage.may_lose}
+
+    for level, names, verdicts in _first_hit(seen, pools):
+        verb = "loses" if any(one.emptied for one in verdicts) else "can lose"
+        text = f"{_loss(verdicts, seen)} {verb} data of {_pools(names)}"
+        yield Found(_severity(level, Severity.CRITICAL, seen), text, _for_pools(names, seen))
+
+
+def lost_quorum(seen: Seen) -> Iterator[Found]:
+    for level, _, verdicts in _first_hit(seen, lambda one: set() if one.has_quorum else {"mons"}):
+        text = f"{_loss(verdicts, seen)} leaves {verdicts[0].mons_left} of {verdicts[0].mons} mons"
+        yield Found(
+            _severity(level, Severity.WARNING, seen), text, ["ceph mon stat", _export("mon")]
+        )
+
+
+def stopped_pools(seen: Seen) -> Iterator[Found]:
+    def pools(verdict: Verdict) -> set[str]:
+        return {*verdict.damage.inactive_pgs, *verdict.damage.may_stop}
+
+    for level, names, verdicts in _first_hit(seen, pools):
+        verb = "stops" if any(one.damage.inactive_pgs for one in verdicts) else "can stop"
+        text = f"{_loss(verdicts, seen)} {verb} {_pools(names)}"
+        yield Found(_severity(level, Severity.WARNING, seen), text, _for_pools(names, seen))
+
+
+def stopped_services(seen: Seen) -> Iterator[Found]:
+    """What stops with a pool or with the quorum is not named again."""
+
+    def services(verdict: Verdict) -> set[str]:
+        alone = seen.judge.verdict(verdict.lost, Damage())
+        names = {*(f"mds.{name}" for name in alone.filesystems), *alone.gateways}
+        return names if alone.has_quorum else set()
+
+    for level, names, verdicts in _first_hit(seen, services):
+        text = f"{_loss(verdicts, seen)} leaves nothing to stand in for {join_limited(names)}"
+        yield Found(_severity(level, Severity.WARNING, seen), text, list(map(_export, names)))
+
+
+def no_room(seen: Seen) -> Iterator[Found]:
+    for level, _, verdicts in _first_hit(
+        seen, lambda one: {"room"} if one.healing.overfull else set()
+    ):
+        osd = verdicts[0].healing.fullest
+        fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
+        text = f"to recover from {_loss(verdicts, seen)}, Ceph would have to fill {fill}"
+        yield Found(_severity(level, Severity.WARNING, seen), text, [_TREE])
+
+
+def no_spare_domain(seen: Seen) -> Iterator[Found]:
+    """Three copies on three hosts are usual, so this is a hint."""
+    for part in (*seen.judge.unlike("host"), *seen.judge.unlike("osd")):
+        if short := seen.judge.rules.healing(part.osds, "").short_pgs:
+            text = f"without {part}, no place is left for a copy of {_pools(sorted(short))}"
+            yield Found(Severity.HINT, text, [_TREE])
+            return
+
+
+def _first_hit(
+    seen: Seen, hit: Callable[[Verdict], Collection[str]]
+) -> Iterator[tuple[str, list[str], list[Verdict]]]:
+    """Name each thing at the narrowest level that hits it, unless it is hit already today."""
+    named = set(hit(seen.today))
+    for level, verdicts in seen.losses.items():
+        hits = [(verdict, set(hit(verdict)) - named) for verdict in verdicts]
+        if names := sorted(set[str]().union(*(own for _, own in hits))):
+            named.update(names)
+            yield level, names, [verdict for verdict, own in hits if own]
+
+
+def _severity(level: str, worst: Severity, seen: Seen) -> Severity:
+    """Racks that no rule names promise nothing. And of two racks, one has the majority."""
+    if level in {"osd", "host", *seen.cluster.failure_domains}:
+        return worst
+    return Severity.WARNING if len(seen.losses[level]) >= remedies.COPIES else Severity.HINT
+
+
+def _loss(verdicts: Sequence[Verdict], seen: Seen) -> str:
+    names = [str(verdict.lost[0]) for verdict in verdicts]
+    parts = (
+        " or ".join(names)
+        if len(names) < _MOST_PARTS
+        else f"any of {join_limited(names, _MOST_PARTS)}"
+    )
+    down = join_limited(
+        [f"osd.{x.id}" for x in seen.cluster.osds if x.in_ and not x.up], _MOST_PARTS
+    )
+    return f"the loss of {parts}{f' (with {down} down)' if down else ''}"
+
+
+def _pools(names: Sequence[str]) -> str:
+    return f"{'pools' if names[1:] else 'pool'} {join_limited(names, _MOST_PARTS)}"
+
+
+def _for_pools(names: Collection[str], seen: Seen) -> list[str]:
+    pools = (pool for pool in seen.cluster.pools or () if pool.name in names)
+    if any(osd.in_ and not osd.up for osd in seen.cluster.osds):
+        return ["ceph osd tree down"]
+    return [command for pool in pools for command in remedies.survive(pool, seen)] or [_TREE]
+
+
+def _export(service: str) -> str:
+    """`ceph orch apply` with a count alone would drop the rest of the spec."""
+    return remedies.ceph(
+        "orch", "ls", service.partition(".")[0].replace("haproxy", "ingress"), "--export"
+    )

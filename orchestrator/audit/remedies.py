@@ -1,0 +1,65 @@
+"""The commands of Ceph that make a pool safer."""
+
+import shlex
+from collections.abc import Iterator
+
+from orchestrator.audit.findings import Seen
+from orchestrator.model.applications import redundancy
+from orchestrator.model.disks import rule_places
+from orchestrator.model.facts import Pool
+
+COPIES = 3
+
+
+def ceph(*words: object) -> str:
+    return shlex.join(["ceph", *map(str, words)])
+
+
+def set_pool(pool: Pool, name: str, value: object) -> str:
+    return ceph("osd", "pool", "set", pool.name, name, value)
+
+
+def wider_level(pool: Pool, seen: Seen) -> str:
+    """Return the narrowest type of which one holds several copies, though there are enough."""
+    rule = redundancy.find_rule(pool.rule, seen.cluster)
+    spread = redundancy.spread_of(rule)
+    if rule is None or spread is None or rule.steps or pool.sure_chunks:
+        return ""  # somebody has written this rule with care
+    osds, known = rule_places.weighted(seen.cluster), redundancy.LEVELS
+    for level in (x for x in seen.losses if x in known[known.index(spread.domain) + 1 :]):
+        take = rule_places.Take(
+            root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
+        )
+        if take.places(osds) == pool.size > 1:
+            return level
+    return ""
+
+
+def spread(pool: Pool, level: str, seen: Seen) -> Iterator[str]:
+    if not (rule := redundancy.find_rule(pool.rule, seen.cluster)):
+        return
+    classes = [rule.device_class] if rule.device_class else []
+    name = "_".join((pool.name if pool.erasure_coded else rule.root, level, *classes))
+    if pool.erasure_coded:
+        chunks = (f"k={pool.data_chunks}", f"m={pool.size - pool.data_chunks}")
+        place = (f"crush-root={rule.root}", f"crush-failure-domain={level}")
+        of_class = (f"crush-device-class={kind}" for kind in classes)
+        yield ceph("osd", "erasure-code-profile", "set", name, *chunks, *place, *of_class)
+        yield ceph("osd", "crush", "rule", "create-erasure", name, name)
+    else:
+        yield ceph("osd", "crush", "rule", "create-replicated", name, rule.root, level, *classes)
+    yield set_pool(pool, "crush_rule", name)
+
+
+def more_copies(pool: Pool) -> Iterator[str]:
+    if not pool.erasure_coded and pool.size < COPIES:
+        yield set_pool(pool, "size", COPIES)
+
+
+def survive(pool: Pool, seen: Seen) -> Iterator[str]:
+    """Yield what helps a pool that a single loss can stop."""
+    if level := wider_level(pool, seen):
+        yield from spread(pool, level, seen)
+    yield from more_copies(pool)
+    if pool.size == pool.min_size > (pool.data_chunks or 1) + 1:
+        yield set_pool(pool, "min_size", pool.size - 1)

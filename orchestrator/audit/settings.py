@@ -1,0 +1,115 @@
+"""Checks flags, versions, memory and cephx."""
+
+from collections.abc import Iterator
+
+from orchestrator.audit.findings import Found, Seen, Severity
+from orchestrator.audit.remedies import ceph, set_pool
+from orchestrator.model.applications import redundancy
+from orchestrator.model.disks import retirement
+from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.planning.config import osd_release
+from orchestrator.planning.options import option_values
+from orchestrator.planning.osds import osd_memory
+from orchestrator.planning.upgrades import insecure_keys, releases, version_warnings
+
+_FLAGS = {
+    "pauserd": "clients cannot read or write",
+    "noout": "the copies of a dead OSD are not restored",
+    "norecover": "missing copies are not restored",
+    "nobackfill": "the copies of a dead OSD are not restored",
+    "nodown": "clients wait for a dead OSD",
+    "noup": "an OSD that restarts stays down",
+    "noin": "a new OSD gets no data",
+    "norebalance": "data does not move to new OSDs",
+    "nosnaptrim": "deleted snapshots keep their room",
+    "noautoscale": "pools keep their number of PGs",
+    **{name: text for name, (_, text) in redundancy.UNCHECKED.items() if name.startswith("no")},
+}
+_MILD_FLAGS = frozenset({"noin", "noautoscale"})
+_RECLAIM = "auth_allow_insecure_global_id_reclaim"
+_INSECURE_CHECKS = {
+    "AUTH_INSECURE_GLOBAL_ID_RECLAIM": "ceph health detail",
+    "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED": f"ceph config set mon {_RECLAIM} false",
+    insecure_keys.KEYS: "ceph health detail",
+    insecure_keys.TICKETS: f"ceph mon set auth_service_cipher {insecure_keys.SECURE}",
+}
+_INSECURE_OPTIONS = {
+    **{f"auth_{who}_required": ("none", "cephx") for who in ("cluster", "service", "client")},
+    "cephx_sign_messages": ("false", "true"),
+    _RECLAIM: ("true", "false"),
+}
+"""The value that is insecure, and the one that is not."""
+
+
+def flags(seen: Seen) -> Iterator[Found]:
+    """The `noout` of a maintenance that is open was not left on."""
+    planned = {(one.bucket, "noout") for one in retirement.host_requests(seen.facts) if one.noout}
+    for who, names in seen.cluster.osd_flags.items():
+        for flag in (x for x in names if x in _FLAGS and (who, x) not in planned):
+            name = "pause" if flag == "pauserd" else flag
+            command = ceph("osd", "unset-group", name, who) if who else ceph("osd", "unset", name)
+            yield Found(
+                Severity.HINT if flag in _MILD_FLAGS else Severity.WARNING,
+                f"{name} is set{who and ' for '}{who}: {_FLAGS[flag]}",
+                ["ceph osd pool unset noautoscale" if flag == "noautoscale" else command],
+            )
+    for pool in seen.cluster.pools or ():
+        for name, (off, text) in redundancy.UNCHECKED.items():
+            if pool.parameters.get(name) == off:
+                command = set_pool(pool, name, "crc32c" if name == "csum_type" else 0)
+                yield Found(
+                    Severity.WARNING, f"pool {pool.name} has {name} {off}: {text}", [command]
+                )
+
+
+def faulty_version(seen: Seen) -> Iterator[Found]:
+    for version in sorted(releases.count_daemons_by_version(seen.cluster, "overall")):
+        for text, fixed in version_warnings.faults(version):
+            yield Found(Severity.WARNING, text, [_upgrade(fixed)])
+
+
+def mixed_versions(seen: Seen) -> Iterator[Found]:
+    versions = sorted(releases.count_daemons_by_version(seen.cluster, "overall"))
+    if versions[1:]:
+        names = list(map(releases.format_version, versions))
+        severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
+        yield Found(severity, f"daemons run {', '.join(names)}", [_upgrade(names[-1])])
+
+
+def _upgrade(version: str) -> str:
+    return f"ceph orch upgrade start --ceph-version {version}"
+
+
+def unfinished_upgrade(seen: Seen) -> Iterator[Found]:
+    release = osd_release.release_to_require(seen.cluster)
+    if releases.major_version(release):
+        text = f"all OSDs run {release}, but only {seen.cluster.required_osd_release} is required"
+        yield Found(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
+
+
+def memory(seen: Seen) -> Iterator[Found]:
+    for host in () if "config" in seen.cluster.unanswered else seen.facts.hosts.values():
+        if (promise := osd_memory.promise(host, seen.cluster)).is_tight:
+            mask = f"osd/host:{(host.hostname or host.name).partition('.')[0]}"
+            command = ceph("config", "set", mask, osd_memory.OPTION, promise.fitting)
+            yield Found(
+                Severity.WARNING if promise.is_beyond else Severity.HINT, str(promise), [command]
+            )
+
+
+def insecure_cephx(seen: Seen) -> Iterator[Found]:
+    """Health checks count also if they are muted."""
+    checks = mapping_at(seen.cluster.status, "health", "checks")
+    for code in (code for code in _INSECURE_CHECKS if code in checks):
+        text = text_at(checks, code, "summary", "message") or code
+        yield Found(Severity.WARNING, text, [_INSECURE_CHECKS[code]])
+    stored = {(one.who, one.name, one.value) for one in seen.cluster.config}
+    sections = (pair for host in seen.facts.hosts.values() for pair in host.conf.sections.items())
+    in_files = {("", *option) for _, options in sections for option in options.items()}
+    for who, name, value in sorted(x for x in stored | in_files if x[1] in _INSECURE_OPTIONS):
+        insecure, secure = _INSECURE_OPTIONS[name]
+        if option_values.are_equivalent(value, insecure):
+            text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
+            yield Found(
+                Severity.WARNING, text, [ceph("config", "set", who or "global", name, secure)]
+            )

@@ -1,0 +1,93 @@
+"""`orchestrator audit`: finds the hidden risks of any cluster. It only reads."""
+
+from __future__ import annotations
+
+import difflib
+import sys
+from pathlib import Path
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.cli import options, report
+from orchestrator.cli.audit import sources
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+EXIT_CODES = """
+\b
+Exit codes: 0 no finding above a hint, 1 the cluster cannot be asked,
+2 wrong usage or no report, 3 a warning, 4 a critical finding.
+"""
+_BY_SEVERITY = {"warning": 3, "critical": 4}
+
+
+@click.command(epilog=EXIT_CODES)
+@sources.source_options
+@click.option("--all", "whole", is_flag=True, help="Show each finding with all of its remedy.")
+@click.option(
+    "--accept",
+    multiple=True,
+    metavar="CODE",
+    help="Let these findings not count for the exit code; may be given more than once.",
+)
+@click.option(
+    "--report",
+    "page",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="Also write a page with the findings and the CRUSH tree.",
+)
+@options.output_format_option("text")
+def audit(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    *,
+    named: str | None,
+    ssh_words: str,
+    whole: bool,
+    accept: tuple[str, ...],
+    page: Path | None,
+    output: str,
+) -> NoReturn:
+    """Find the risks that HEALTH_OK hides, in any Ceph cluster.
+
+    Give the output of `ceph report` as a file or as -, or name one host with an admin's key.
+    Nothing is installed or changed there.
+    """
+    from orchestrator import audit as checks
+    from orchestrator.console import findings
+
+    codes = _known_codes([code for text in accept for code in text.split(",")])
+    if page and named and page.exists() and page.resolve() == Path(named).resolve():
+        raise click.UsageError(
+            f"--report would overwrite {named}; name a new file, such as audit.html"
+        )
+    with sources.opened(named, ssh_words, target, by_kubectl=True) as source:
+        found = checks.audit(source.facts, source.cluster, source.ask)
+    shown = findings.Shown(
+        cluster=source.cluster,
+        findings=[one for one in found.findings if one.check.name not in codes],
+        accepted=[one for one in found.findings if one.check.name in codes],
+        unknown=[*found.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
+    )
+    if output == "text":
+        click.echo(findings.text(shown, whole=whole))
+    else:
+        from orchestrator.console import documents
+
+        click.echo(documents.dumps(findings.document(shown), output))
+    if page:
+        report.write_audit(page, shown)
+    sys.exit(_BY_SEVERITY.get(shown.severity, 0))
+
+
+def _known_codes(codes: Sequence[str]) -> set[str]:
+    from orchestrator.audit.table import CHECKS
+
+    names = [check.name for check in CHECKS]
+    for code in (code for code in codes if code not in names):
+        alike = difflib.get_close_matches(code, names) or names
+        raise click.UsageError(
+            f"--accept {code}: there is no such code; write one of {', '.join(alike)}"
+        )
+    return set(codes)

@@ -1,0 +1,198 @@
+"""The ways to a cluster for `audit` and `what-if`: a report, one host, a pod, or an inventory."""
+
+from __future__ import annotations
+
+import shlex
+import tempfile
+import time
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeVar
+
+import click
+
+from orchestrator.cli import ending, folder, init, options, texts
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping
+
+    from orchestrator import app
+    from orchestrator.model.disks.forecast import Forecast
+    from orchestrator.model.facts import Cluster, Facts
+    from orchestrator.planning.moves.what_if import Ask
+
+R = TypeVar("R")
+
+USAGE = (
+    "name a cluster: `ceph report | orchestrator {0} -`, `orchestrator {0} root@HOST`, "
+    "--kubeconfig, or the inventory with -i"
+)
+# Seconds before each try. After a split, or a change of the mgr, PGs take some seconds to report.
+_PAUSES = (0, 5, 10, 15)
+_FILE_ENDINGS = (".json", ".txt", ".log", ".gz", ".bz2", ".xz", ".zip", ".zst", ".yml", ".yaml")
+_LACKS = {
+    "pg ls": "the size of each PG and the fill of each OSD, which are estimated",
+    "config dump": "the options for memory and cephx",
+    "mgr metadata": "where the mgrs are",
+}
+"""What is not known without the answer to a command."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Source:
+    """`lacks` says what it could not tell."""
+
+    name: str
+    facts: Facts
+    cluster: Cluster
+    ask: Ask
+    lacks: tuple[str, ...] = ()
+
+
+def source_options(command: Callable[..., R]) -> Callable[..., R]:
+    """The command gets `named` and `ssh_words`, beside `target`."""
+    named = click.argument("named", metavar="[REPORT|[USER@]HOST]", required=False)
+    for_ssh = click.option(
+        "--ssh-common-args",
+        "ssh_words",
+        default="",
+        help="With a host: more arguments for ssh, such as '-i KEY' or '-J bastion'.",
+    )
+    return named(for_ssh(options.target_options(command)))
+
+
+@contextmanager
+def opened(
+    named: str | None, ssh_words: str, target: options.Target, *, by_kubectl: bool = False
+) -> Iterator[Source]:
+    """`by_kubectl` asks a pod that is there. Else a Job looks, as it does for a plan."""
+    from orchestrator.cli.audit import remote
+
+    if named and folder.is_overruled():
+        raise click.UsageError(f"give {named} alone, or -f, -i and --kubeconfig without it")
+    if named and Path(named).is_dir():
+        raise click.UsageError(f"{named} is a folder; go there, and omit its name")
+    if named:
+        yield _of_answers(named, _answers(named, ssh_words))
+    elif target.kubeconfig and by_kubectl:
+        yield _of_answers("Kubernetes", remote.from_pod(target))
+    elif target.inventories and not (target.manifest or target.kubeconfig):
+        with tempfile.TemporaryDirectory() as scratch:
+            yield ending.report_user_errors(_of_inventory)(target, Path(scratch))
+    else:
+        yield ending.report_user_errors(_of_manifest)(target)
+
+
+def _answers(named: str, ssh_words: str) -> dict[str, Any]:
+    from orchestrator.cli.audit import remote, report_files
+
+    path = Path(named)
+    if (
+        path == texts.STANDARD_INPUT
+        or path.exists()
+        or "/" in named
+        or path.suffix in _FILE_ENDINGS
+    ):
+        return {"report": report_files.read(path)}
+    return remote.from_host(init.parse_login(named), shlex.split(ssh_words))
+
+
+def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
+    from orchestrator.ansible import content
+    from orchestrator.ansible.results import facts as parsing
+    from orchestrator.cli.audit.report_files import UnreadableError
+    from orchestrator.model.facts import Facts
+    from orchestrator.planning.moves.what_if import OTHER_SERVICES
+
+    try:
+        report = content.module_util("views.report_view").Report(answers)
+        raw = report.facts()
+    except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError) as error:
+        raw = {"hosts": {}, "cluster": {"errors": [f"{type(error).__name__}: {error}"]}}
+    cluster = parsing.parse_cluster(raw["cluster"])
+    if cluster is None or cluster.errors:
+        why = "; ".join(cluster.errors if cluster else raw["cluster"]["errors"]) or "its monmap"
+        raise UnreadableError(
+            f"the report is not understood ({why}); give it as Ceph has printed it"
+        )
+    if not answers.get("orch ps"):
+        cluster = replace(cluster, unanswered=(*cluster.unanswered, OTHER_SERVICES))
+    hosts = {host: parsing.parse_host(host, own) for host, own in raw["hosts"].items()}
+    facts = _with_osds(Facts(hosts=hosts, cluster=cluster))
+    lacks = [text for command, text in _LACKS.items() if command not in answers]
+    return Source(
+        name=cluster.fsid if name == "-" else name,
+        facts=facts,
+        cluster=cluster,
+        ask=lambda question: parsing.parse_forecast(report.ask(question)),
+        lacks=tuple(lacks),
+    )
+
+
+def _of_manifest(target: options.Target) -> Source:
+    from orchestrator.cli import kubernetes, reading, stations
+    from orchestrator.cli.daily import daemons
+
+    if not (target.manifest or kubernetes.is_meant(target)):
+        raise click.UsageError(USAGE.format(click.get_current_context().info_name))
+    station = stations.build_workstation(target, reading.quiet_progress_view(), reads_secrets=False)
+    return _looked(str(station.cluster.key), daemons.look(station), asker(station))
+
+
+def asker(station: app.Workstation) -> Ask:
+    from orchestrator import reconcile
+
+    def look(question: Mapping[str, Any]) -> Cluster | None:
+        with station.interruption.noticed():
+            return reconcile.ask(station.world, question)
+
+    return lambda question: _patiently(look, question)
+
+
+def _of_inventory(target: options.Target, scratch: Path) -> Source:
+    from orchestrator.ansible.results import facts as parsing
+    from orchestrator.cli import looks, passwords
+    from orchestrator.model.facts import Restarts
+
+    hosts = looks.Hosts(target.inventories, passwords.prompt_for_passwords(target.asked), scratch)
+
+    def look(question: Mapping[str, Any]) -> Cluster | None:
+        return parsing.reported_cluster_state(hosts.observe(Restarts(question=question)))
+
+    return _looked(str(target.inventories[0]), hosts.facts(), lambda x: _patiently(look, x))
+
+
+def _looked(name: str, facts: Facts, ask: Ask) -> Source:
+    silent = (host.name for host in facts.hosts.values() if not host.reachable)
+    lacks = tuple(
+        f"{x} does not answer; if it is off, add `--lose host/{x}` to what-if" for x in silent
+    )
+    if facts.cluster is None:
+        raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
+    return Source(name=name, facts=_with_osds(facts), cluster=facts.cluster, ask=ask, lacks=lacks)
+
+
+def _with_osds(facts: Facts) -> Facts:
+    from orchestrator import audit
+
+    if not (facts.cluster and audit.is_known(facts.cluster)):
+        raise click.ClickException("Ceph has no OSD, or does not tell its pools")
+    return facts
+
+
+def _patiently(
+    look: Callable[[Mapping[str, Any]], Cluster | None], question: Mapping[str, Any]
+) -> Forecast:
+    from orchestrator.model.disks.forecast import Forecast
+
+    for pause in _PAUSES:
+        time.sleep(pause)
+        told = look(question)
+        if not (told and told.forecast and told.forecast.transient):
+            break
+    return (
+        told.forecast
+        if told and told.forecast
+        else Forecast(error="it does not answer", transient=True)
+    )

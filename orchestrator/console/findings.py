@@ -1,0 +1,125 @@
+"""Shows the findings of an audit: for people, as a document, and as metrics."""
+
+import json
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from orchestrator import audit
+from orchestrator.audit.findings import Finding
+from orchestrator.model.facts import Cluster
+from orchestrator.model.formats.raw import text_at
+from orchestrator.model.formats.wording import pluralize
+from orchestrator.planning.upgrades import releases
+
+_IN_FULL, _MOST_LINES = 2, 3
+"""With more, the output would not fit a screen."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shown:
+    """An audit whose findings the user has sorted. `unknown` says what could not be judged."""
+
+    cluster: Cluster
+    findings: Sequence[Finding]
+    accepted: Sequence[Finding]
+    unknown: Sequence[str]
+
+    @property
+    def severity(self) -> str:
+        return str(self.findings[0].severity) if self.findings else "none"
+
+    @property
+    def headline(self) -> str:
+        codes = ", ".join(dict.fromkeys(finding.check.name for finding in self.accepted))
+        return f"{_heading(self.cluster)}: {_count(self.findings)}{codes and '; accepted: '}{codes}"
+
+
+def _heading(cluster: Cluster) -> str:
+    versions = sorted(releases.count_daemons_by_version(cluster, "overall"))
+    hosts = pluralize(len({osd.host for osd in cluster.osds}), "host")
+    parts = (
+        f"Ceph {', '.join(map(releases.format_version, versions)) or '?'}",
+        f"{pluralize(len(cluster.osds), 'OSD')} on {hosts}",
+        text_at(cluster.status, "health", "status") or "health not known",
+    )
+    return ", ".join(parts)
+
+
+def _count(findings: Sequence[Finding]) -> str:
+    counts = Counter(str(finding.severity) for finding in findings)
+    return (
+        ", ".join(pluralize(counts[x], x, "critical" * (x == "critical")) for x in counts)
+        or "no finding"
+    )
+
+
+def text(shown: Shown, *, whole: bool) -> str:
+    findings = shown.findings
+    full, rest = (findings, ()) if whole else (findings[:_IN_FULL], findings[_IN_FULL:])
+    paragraphs = (
+        [shown.headline],
+        *(list(_in_full(finding, None if whole else _MOST_LINES)) for finding in full),
+        [*map(line, rest), *(["With --all, each finding has its remedy."] if rest else [])],
+        [f"not known: {one}" for one in shown.unknown],
+    )
+    return "\n\n".join("\n".join(map(printable, lines)) for lines in paragraphs if lines)
+
+
+def line(finding: Finding) -> str:
+    more = f" (and {len(finding.evidence) - 1} more)" if finding.evidence[1:] else ""
+    return f"{finding.severity!s:<9}{finding.check.name}: {finding.evidence[0]}{more}"
+
+
+def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
+    check = finding.check
+    yield f"{finding.severity!s:<9}{check.name}: {finding.evidence[0]}"
+    rows = (
+        *(("also", one) for one in _first(finding.evidence[1:], most and most - 1)),
+        ("danger", check.danger),
+        ("remedy", check.remedy),
+        *(("", one) for one in _first(finding.commands, most)),
+        ("field", check.field),
+    )
+    yield from (f"  {name:<7}{value}" for name, value in rows)
+
+
+def _first(lines: Sequence[str], most: int | None) -> list[str]:
+    left = len(lines[most:]) if most else 0
+    return [*lines[:most], *([f"# --all shows {left} more"] if left else [])]
+
+
+def printable(line: str) -> str:
+    """A name from the cluster must not steer the terminal."""
+    return "".join(one if one.isprintable() else repr(one)[1:-1] for one in line)
+
+
+def document(shown: Shown) -> dict[str, Any]:
+    return {
+        "fsid": shown.cluster.fsid,
+        "severity": shown.severity,
+        "findings": list(map(_document, shown.findings)),
+        "accepted": list(map(_document, shown.accepted)),
+        "unknown": list(shown.unknown),
+    }
+
+
+def _document(finding: Finding) -> dict[str, Any]:
+    return {
+        "code": finding.check.name,
+        "severity": str(finding.severity),
+        "evidence": list(finding.evidence),
+        "danger": finding.check.danger,
+        "remedy": finding.check.remedy,
+        "commands": list(finding.commands),
+        "field": finding.check.field,
+    }
+
+
+def metrics(labels: Mapping[str, str], severities: Mapping[str, int]) -> str:
+    """Return a file for the textfile collector of Prometheus' node exporter."""
+    own = "".join(f"{name}={json.dumps(labels[name], ensure_ascii=False)}," for name in labels)
+    lines = (f'{audit.METRIC}{{{own}code="{code}"}} {severities[code]}\n' for code in severities)
+    about = f"# HELP {audit.METRIC} {audit.METRIC_HELP}\n# TYPE {audit.METRIC} gauge\n"
+    return about + "".join(lines)

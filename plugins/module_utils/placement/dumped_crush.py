@@ -1,0 +1,104 @@
+"""A CRUSH map that is known from its JSON, as in `ceph report`. crushtool compiles only text."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from . import crush_map
+from .crush_map import ONE, CrushMap
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    Json = Mapping[str, Any]
+
+_TUNABLES = (
+    *("choose_local_tries", "choose_local_fallback_tries", "choose_total_tries"),
+    *("chooseleaf_descend_once", "chooseleaf_vary_r", "chooseleaf_stable"),
+    *("straw_calc_version", "allowed_bucket_algs"),
+)
+_RULE_TYPES = {1: "replicated", 3: "erasure", 4: "msr_firstn", 5: "msr_indep"}
+_UNNAMED_STEPS = {
+    10: "set_choose_local_tries",
+    11: "set_choose_local_fallback_tries",
+    12: "set_chooseleaf_vary_r",
+    13: "set_chooseleaf_stable",
+}
+
+
+class DumpedCrush(CrushMap):
+    """It is compiled only when somebody asks for places."""
+
+    def __init__(self, dump: Json) -> None:
+        self.dump = dump
+
+    @cached_property
+    def compiled(self) -> bytes:  # type: ignore[override]
+        return crush_map.from_text(self.source()).compiled
+
+    def source(self) -> str:
+        return "\n".join(self._lines())
+
+    def _lines(self) -> Iterator[str]:
+        yield from (f"tunable {name} {self.dump['tunables'][name]}" for name in _TUNABLES)
+        yield from (
+            f"device {osd} osd.{osd}{kind and ' class '}{kind}"
+            for osd, kind in self.classes.items()
+        )
+        yield from (f"type {one['type_id']} {one['name']}" for one in self.dump["types"])
+        real = (one for one in self.buckets.values() if "~" not in one["name"])
+        for bucket in sorted(real, key=lambda one: self._height(one["id"])):
+            yield from self._bucket(bucket)
+        for rule in self.rules.values():
+            yield from _rule(rule)
+        for name, buckets in self.dump.get("choose_args", {}).items():
+            yield from (f"choose_args {name} {{", *map(_weight_set, buckets), "}")
+        yield ""
+
+    def _height(self, item: int) -> int:
+        """A bucket must be defined before those that hold it."""
+        children = self.buckets[item]["items"] if item < 0 else ()
+        return max((1 + self._height(child["id"]) for child in children), default=0)
+
+    def _bucket(self, bucket: Json) -> Iterator[str]:
+        yield from (f"{bucket['type_name']} {bucket['name']} {{", f"id {bucket['id']}")
+        for kind in self._shadow_classes:  # the places depend on the ids of the shadows too
+            if shadow := self.ids.get(f"{bucket['name']}~{kind}"):
+                yield f"id {shadow} class {kind}"
+        yield from (f"alg {bucket['alg']}", "hash 0")
+        for item in bucket["items"]:
+            name = self.buckets[item["id"]]["name"] if item["id"] < 0 else f"osd.{item['id']}"
+            yield f"item {name} weight {crush_map.weight_text(item['weight'])}"
+        yield "}"
+
+    @cached_property
+    def _shadow_classes(self) -> list[str]:
+        return sorted({name.partition("~")[2] for name in self.ids} - {""})
+
+
+def _rule(rule: Json) -> Iterator[str]:
+    yield from (f"rule {rule['rule_name']} {{", f"id {rule['rule_id']}")
+    yield from (f"type {_RULE_TYPES[rule['type']]}", "min_size 1", "max_size 99")  # for Ceph 16
+    yield from (f"step {_step(step)}" for step in rule["steps"])
+    yield "}"
+
+
+def _step(step: Json) -> str:
+    if "op" not in step:
+        return f"{_UNNAMED_STEPS[step['opcode']]} {step['arg1']}"
+    if step["op"] == "take":
+        return f"take {step['item_name'].replace('~', ' class ')}"
+    if "type" in step:
+        return f"{step['op'].replace('_', ' ')} {step['num']} type {step['type']}"
+    return f"{step['op']} {step.get('num', '')}"
+
+
+def _weight_set(bucket: Json) -> str:
+    rows = (
+        f"[ {' '.join(crush_map.weight_text(round(weight * ONE)) for weight in row)} ]"
+        for row in bucket.get("weight_set", ())
+    )
+    weights = f"weight_set [ {' '.join(rows)} ]" if bucket.get("weight_set") else ""
+    ids = f"ids [ {' '.join(map(str, bucket['ids']))} ]" if bucket.get("ids") else ""
+    return f"{{ bucket_id {bucket['bucket_id']} {weights} {ids} }}"

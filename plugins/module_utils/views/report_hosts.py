@@ -1,0 +1,108 @@
+"""Finds the hosts of a cluster and their daemons in what Ceph has recorded about the daemons."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from ..mon import monmap
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    Json = Mapping[str, Any]
+
+_WITH_CLIENTS = ("nfs", "haproxy", "iscsi", "nvmeof", "smb")
+_RUNNING = 1
+
+
+class Hosts:
+    """`found` has for each host what the module ceph_host_info would have said."""
+
+    def __init__(self, answers: Json) -> None:
+        self._answers, self._report = answers, answers["report"]
+        self.found: dict[str, dict[str, Any]] = {}
+        self._at: dict[str, str] = {}
+        self._add_osds()
+        self._add_gateways()
+        self._add_mons()
+        self._add_mds()
+        for mgr in answers.get("mgr metadata", ()):
+            self._add(mgr.get("hostname", ""), "mgr", mgr["name"], mgr)
+        self._add_services()
+
+    def _host(self, name: str) -> dict[str, Any]:
+        """Daemons in containers may know the domain of their host, while others do not."""
+        short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
+        same = (x for x in (name, short) if x in self.found)
+        longer = (x for x in self.found if x.startswith(f"{name}."))
+        name = next(same, "") or next(longer, name)
+        empty = {"hostname": name, "daemons": [], "containers": {"services": {}, "others": []}}
+        return self.found.setdefault(name, empty)
+
+    def _add(self, name: str, kind: str, daemon_id: object, about: Json) -> None:
+        if not name:
+            return
+        host = self._host(name)
+        host["pods"] = host.get("pods", False) or "pod_name" in about
+        if "mem_total_kb" in about and not host["pods"]:
+            host["memory_bytes"] = int(about["mem_total_kb"]) << 10
+        host["daemons"].append(
+            {"type": kind, "id": str(daemon_id), "fsid": self._report["monmap"]["fsid"]}
+            | {"data": True, "keyring": True, "enabled": True}
+            | {"active": "active", "running_seconds": 0}
+        )
+
+    def _add_osds(self) -> None:
+        osds = {osd["osd"]: osd for osd in self._report["osdmap"]["osds"]}
+        for about in self._report.get("osd_metadata", ()):
+            osd = osds.get(about["id"])
+            if osd and "hostname" in about and "destroyed" not in osd["state"]:
+                self._add(about["hostname"], "osd", about["id"], about)
+                for address in (monmap.ip_of(osd[x]) for x in ("public_addr", "cluster_addr")):
+                    if osd["up"] or address not in self._at:
+                        self._at[address] = about["hostname"]
+
+    def _add_gateways(self) -> None:
+        for gateway in gateways(self._report):
+            about = gateway["metadata"]
+            self._at.setdefault(monmap.ip_of(gateway["addr"]), about["hostname"])
+            self._add(about["hostname"], "rgw", about["id"], about)
+            services = self._host(about["hostname"])["containers"]["services"]
+            services[f"rgw.{about['id']}"] = f"rgw.{about['id'].partition('.')[0]}"
+
+    def _add_mons(self) -> None:
+        told = {one["name"]: one for one in self._answers.get("mon metadata", ())}
+        for mon in monmap.parse_status(dict(self._report)).members:
+            about = told.get(mon.name, {})
+            name = about.get("hostname") or self._host_at(mon.address, mon.name)
+            self._add(name, "mon", mon.name, about)
+
+    def _add_mds(self) -> None:
+        told = {one["name"]: one for one in self._answers.get("mds metadata", ())}
+        files = self._report["fsmap"]
+        ranks = (x for one in files["filesystems"] for x in one["mdsmap"]["info"].values())
+        for mds in (*files["standbys"], *ranks):
+            about = told.get(mds["name"], {})
+            name = about.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
+            # In Kubernetes, the MDS starts again on another node. So it is the same where it is.
+            self._add(name or next(iter(self.found), ""), "mds", mds["name"], about)
+
+    def _host_at(self, address: str, guess: str) -> str:
+        """A further address is a further host. But in Kubernetes, it may be that of a Service."""
+        if address not in self._at and not any(one["pods"] for one in self.found.values()):
+            self._at[address] = guess or address
+        return self._at.get(address, "")
+
+    def _add_services(self) -> None:
+        for daemon in self._answers.get("orch ps", ()):
+            if daemon["daemon_type"] in _WITH_CLIENTS:
+                name = f"{daemon['daemon_type']}.{daemon['daemon_id']}"
+                state = "active" if daemon.get("status") == _RUNNING else "failed"
+                containers = self._host(daemon["hostname"])["containers"]
+                containers["others"].append({"name": name, "unit": "", "active": state})
+                containers["services"][name] = daemon.get("service_name", "")
+
+
+def gateways(report: Json) -> Iterator[Json]:
+    listed = report.get("servicemap", {}).get("services", {}).get("rgw", {}).get("daemons", {})
+    return (daemon for name, daemon in listed.items() if name != "summary")

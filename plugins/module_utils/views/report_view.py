@@ -1,0 +1,150 @@
+"""Makes facts of `ceph report`, and answers questions about losses from it.
+
+This runs on the workstation, for any cluster. `answers` has the report, and Ceph's answers to
+those further commands that could be asked.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from ..ceph import config_dump
+from ..common.managed_file import HostError
+from ..mon import monmap
+from ..placement import forecast, losses, placement_view
+from ..placement.dumped_crush import DumpedCrush
+from . import cluster_view, report_hosts, report_maps
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from ..placement.maps import Maps
+
+    Json = Mapping[str, Any]
+
+_NEARLY_EMPTY = 0.01
+_OF_AUDIT = ("auth_", "cephx_", "osd_memory_target")
+
+
+class Report:
+    """`facts` has the form of the module ceph_host_info, and `ask` takes its `question`."""
+
+    def __init__(self, answers: Json) -> None:
+        self._answers, self._report = answers, answers["report"]
+        self._crush = DumpedCrush(self._report["crushmap"])
+
+    def facts(self) -> dict[str, Any]:
+        errors: list[str] = []
+        sections = cluster_view.build_sections(self._as_answers(), errors)
+        mons = cluster_view.from_mon(monmap.parse_status(dict(self._report)))
+        own = {"conf": {"sections": {"global": self._local_options()}}}
+        hosts = {name: {**x, **own} for name, x in report_hosts.Hosts(self._answers).found.items()}
+        return {"hosts": hosts, "cluster": {**mons, **sections, "errors": errors}}
+
+    def ask(self, question: Json) -> dict[str, Any]:
+        return placement_view.tried(lambda: self._answer(question))
+
+    def _answer(self, question: Json) -> dict[str, Any]:
+        if isinstance(self._maps, HostError):
+            raise self._maps
+        if "edits" in question:
+            return forecast.answer(self._maps, question["edits"])
+        stored = {
+            one["name"]: one["value"]
+            for section in ("global", "mon")
+            for one in self._answers.get(config_dump.COMMAND, ())
+            if one["section"] == section
+        }
+        told = losses.Losses(self._maps, {**losses.OPTIONS, **stored}).answer(question)
+        for loss in () if "pg ls" in self._answers else told["losses"]:
+            most = report_maps.recovering(self._report)
+            loss["recovering_pgs"] = min(loss["recovering_pgs"], most)
+        return told
+
+    @cached_property
+    def _maps(self) -> Maps | HostError:
+        try:
+            return report_maps.read(self._answers, self._crush)
+        except HostError as error:
+            return error
+
+    def _as_answers(self) -> dict[str, Any]:
+        """Return what the commands of `cluster_view` would have answered."""
+        report = self._report
+        states = [{"state_name": x["state"], "count": x["num"]} for x in report["num_pg_by_state"]]
+        return {
+            "status": {
+                "health": report["health"],
+                "pgmap": {"pgs_by_state": states},
+                "servicemap": report.get("servicemap", {}),
+            },
+            "versions": self._versions(),
+            "df": self._df(),
+            "osd dump": report["osdmap"],
+            "osd tree": {"nodes": list(self._nodes())},
+            "osd crush rule dump": report["crushmap"]["rules"],
+            "fs dump": report["fsmap"],
+            cluster_view.USAGE: self._usage(),
+            cluster_view.OWNED: None,
+            **self._answers,
+        }
+
+    def _nodes(self) -> Iterator[Json]:
+        crush = self._crush
+        for osd, kind in crush.classes.items():
+            weight = crush.weights.get(osd, 0) / 0x10000
+            yield {"id": osd, "type": "osd", "device_class": kind, "crush_weight": weight}
+        for bucket in (one for one in crush.buckets.values() if "~" not in one["name"]):
+            children = [item["id"] for item in bucket["items"]]
+            yield {**bucket, "type": bucket["type_name"], "children": children}
+
+    def _df(self) -> Json:
+        names = {pool["pool"]: pool["pool_name"] for pool in self._report["osdmap"]["pools"]}
+        total = self._report["osd_sum"]
+        pools = [
+            {"id": x["poolid"], "name": names[x["poolid"]]}
+            | {"stats": {"stored": report_maps.stored_bytes(x), "objects": _objects(x)}}
+            for x in self._report["pool_stats"]
+            if x["poolid"] in names
+        ]
+        stats = {"total_bytes": total["kb"] << 10, "total_used_raw_bytes": total["kb_used"] << 10}
+        return {"stats": stats, "pools": pools}
+
+    def _usage(self) -> dict[str, dict[str, int]] | None:
+        """As in a look, it is None while the pools are nearly empty, and {} if it is not known."""
+        raw = sum(map(report_maps.raw_bytes, self._report["pool_stats"]))
+        used = report_maps.measured(self._answers)
+        if not used and raw < _NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
+            return None
+        if not used and not isinstance(self._maps, HostError):
+            used = dict(self._maps.used)
+        sizes = report_maps.sizes(self._answers)
+        return {str(osd): {"size": sizes[osd], "used": used[osd]} for osd in used}
+
+    def _versions(self) -> Json:
+        """Of the mons, the report names only the version of the one that wrote it."""
+        report = self._report
+        up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
+        release = report["monmap"]["min_mon_release_name"]
+        texts = {
+            "mon": [f"ceph version {report['version']} ({report['commit']}) {release}"],
+            "osd": [x["ceph_version"] for x in report.get("osd_metadata", ()) if x["id"] in up],
+            "rgw": [x["metadata"]["ceph_version"] for x in report_hosts.gateways(report)],
+        }
+        every = {**texts, "overall": [text for own in texts.values() for text in own]}
+        return {kind: dict(Counter(own)) for kind, own in every.items() if own}
+
+    def _local_options(self) -> dict[str, str]:
+        """One OSD has told what its ceph.conf overrides. The other hosts are taken to be alike."""
+        with suppress(KeyError):
+            shown = self._answers["config show"]
+            local = (one for one in shown if one["source"] not in ("default", "mon"))
+            return {x["name"]: x["value"] for x in local if x["name"].startswith(_OF_AUDIT)}
+        return {}
+
+
+def _objects(stats: Json) -> int:
+    return int(stats["stat_sum"]["num_objects"])

@@ -1,0 +1,98 @@
+"""`audit` on the demo. Each risk is brought about by hand, found, and ended by its remedy."""
+
+import gzip
+import json
+import re
+import shlex
+from dataclasses import replace
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement.dumped_crush import (
+    DumpedCrush,
+)
+
+from tests.e2e.retirement import ask, wait_until_clean
+from tests.e2e.site import ROOT, checked, thrown_away
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.long
+
+POOL = "ceph osd pool create risky 32 --autoscale-mode off && rbd pool init risky"
+SET = "ceph osd pool set risky"
+RISKS = {
+    "MinSizeTooLow": f"{SET} min_size 1",
+    "OneLossStopsPool": f"{SET} min_size 3",
+    "TooFewCopies": f"{SET} size 2",
+    "RuleSpreadsTooLittle": "ceph osd crush rule create-replicated narrow default osd && "
+    f"{SET} crush_rule narrow",
+    "OneLossLosesData": "ceph config set mon mon_allow_pool_size_one true && "
+    f"{SET} size 1 --yes-i-really-mean-it",
+    "FlagLeftOn": f"ceph osd set noscrub && ceph osd set-group noout ceph-2 && "
+    f"{SET} nodeep-scrub 1",
+    "MemoryOverpromised": "ceph config set osd/host:ceph-2 osd_memory_target 900G",
+    "CephxInsecure": "ceph config set mon auth_allow_insecure_global_id_reclaim true",
+}
+
+
+@pytest.fixture(scope="module")
+def site():
+    with thrown_away("audit") as lab:
+        found = replace(lab, manifest=ROOT / "examples" / "demo.yaml")
+        checked(found.orchestrator("run"))
+        found.lab("try")
+        yield found
+
+
+def findings(done):
+    assert done.code in {0, 3, 4}, done.text
+    return {one["code"]: one for one in json.loads(done.out)["findings"]}
+
+
+def risks(site):
+    found = findings(site.through("ceph-3", "audit", "-o", "json"))
+    return {code: one for code, one in found.items() if one["severity"] != "hint"}
+
+
+def test_the_demo_has_only_hints_from_each_source(site, tmp_path):
+    wait_until_clean(site)
+    saved = tmp_path / "report.json.gz"
+    saved.write_bytes(gzip.compress(site.ssh("ceph-1", "ceph report 2>&1").encode("utf-16")))
+    for done in (
+        site.cli("audit", str(saved), "-o", "json"),
+        site.through("ceph-2", "audit", "-o", "json"),
+        site.cli("audit", "-i", str(site.inventory), "-o", "json"),
+        ask(site, "audit -o json"),
+    ):
+        assert (done.code, list(findings(done))) == (0, ["NoSpareFailureDomain"]), done.text
+
+
+def test_the_status_and_what_if_agree_on_the_demo(site):
+    metrics = site.folder / "audit.prom"
+    checked(site.orchestrator("run", "--metrics-file", str(metrics)))
+    assert 'name="demo",code="NoSpareFailureDomain"} 1\n' in metrics.read_text()
+    status = checked(ask(site, "status"))
+    assert re.search(r"survives +the loss of any one host *$", status, re.MULTILINE), status
+    checked(ask(site, "what-if"))
+    checked(site.through("ceph-1", "what-if"))
+    both = site.cli("what-if", "-i", str(site.inventory), "--lose", "ceph-2,ceph-3")
+    assert (both.code, "NO QUORUM" in both.out) == (3, True), both.text
+
+
+@pytest.mark.parametrize("code", RISKS)
+def test_a_risk_is_found_and_its_remedy_ends_it(site, code):
+    site.ssh("ceph-1", POOL, "&& rados -p risky put hosts /etc/hosts")
+    site.ssh("ceph-1", RISKS[code])
+    found = eventually(lambda: risks(site), 120, good=lambda found: code in found)
+    site.ssh("ceph-1", " && ".join(found[code]["commands"]))
+    eventually(lambda: risks(site), 240, good=lambda found: not found)
+
+
+def test_the_map_of_the_report_compiles_to_the_same_places(site):
+    site.ssh("ceph-1", "ceph osd crush weight-set create-compat")
+    site.ssh("ceph-1", "ceph osd crush weight-set reweight-compat osd.0 0.0013")
+    site.ssh("ceph-1", "ceph osd crush rule create-replicated classed default host hdd")
+    text = DumpedCrush(site.ceph("osd crush dump")).source()
+    site.ssh("ceph-1", f"echo {shlex.quote(text)} > ours.txt && crushtool -c ours.txt -o ours")
+    site.ssh("ceph-1", "ceph osd getcrushmap -o theirs")
+    places = "crushtool --test --show-mappings --num-rep 3 -i"
+    assert site.ssh("ceph-1", places, "ours") == site.ssh("ceph-1", places, "theirs") != ""

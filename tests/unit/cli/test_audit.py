@@ -1,0 +1,227 @@
+"""`audit` and `what-if` with a report, on a workstation without crushtool."""
+
+import bz2
+import gzip
+import json
+import lzma
+from dataclasses import replace
+
+import pytest
+from click.testing import CliRunner
+
+from bench import reports
+from orchestrator.ansible import content
+from orchestrator.audit.table import CHECKS
+from orchestrator.cli import cli
+from orchestrator.cli.audit import remote, report_files
+
+SHAPE = reports.Shape(hosts=4, pools={"data": 128})
+
+
+@pytest.fixture(autouse=True)
+def _no_crushtool(monkeypatch):
+    monkeypatch.setattr(content.module_util("common.program"), "_PATH", "")
+
+
+def call(given, *words, command="audit"):
+    given = json.dumps(given, indent=4) if isinstance(given, dict) else given
+    return CliRunner().invoke(cli, [command, "-", *words], input=given, catch_exceptions=False)
+
+
+def changed(shape=SHAPE, **pool):
+    report = reports.report(shape)
+    report["osdmap"]["pools"][0] |= pool
+    return report
+
+
+def with_map(**fields):
+    report = changed()
+    report["osdmap"] |= fields
+    return report
+
+
+def with_versions(*versions):
+    report = changed() | {"version": versions[0]}
+    for about, version in zip(report["osd_metadata"], versions * 8, strict=False):
+        about["ceph_version"] = reports.VERSION.replace("20.2.5", version)
+    return report
+
+
+def with_mons_on_one_host():
+    report = changed()
+    report["monmap"]["mons"][1]["addr"] = report["monmap"]["mons"][0]["addr"]
+    return report
+
+
+def with_one_gateway():
+    about = {"id": "s3.h0.abcdef", "hostname": "h0", "zone_name": "default"}
+    gateway = {"addr": "10.0.0.0:0/1", "metadata": about | {"ceph_version": reports.VERSION}}
+    return changed() | {"servicemap": {"services": {"rgw": {"daemons": {"7": gateway}}}}}
+
+
+def with_muted_check():
+    check = {"summary": {"message": "mons are allowing insecure global_id reclaim"}, "muted": True}
+    checks = {"AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED": check}
+    return changed() | {"health": {"status": "HEALTH_OK", "checks": checks}}
+
+
+def findings(done):
+    return {one["code"]: one for one in json.loads(done.stdout)["findings"]}
+
+
+def test_a_sound_cluster_has_no_finding():
+    done = call(changed())
+    assert (done.exit_code, done.stdout.splitlines()[0]) == (
+        0,
+        "Ceph 20.2.5, 8 OSDs on 4 hosts, HEALTH_OK: no finding",
+    )
+    assert "not known: the size of each PG" in done.stdout
+
+
+CASES = [
+    (
+        changed(crush_rule=1, size=2),
+        "OneLossLosesData",
+        "critical",
+        "ceph osd pool set data size 3",
+    ),
+    (with_mons_on_one_host(), "OneLossEndsQuorum", "warning", "ceph orch ls mon --export"),
+    (changed(min_size=3), "OneLossStopsPool", "warning", "ceph osd pool set data min_size 2"),
+    (with_one_gateway(), "OneLossStopsService", "warning", "ceph orch ls rgw --export"),
+    (changed(size=2), "TooFewCopies", "warning", "ceph osd pool set data size 3"),
+    (changed(size=1, min_size=1), "TooFewCopies", "critical", "ceph osd pool set data size 3"),
+    (changed(min_size=1), "MinSizeTooLow", "warning", "ceph osd pool set data min_size 2"),
+    (changed(crush_rule=1), "RuleSpreadsTooLittle", "warning", "crush_rule default_host"),
+    (changed(replace(SHAPE, racks=3)), "RuleSpreadsTooLittle", "hint", "crush_rule default_rack"),
+    (with_map(flags_set=["noout", "sortbitwise"]), "FlagLeftOn", "warning", "ceph osd unset noout"),
+    (with_map(crush_node_flags={"h1": ["noout"]}), "FlagLeftOn", "warning", "unset-group noout h1"),
+    (changed(flags_names="noscrub"), "FlagLeftOn", "warning", "ceph osd pool set data noscrub 0"),
+    (with_versions("18.2.6"), "VersionWithFault", "warning", "--ceph-version 18.2.7"),
+    (with_versions("20.2.5", "20.2.2"), "MixedVersions", "hint", "--ceph-version 20.2.5"),
+    (with_versions("20.2.5", "19.2.3"), "MixedVersions", "warning", "--ceph-version 20.2.5"),
+    (with_map(require_osd_release="squid"), "UpgradeUnfinished", "warning", "release tentacle"),
+    (with_muted_check(), "CephxInsecure", "warning", "auth_allow_insecure_global_id_reclaim false"),
+    (changed(replace(SHAPE, fill=0.6), pg_num=16), "TooFewPGs", "warning", "data pg_num 128"),
+    (changed(pg_num=1024), "TooManyPGs", "warning", "ceph osd pool set data pg_autoscale_mode on"),
+    (changed(replace(SHAPE, hosts=3)), "NoSpareFailureDomain", "hint", "ceph osd df tree"),
+]
+
+
+@pytest.mark.parametrize(
+    ("report", "code", "severity", "command"), CASES, ids=[x[1] for x in CASES]
+)
+def test_a_risk_is_found_with_its_remedy(report, code, severity, command):
+    found = findings(call(report, "-o", "json"))[code]
+    assert (found["severity"], found["commands"][-1].endswith(command)) == (severity, True), found
+
+
+def from_host(monkeypatch, **answers):
+    given = {"report": changed()} | {name.replace("_", " "): one for name, one in answers.items()}
+    monkeypatch.setattr(remote, "from_host", lambda *_: given)
+    return CliRunner().invoke(cli, ["audit", "root@h0", "-o", "json"], catch_exceptions=False)
+
+
+@pytest.mark.parametrize(("mask", "hosts"), [("", 4), ("host:h1", 1)])
+def test_memory_is_counted_for_each_host(monkeypatch, mask, hosts):
+    target = {"section": "osd", "mask": mask, "name": "osd_memory_target", "value": str(40 << 30)}
+    found = findings(from_host(monkeypatch, config_dump=[target]))["MemoryOverpromised"]
+    assert (found["severity"], len(found["evidence"])) == ("warning", hosts)
+    assert "h1 has 64.0 GiB of memory, and promises 80.0 GiB to 2 OSDs" in found["evidence"]
+
+
+def test_the_capacity_that_imbalance_costs_is_told_in_bytes(monkeypatch):
+    nodes = [{"id": x, "kb": 1 << 30, "kb_used": (800 if x == 5 else 400) << 20} for x in range(8)]
+    found = findings(from_host(monkeypatch, osd_df={"nodes": nodes}))["CapacityLostToImbalance"]
+    assert found["evidence"] == [
+        "osd.5 is 78% full, the hdd OSDs 44% on average: 3.3 TiB of raw capacity cannot be used"
+    ]
+
+
+def test_no_secret_of_the_options_is_shown(monkeypatch):
+    secret = {"section": "client.rgw", "name": "rgw_keystone_admin_password", "value": "hush"}
+    assert "hush" not in from_host(monkeypatch, config_dump=[secret]).output
+
+
+def test_the_exit_code_follows_the_worst_finding_that_is_not_accepted():
+    report = changed(size=1, min_size=1)
+    accepted = ("--accept", "OneLossLosesData,TooFewCopies")
+    words = ((), accepted, (*accepted, "--accept", "OneLossStopsPool"))
+    assert [call(report, *own).exit_code for own in words] == [4, 3, 0]
+    assert "write one of TooFewCopies" in call(report, "--accept", "TooFewCopys").stderr
+
+
+def test_many_findings_fit_a_screen():
+    report = changed(crush_rule=1, size=2, min_size=1, flags_names="noscrub", pg_num=4096)
+    assert (
+        len(call(report).stdout.splitlines()) <= 30 < len(call(report, "--all").stdout.splitlines())
+    )
+
+
+TEXT = json.dumps(changed(), indent=4)
+
+
+@pytest.mark.parametrize(
+    "saved",
+    [
+        f"report 1234\n{TEXT}\n".encode(),
+        f"Inferring fsid {{x}}\r\n{TEXT}\r\nreport 1234\r\n".encode(),
+        TEXT.replace("\n", "\r\n").encode("utf-16"),
+        TEXT.encode("utf-8-sig"),
+        TEXT.replace('"commit"', '"score": inf, "commit"').encode(),
+        gzip.compress(TEXT.encode("utf-16")),
+        bz2.compress(TEXT.encode()),
+        lzma.compress(TEXT.encode()),
+    ],
+    ids=range(8),
+)
+def test_a_report_is_read_however_it_was_saved(saved):
+    assert call(saved).stdout == call(TEXT).stdout
+
+
+@pytest.mark.parametrize(
+    ("saved", "cause"),
+    [
+        ("", "is empty"),
+        (TEXT[:5000], "is cut off after"),
+        (TEXT.replace('"osdmap": {', '"osdmap": {…'), "is damaged in line"),
+        (gzip.compress(TEXT.encode())[:300], "cannot be unpacked"),
+        ('{"fsid": "x", "pgmap": {}}', "is the output of `ceph status`"),
+        ("Error initializing cluster client", "begins with 'Error initializing"),
+        (TEXT.replace('"version": "20.2.5"', '"version": "14.2.22"'), "is of Ceph 14"),
+        (TEXT.replace('"buckets"', '"pails"'), "is not understood (KeyError: 'buckets')"),
+    ],
+    ids=range(8),
+)
+def test_what_is_no_report_gets_its_cause(saved, cause):
+    done = call(saved)
+    assert (done.exit_code, cause in done.stderr) == (2, True), done.output
+
+
+def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
+    monkeypatch.setattr(report_files, "_MOST", 5000)
+    assert "the limit for a report" in call(gzip.compress(TEXT.encode())).stderr
+
+
+def test_names_from_the_cluster_stay_text(tmp_path):
+    name, page = "<script>\x1b[2J; rm x", tmp_path / "audit.html"
+    done = call(changed(pool_name=name, size=2), "--all", "--report", str(page))
+    assert "ceph osd pool set '<script>\\x1b[2J; rm x' size 3" in done.stdout
+    assert ("<script>" in page.read_text(), "host h3" in page.read_text()) == (False, True)
+
+
+@pytest.mark.parametrize(
+    ("report", "code", "said"),
+    [
+        (changed(), 0, "not known: crushtool not found"),
+        (changed(crush_rule=1), 1, "whether these pools stop: data"),
+        (with_mons_on_one_host(), 3, "NO QUORUM"),
+    ],
+)
+def test_what_if_tells_what_it_can_without_crushtool(report, code, said):
+    done = call(report, "--lose", "h0", command="what-if")
+    assert (done.exit_code, said in done.stdout) == (code, True), done.output
+
+
+def test_each_check_has_a_case():
+    elsewhere = {"MemoryOverpromised", "CapacityLostToImbalance", "NoRoomToRecover"}
+    assert {case[1] for case in CASES} | elsewhere == {check.name for check in CHECKS}
