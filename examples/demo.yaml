@@ -67,7 +67,7 @@ spec:
     replicated: {size: 3, requireSafeReplicaSize: true}
   gateway:
     port: 80
-    instances: 1
+    instances: 2
 ---
 # An application with keys for the object store.
 apiVersion: ceph.rook.io/v1
