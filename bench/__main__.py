@@ -12,6 +12,7 @@ from pathlib import Path
 import click
 
 from bench import (
+    audits,
     containers,
     discovery,
     fleet,
@@ -76,6 +77,9 @@ class Bench:
     def forecasts(self) -> Numbers:
         yield forecasts.measure()
 
+    def audit(self) -> Numbers:
+        yield audits.measure()
+
     def operator(self) -> Numbers:
         yield operators.measure()
 
@@ -108,6 +112,7 @@ PARTS = (
     "upgrade",
     "podman",
     "forecasts",
+    "audit",
     "operator",
     "claims",
     "planning",

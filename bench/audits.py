@@ -1,0 +1,64 @@
+"""Times `orchestrator audit` on made-up reports. It runs in the operator's image, for crushtool."""
+
+import json
+import resource
+import subprocess
+import sys
+import time
+from pathlib import Path
+from statistics import median
+
+from bench.reports import Shape, report
+
+TURNS = 5
+_DEMO = Shape(pools={f"pool-{number}": 32 for number in range(12)})
+_LARGE, _TENTH = (
+    Shape(hosts=100, osds_per_host=10, racks=10, fill=0.6, pools={"data": pgs})
+    for pgs in (100_000, 10_000)
+)
+
+
+def measure() -> dict[str, float]:
+    from lab import podman  # noqa: PLC0415 - the image lacks it
+    from lab.kubernetes import operator_image  # noqa: PLC0415
+
+    printed = podman.run(
+        *("run", "--rm", "--network=none", "--pull=never", *podman.limits(), "--workdir=/tmp"),
+        *(f"--volume={Path(__file__).parent}:/source/bench:ro", "--env=PYTHONPATH=/source"),
+        *(
+            "--env=HOME=/tmp",
+            "--entrypoint=python3",
+            operator_image.ensure()[0],
+            "-m",
+            "bench.audits",
+        ),
+        timeout=900,
+    )
+    return dict(json.loads(printed))
+
+
+def _seconds(*command: str) -> float:
+    start = time.monotonic()
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if done.stderr or "not known: which PGs" in done.stdout:
+        sys.exit(done.stderr or done.stdout)
+    return time.monotonic() - start
+
+
+def _measure_here() -> dict[str, float]:
+    commands = [["ansible", "--version"]]
+    for number, shape in enumerate((_DEMO, _LARGE, _TENTH)):
+        Path(f"{number}.json").write_text(json.dumps(report(shape)))
+        commands.append(["orchestrator", "audit", f"{number}.json"])
+    turns = [[_seconds(*command) for command in commands] for _ in range(TURNS)]
+    plain, demo, large, tenth = map(median, zip(*turns, strict=True))
+    return {
+        "audit_ratio": demo / plain,
+        "audit_1000_osds_seconds": large,
+        "audit_1000_osds_mb": resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / 1024,
+        "audit_growth_ratio": large / tenth,
+    }
+
+
+if __name__ == "__main__":
+    print(json.dumps(_measure_here()))
