@@ -77,23 +77,28 @@ class Processes:
         mine = find_process(os.getpid())
         note = {"boot": _boot_id(), "parent": asdict(mine) if mine else None}
         note |= {"private": str(private)} if private else {}
+        # Another command would take a folder without its note for abandoned, and remove it.
+        hidden = self._folder / f".{token}"
         with suppress(OSError):
-            make_private_directory(found.folder)
-            (found.folder / "parent.json").write_text(json.dumps(note))
+            make_private_directory(hidden)
+            (hidden / "parent.json").write_text(json.dumps(note))
+        with suppress(OSError):
+            hidden.rename(found.folder)
         return found
+
+    def _runs(self) -> list["Run"]:
+        return [Run(path) for path in self._folder.glob("[!.]*") if path.is_dir()]
 
     def at_work(self) -> tuple[str, ...]:
         """Return the names of all active runs, including the runs of other processes."""
-        runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
-        return tuple(run.name for run in runs if not run.abandoned())
+        return tuple(run.name for run in self._runs() if not run.abandoned())
 
     def end_leftovers(self) -> int:
         """Stop Ansible runs that were left behind when their orchestrator process exited.
 
         Return the number of stopped processes.
         """
-        runs = [Run(path) for path in self._folder.glob("*") if path.is_dir()]
-        return sum(run.end(private=True) for run in runs if run.abandoned())
+        return sum(run.end(private=True) for run in self._runs() if run.abandoned())
 
 
 @dataclass(frozen=True, slots=True)

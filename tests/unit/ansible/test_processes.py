@@ -165,3 +165,12 @@ def test_half_a_note_names_no_process(text, notes):
 def test_no_notes_are_no_leftovers(notes):
     assert notes.end_leftovers() == 0
     assert Run(notes._folder / "x").abandoned()
+
+
+def test_a_run_that_is_just_being_noted_is_no_leftover(notes, monkeypatch):
+    make = processes.make_private_directory
+    monkeypatch.setattr(
+        processes, "make_private_directory", lambda path: (make(path), notes.end_leftovers())
+    )
+    with notes.noted("facts"):
+        assert notes.at_work() == ("facts",)
