@@ -21,7 +21,7 @@ from orchestrator.planning.upgrades import releases
 RESTART = "restart/"
 """The keys of requested restarts begin with this, and end with the daemon's name."""
 
-_RUN, _MANIFEST = "orchestrator run", "the manifest"
+_RUN, _RESUME, _MANIFEST = "orchestrator run", "orchestrator move resume", "the manifest"
 _OWNERS = {
     Source.HOST_DRAIN: "host drain",
     Source.ANNOTATION: "an annotation",
@@ -84,8 +84,10 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
         if request.done:
             continue
         is_leaving = osd.old is not None and request.goal is not OsdGoal.KEEP
+        waits = is_leaving and osd.is_moving and request.id in _resting_osds(seen.cluster)
         if is_leaving:
             progress = "its data moves" if osd.is_moving else "it is empty"
+            progress = "its data waits for the move" if waits else progress
         elif osd.old or osd.successor:
             progress = "it comes in"
         elif osd.awaits_disk:
@@ -97,9 +99,13 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
             subject=f"{request.name} on {request.host}",
             progress=progress,
             owner=_OWNERS.get(request.source, f"osd {verb}"),
-            resume="" if rests else _RUN,
+            resume="" if rests else _RESUME if waits else _RUN,
             cancel=f"orchestrator osd cancel {request.id}" if is_leaving else "",
         )
+
+
+def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
+    return cluster.move.osds if cluster.move and pace.wish(cluster) in {"pause", "undo"} else ()
 
 
 def _restarts(seen: _Seen) -> Iterator[Operation]:
@@ -185,7 +191,7 @@ def _move(seen: _Seen) -> Iterator[Operation]:
             subject="",
             progress=pace.progress_text(move, seen.cluster, seen.facts.pace),
             owner=_MANIFEST,
-            resume="orchestrator move resume" if wish in {"pause", "undo"} else _RUN,
+            resume=_RESUME if wish in {"pause", "undo"} else _RUN,
             cancel="" if wish == "undo" else "orchestrator move undo",
         )
 

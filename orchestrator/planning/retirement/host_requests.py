@@ -41,8 +41,10 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
         for one in osds.stored
         if isinstance(one, retirement.OsdRequest)
     )
+    is_resting = stored and stored.goal is HostGoal.MAINTENANCE
+    ended = ["  end its maintenance"] if is_resting else []
     return Proposal(
-        lines=(*_drain_lines(host, request, cluster), *osds.lines, *wipes),
+        lines=(*_drain_lines(host, request, cluster), *ended, *osds.lines, *wipes),
         stored=(*requests, *(replace(one, zap=True, wiped=False) for one in unwiped), request),
     )
 

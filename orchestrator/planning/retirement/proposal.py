@@ -78,7 +78,8 @@ class Proposal:
             return False
         move, keys = cluster.move, {one.key for one in self.stored}
         is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
-        if is_moving and any(isinstance(one, retirement.OsdRequest) for one in self.stored):
+        own = (*self.stored, *self.forgotten)
+        if is_moving and any(isinstance(one, retirement.OsdRequest) for one in own):
             return False  # the gentle move must end, and give back what it has borrowed
         hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
         osds = (one for one in retiring_osd.find_all(facts) if one.request.key in keys)

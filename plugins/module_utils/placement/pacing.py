@@ -59,9 +59,9 @@ class Pacing:
             if any(word in group.state for word in ("peering", "activating", "recover")):
                 under_way = pool.entry["size"]
             self._misplaced += group.objects * under_way
-            self.moving += bool(under_way) and seed in sent
             stays = seed in refused or _count(goal) < _count(here)
             arrivals = [] if stays else pool.arrivals(here, goal)
+            self.moving += bool(under_way and not arrivals) and seed in sent
             if arrivals or (under_way and seed in sent):
                 self.bytes += group.bytes * len(pool.arrivals(group.acting, goal)) // pool.needed
                 self.recovered_bytes += group.bytes

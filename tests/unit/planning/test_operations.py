@@ -2,6 +2,8 @@
 
 import pytest
 
+from orchestrator.model.disks import pace
+from orchestrator.model.disks.forecast import Move
 from orchestrator.planning import operations
 from orchestrator.planning.retirement import host_requests
 from tests.fakes import facts
@@ -69,3 +71,18 @@ def test_a_rotation_shows_between_two_keys():
 def test_the_last_list_stays_while_the_mons_do_not_answer():
     before = {"overview": {"operations": [{"kind": "reboot"}]}}
     assert operations.into_status(before, facts.spec(), in_ceph(cluster(), intents=None)) == before
+
+
+def test_a_drain_under_a_paused_move_goes_on_with_the_move():
+    found = asked("drain")
+    stored = {**found.cluster.intents, pace.WISH: {"wish": "pause"}}
+    drain, _ = listed(in_ceph(found, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
+    assert (drain["progress"], drain["resume"]) == (
+        "its data waits for the move",
+        "orchestrator move resume",
+    )
+
+
+def test_a_drain_says_that_it_ends_a_maintenance():
+    resting = host_requests.maintenance(cluster(), "store-c").predict_facts(cluster())
+    assert "  end its maintenance" in host_requests.drain(resting, "store-c").lines

@@ -133,3 +133,9 @@ def test_a_weight_set_of_one_pool_leaves_only_the_healing_unknown():
         {"data": 10},
         True,
     )
+
+
+def test_a_pg_that_peers_and_waits_counts_once():
+    found = cluster(state="peering")
+    pacing = Pacing(Future(found), Future(found, [DRAIN]), {1: range(10)}, {})
+    assert (len(pacing.waiting), pacing.moving) == (10, 0)
