@@ -1,5 +1,6 @@
 """`orchestrator host reboot`: checks the arguments, asks, and calls the procedure."""
 
+import signal
 import sys
 import time
 from pathlib import Path
@@ -7,6 +8,7 @@ from pathlib import Path
 import click
 import yaml
 
+from orchestrator import signals
 from orchestrator.cli import ending, options, reading, retirement, stations
 from orchestrator.cli.daily import daemons
 from orchestrator.converge import Patience
@@ -36,11 +38,16 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
         sys.exit(ending.PENDING)
     retirement.confirm(yes=yes)
     try:
-        reboot.carry_out(order)
+        with signals.temporary_handler((signal.SIGTERM,), _end):
+            reboot.carry_out(order)
     except KeyboardInterrupt:
         ending.print_to_stderr(f"interrupted; {GO_ON}")
         raise
     click.echo("done")
+
+
+def _end(number: int) -> None:
+    ending.stop(ending.INTERRUPTED + number, f"interrupted; {GO_ON}")
 
 
 def _require_playbook(path: Path) -> None:

@@ -9,6 +9,7 @@ from orchestrator import planner
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.app import Workstation
 from orchestrator.converge import Patience
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
@@ -56,9 +57,13 @@ class Reboot:
 
     def cancel(self) -> None:
         left = reboots.requests(self._facts)
-        self._must(self._order(reboots.return_to_service(self._facts, left)))
+        returning = list(reboots.return_to_service(self._facts, left))
+        ended = [x.host for x in returning if retirement.host_request(self._facts, x.host)]
+        self._must(self._order(returning))
         self._store({}, left)
         self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
+        for name in ended:
+            self._say(f"{name}: its maintenance has ended, and noout is unset")
 
     def propose(self) -> list[Group]:
         """Say what would be done, and return the rounds. Raises NotFoundError or RefusedError."""
@@ -120,6 +125,7 @@ class Reboot:
         down: dict[HostName, Mapping[str, Any]] = {
             host.name: {
                 **wishes.record,
+                reboots.MARKS: True,
                 "boot": reboots.boot_of(host),
                 "daemons": served[host.name],
             }

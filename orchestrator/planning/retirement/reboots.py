@@ -24,6 +24,8 @@ from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.planning.upgrades import releases
 
 PREFIX, LAST = "reboot/", "reboots/last"
+MARKS = "marks"
+"""A request without this key is of release 0.2, which did not mark its maintenances."""
 _UNSETTLED = re.compile("recover|peering|activating|stale|unknown")
 
 Group = tuple[HostName, ...]
@@ -48,11 +50,9 @@ def foreign_request(facts: Facts, name: HostName) -> str:
     """Say if somebody else has drained the host, or put it into maintenance."""
     request = retirement.host_request(facts, name)
     is_ours = request and request.for_reboot
-    # Release 0.2 did not mark its maintenances.
-    was_sent_down = "boot" in requests(facts).get(name, {}) and not retirement.is_drained(
-        facts, name
-    )
-    why = "" if is_ours or was_sent_down else retirement.host_refusal(facts, name)
+    own = requests(facts).get(name, {})
+    is_unmarked = "boot" in own and MARKS not in own and not retirement.is_drained(facts, name)
+    why = "" if is_ours or is_unmarked else retirement.host_refusal(facts, name)
     return why and f"{name}: {why}; see `orchestrator host return`"
 
 

@@ -59,3 +59,10 @@ def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot)
     assert len(list(reboots.return_to_service(found, ["store-c"]))) == for_reboot
     with nullcontext() if for_reboot else pytest.raises(RefusedError, match="in maintenance"):
         assert reboots.choose(found, (), only_asking=False) == ["store-c"]
+
+
+@pytest.mark.parametrize(("marks", "ends"), [({reboots.MARKS: True}, 0), ({}, 1)])
+def test_a_maintenance_that_a_colleague_took_over_stays_unless_release_0_2_began_it(marks, ends):
+    found = in_ceph(cluster(), intents={"reboot/store-c": {"boot": "1", **marks}})
+    found = host_requests.maintenance(found, "store-c").predict_facts(found)
+    assert len(list(reboots.return_to_service(found, ["store-c"]))) == ends
