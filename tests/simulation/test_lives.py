@@ -1,6 +1,7 @@
 """Plays simulated lives: those that once went wrong, and those of fixed seeds."""
 
 from itertools import combinations
+from unittest import mock
 
 import pytest
 
@@ -53,3 +54,11 @@ def test_a_life_by_chance(seed):
 def test_in_many_lives_every_pair_of_operations_overlaps():
     met = {pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps}
     assert met == set(combinations(promises.OPERATIONS, 2))
+
+
+def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():
+    with mock.patch.object(lives.maps, "CrushMap", lives.Crush):
+        life = lives.Life(*GENTLE)
+        life.play(lives.of_text("maintenance:0 add_host waiting_run"))
+        assert {osd for osds in life.ceph.data.upmaps.values() for osd in osds} == {*range(6)}
+        life.end()

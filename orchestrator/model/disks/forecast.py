@@ -114,6 +114,7 @@ class Move:
 
     - `osds`, `unborn`: those that come or go; new ones that are out, or have not started
     - `waiting_pgs`: not sent yet. Of these, `stuck_pgs` need an OSD that is down.
+    - `maintenances`: the hosts whose OSDs may stop at any moment; the move rests for them
     - `due`: whether the module ceph_move has work, such as sending the `next_pgs`
     """
 
@@ -127,6 +128,7 @@ class Move:
     most_bytes: int = 0
     recovered_bytes: int = 0
     is_time: bool = True
+    maintenances: tuple[str, ...] = ()
     due: bool = False
     error: str = ""
     transient: bool = False

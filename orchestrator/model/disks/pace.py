@@ -114,5 +114,6 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
         if wish(cluster) == "pause"
         else f"time left {time}",
         "" if move.is_time else f"resting until {stored(cluster).hours}",
+        *(f"resting for the maintenance of {host}" for host in move.maintenances),
     )
     return ", ".join(filter(None, parts))

@@ -107,7 +107,7 @@ def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
         return plan
     plan = replace(plan, again=min(plan.again or _LOOK_SECONDS, _LOOK_SECONDS))
     text = pace.progress_text(move, cluster, rate)
-    rests = pace.wish(cluster) == "pause" or not move.is_time
+    rests = pace.wish(cluster) == "pause" or not move.is_time or move.maintenances
     is_starting = any(osd.up and osd.in_ and osd.id in move.unborn for osd in cluster.osds)
     if move.error or ((move.waiting_pgs or move.moving_pgs or is_starting) and not rests):
         reason = Reason(code="DataMoving", message=text, transient=move.transient or not move.error)

@@ -54,6 +54,12 @@ class Move:
             if key.startswith("osd/") and one["goal"] != "keep"
             if self.maps.osds.get(one["id"], {}).get("uuid") == one["uuid"]
         }
+        self._about_to_stop = [
+            one["host"]
+            for one in stored.values()
+            if one.get("goal") == "maintenance"
+            if any(self.maps.osds.get(osd, {}).get("up") for osd in one.get("osds", ()))
+        ]
         options = (one for one in config_dump.read_options(client) if not one.get("mask"))
         self._options = {f"{one['section']}/{one['name']}": one["value"] for one in options}
         self.done: list[str] = []
@@ -146,7 +152,9 @@ class Move:
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
         is_time = move_record.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
-        trips = pacing.next_trips(self.record.share if is_time and self.wish != "pause" else 0)
+        # A PG that is sent may serve with fewer copies for a while, and could then not spare one.
+        rests = not is_time or self.wish == "pause" or self._about_to_stop
+        trips = pacing.next_trips(0 if rests else self.record.share)
         taken_in = map(int, (*self.record.entering, *self.record.entered))
         progress = {
             "osds": sorted({*(edit["osd"] for edit in self.edits), *taken_in}),
@@ -159,6 +167,7 @@ class Move:
             "most_bytes": self.record.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
             "is_time": is_time,
+            "maintenances": self._about_to_stop,
         }
         if trips or (self.record.sent and (pacing.waiting or pacing.moving)):
             self._borrow(_BALANCER)  # it would send the PGs back
