@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from orchestrator.audit import remedies
 from orchestrator.audit.findings import Found, Seen, Severity
-from orchestrator.kinds.pools.placement_groups import AUTOSCALER_THRESHOLD, Budget
 from orchestrator.model.applications import redundancy
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import rule_places
 from orchestrator.model.formats.wording import format_bytes, pluralize
+from orchestrator.planning.osds import pg_counts
 
 _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
 _FILL_THAT_TELLS, _FILL_THAT_HURTS = 0.1, 0.5
@@ -55,9 +55,9 @@ def narrow_rule(seen: Seen) -> Iterator[Found]:
 
 
 def too_many_pgs(seen: Seen) -> Iterator[Found]:
-    budget = Budget(seen.cluster)
-    if budget.for_each_osd > budget.usual_limit:
-        text = f"each OSD has {budget.for_each_osd} PGs, and Ceph's limit is {budget.usual_limit}"
+    osds, replicas = pg_counts.osds_and_replicas(seen.cluster)
+    if replicas // osds > (limit := pg_counts.usual_limit(seen.cluster)):
+        text = f"each OSD has {replicas // osds} PGs, and Ceph's limit is {limit}"
         pools = sorted(seen.cluster.pools or (), key=lambda pool: -pool.pg_num)
         fixed = (x for x in pools if x.parameters.get("pg_autoscale_mode") != "on")
         commands = [remedies.set_pool(pool, "pg_autoscale_mode", "on") for pool in fixed]
@@ -73,7 +73,7 @@ def too_few_pgs(seen: Seen) -> Iterator[Found]:
         size = total * sum(weights.get(osd.id, 0) for osd in own) / sum(weights.values())
         for pool in alike.pools if size else ():
             ideal = pool.stored / (pool.data_chunks or 1) / size * len(own) * _PGS_FOR_EACH_OSD
-            if ideal > AUTOSCALER_THRESHOLD * pool.pg_num:
+            if ideal > pg_counts.AUTOSCALER_THRESHOLD * pool.pg_num:
                 wanted = 1 << int(ideal).bit_length() - 1
                 has = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
                 text = f"pool {pool.name} has {has}, and needs {wanted}"

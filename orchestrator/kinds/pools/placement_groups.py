@@ -6,16 +6,10 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Reason
-from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.planning.osds import pg_counts
 
 DEFAULT_PGS = 32
 """Ceph's default for `osd_pool_default_pg_num`."""
-MOST_PGS, MOST_PGS_OF_LATER_RELEASES = 250, 500
-"""Ceph's defaults for `mon_max_pg_per_osd`."""
-LEAST_OSDS = 3
-"""The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
-AUTOSCALER_THRESHOLD = 3
-"""Ceph's autoscaler changes a `pg_num` only by more than this factor."""
 
 
 class Budget:
@@ -26,13 +20,7 @@ class Budget:
 
     def __init__(self, cluster: Cluster) -> None:
         self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
-        mons = releases.count_daemons_by_version(cluster, "mon")
-        is_later = min(mons, default=None) in known_versions.MORE_PGS
-        self.usual_limit = MOST_PGS_OF_LATER_RELEASES if is_later else MOST_PGS
-
-    @property
-    def for_each_osd(self) -> int:
-        return self._used // self._osds
+        self._most = pg_counts.usual_limit(cluster)
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.
@@ -60,7 +48,7 @@ class Budget:
         the pools in the reason's message, for example "all planned pools".
         """
         each = (self._used + added_replicas) // self._osds
-        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self.usual_limit)
+        limit = _int_or_default(self._options.get("mon_max_pg_per_osd"), self._most)
         if not added_replicas or each <= limit:
             return ()
         text = (
@@ -89,8 +77,7 @@ def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int
         for one in cluster.config
         if one.section == section
     }
-    osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
-    return options, osds, sum(pool.pg_num * pool.size for pool in cluster.pools or ())
+    return options, *pg_counts.osds_and_replicas(cluster)
 
 
 def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
@@ -102,7 +89,7 @@ def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
         pool.pg_num,
         *(_int_or_default(spec.parameters[name], pool.pg_num) for name in named),
     ]
-    return named if max(numbers) > AUTOSCALER_THRESHOLD * min(numbers) else ()
+    return named if max(numbers) > pg_counts.AUTOSCALER_THRESHOLD * min(numbers) else ()
 
 
 def estimate_moved_bytes(pool: Pool, parameter: str, value: str) -> int:

@@ -1,0 +1,21 @@
+"""Counts the placement groups (PGs) of the OSDs as Ceph does for its limits."""
+
+from orchestrator.model.facts import Cluster
+from orchestrator.planning.upgrades import known_versions, releases
+
+MOST_PGS, MOST_PGS_OF_LATER_RELEASES = 250, 500
+"""Ceph's defaults for `mon_max_pg_per_osd`."""
+LEAST_OSDS = 3
+"""The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
+AUTOSCALER_THRESHOLD = 3
+"""Ceph's autoscaler changes a `pg_num` only by more than this factor."""
+
+
+def usual_limit(cluster: Cluster) -> int:
+    oldest = min(releases.count_daemons_by_version(cluster, "mon"), default=None)
+    return MOST_PGS_OF_LATER_RELEASES if oldest in known_versions.MORE_PGS else MOST_PGS
+
+
+def osds_and_replicas(cluster: Cluster) -> tuple[int, int]:
+    osds = max(LEAST_OSDS, sum(osd.in_ for osd in cluster.osds))
+    return osds, sum(pool.pg_num * pool.size for pool in cluster.pools or ())
