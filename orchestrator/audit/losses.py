@@ -104,7 +104,8 @@ def _loss(verdicts: Sequence[Verdict], seen: Seen) -> str:
     down = join_limited(
         [f"osd.{x.id}" for x in seen.cluster.osds if x.in_ and not x.up], _MOST_PARTS
     )
-    return f"the loss of {parts}{f' (with {down} down)' if down else ''}"
+    state = f"with {down} down" if down else "while PGs lack copies" * seen.judge.rules.lacks_copies
+    return f"the loss of {parts}{state and f' ({state})'}"
 
 
 def _pools(names: Sequence[str]) -> str:
@@ -115,6 +116,8 @@ def _for_pools(names: Collection[str], seen: Seen) -> list[str]:
     pools = (pool for pool in seen.cluster.pools or () if pool.name in names)
     if any(osd.in_ and not osd.up for osd in seen.cluster.osds):
         return ["ceph osd tree down"]
+    if seen.judge.rules.lacks_copies:
+        return ["ceph pg ls undersized"]
     return [command for pool in pools for command in remedies.survive(pool, seen)] or [_TREE]
 
 

@@ -85,6 +85,7 @@ class Rules:
             min(one.copies_on(self._osds), one.pools[0].size - lacks_one) for one in self.alike
         ]
         self._doubt = next((_DOUBTS[x] for x in _DOUBTS if _has_state(cluster.status, x)), "")
+        self.lacks_copies = _has_state(cluster.status, "undersized")
         self._moves = _has_state(cluster.status, "remapped")
 
     def damage(self, lost: Collection[OsdId]) -> Damage:

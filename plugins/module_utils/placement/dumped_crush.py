@@ -52,8 +52,8 @@ class DumpedCrush(CrushMap):
             yield from self._bucket(bucket)
         for rule in self.rules.values():
             yield from _rule(rule)
-        for name, buckets in self.dump.get("choose_args", {}).items():
-            yield from (f"choose_args {name} {{", *map(_weight_set, buckets), "}")
+        for name, buckets in self.dump.get("choose_args", {}).items():  # the text has no -1
+            yield from (f"choose_args {int(name) % 2**64} {{", *map(_weight_set, buckets), "}")
         yield ""
 
     def _height(self, item: int) -> int:

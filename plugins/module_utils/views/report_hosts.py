@@ -80,12 +80,20 @@ class Hosts:
     def _add_mds(self) -> None:
         told = {one["name"]: one for one in self._answers.get("mds metadata", ())}
         files = self._report["fsmap"]
-        ranks = (x for one in files["filesystems"] for x in one["mdsmap"]["info"].values())
-        for mds in (*files["standbys"], *ranks):
+        names = {one["id"]: one["mdsmap"]["fs_name"] for one in files["filesystems"]}
+        ranks = (
+            (x, one["id"]) for one in files["filesystems"] for x in one["mdsmap"]["info"].values()
+        )
+        for mds, number in (*((x, x.get("join_fscid")) for x in files["standbys"]), *ranks):
             about = told.get(mds["name"], {})
             name = about.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
             # In Kubernetes, the MDS starts again on another node. So it is the same where it is.
-            self._add(name or next(iter(self.found), ""), "mds", mds["name"], about)
+            name = name or next(iter(self.found), "")
+            self._add(name, "mds", mds["name"], about)
+            if name and number in names:
+                self._host(name)["containers"]["services"][f"mds.{mds['name']}"] = (
+                    f"mds.{names[number]}"
+                )
 
     def _host_at(self, address: str, guess: str) -> str:
         """A further address is a further host. But in Kubernetes, it may be that of a Service."""

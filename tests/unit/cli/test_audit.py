@@ -115,6 +115,25 @@ def test_a_risk_is_found_with_its_remedy(report, code, severity, command):
     assert (found["severity"], found["commands"][-1].endswith(command)) == (severity, True), found
 
 
+def test_a_standby_that_replays_stands_in_for_its_rank():
+    daemons = {
+        name: {"name": f"files.{name}.abcdef", "addr": f"10.0.0.{host}:6801/1", "state": state}
+        for host, (name, state) in enumerate((("h0", "up:active"), ("h1", "up:standby-replay")))
+    }
+    ranks = {"fs_name": "files", "flags": 0, "max_mds": 1, "in": [0], "info": daemons}
+    files = {"id": 1, "mdsmap": ranks | {"metadata_pool": 1, "data_pools": []}}
+    report = changed() | {"fsmap": {"standbys": [], "filesystems": [files]}}
+    assert findings(call(report, "-o", "json")) == {}
+    del daemons["h1"]
+    assert list(findings(call(report, "-o", "json"))) == ["OneLossStopsService"]
+
+
+def test_the_weight_set_of_the_balancer_is_written_as_crushtool_reads_it():
+    crush = changed()["crushmap"] | {"choose_args": {"-1": [{"bucket_id": -2, "ids": [0, 1]}]}}
+    text = content.module_util("placement.dumped_crush").DumpedCrush(crush).source()
+    assert "choose_args 18446744073709551615 {\n{ bucket_id -2  ids [ 0 1 ] }\n}" in text
+
+
 def from_host(monkeypatch, **answers):
     given = {"report": changed()} | {name.replace("_", " "): one for name, one in answers.items()}
     monkeypatch.setattr(remote, "from_host", lambda *_: given)
