@@ -20,7 +20,7 @@ def shared(name: str, check: Callable[[], object]) -> Iterator[None]:
 
 
 def forget_all() -> None:
-    """Check no more. After a Ctrl-C, a cluster is in the middle of something."""
+    """Check no more: after a Ctrl-C, or after the last file of a lab has taken a host away."""
     for name in _CHECKS:
         _CHECKS[name] = lambda: None
 

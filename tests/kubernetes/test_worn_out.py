@@ -11,6 +11,7 @@ import pytest
 
 from lab import podman
 from lab.kubernetes.cluster import Cluster
+from tests import sharing
 from tests.applications import witness
 from tests.kubernetes.outage import lose_a_node
 from tests.kubernetes.site import Site, until
@@ -91,3 +92,4 @@ def test_the_osds_of_a_deleted_node_are_purged(built: Site) -> None:
     until(lambda: node not in str(built.ceph("osd", "tree")), 120, "it has left CRUSH", pause=5)
     selector = f"node_name={node}"
     until(lambda: built.names("deployments", selector) == [], 120, "its crash collector is gone")
+    sharing.forget_all()  # the third mon has no node left, so the cluster cannot be healthy
