@@ -57,9 +57,9 @@ class Reboot:
 
     def cancel(self) -> None:
         left = reboots.requests(self._facts)
-        returning = list(reboots.return_to_service(self._facts, left))
-        ended = [x.host for x in returning if retirement.host_request(self._facts, x.host)]
-        self._must(self._order(returning))
+        asked = (name for name in left if retirement.host_request(self._facts, name))
+        ended = [name for name in asked if not reboots.foreign_request(self._facts, name)]
+        self._must(self._order(reboots.return_to_service(self._facts, left)))
         self._store({}, left)
         self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
         for name in ended:
