@@ -1,3 +1,10 @@
-"""Creates and manages Ceph clusters from one Rook-style CephCluster manifest."""
+"""Creates and manages Ceph clusters from Rook's manifests.
 
-__version__ = "0.2.0"
+Two programs start the work: `workstation`, behind the commands of `cli`, and the operator in
+`controller`. Both repeat the pass of `reconcile`:
+
+1. read: manifests from `stores` and facts from `ansible`, into the types of `model`
+2. plan: the cluster in `planning`, its resources in `kinds`, programs beside Ceph in `addons`
+3. run: the first step, with `ansible`
+4. report: `status`, which `console` prints and `report` makes a page of
+"""

@@ -13,8 +13,8 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.mons import endpoints
-from orchestrator.planning.adoption import as_found, file_options
 from orchestrator.planning.config import config
+from orchestrator.planning.handover import as_found, file_options
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import option_values
 

@@ -8,8 +8,8 @@ from orchestrator.adoption.documents import Document
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited, pluralize
-from orchestrator.planning.adoption import file_options
 from orchestrator.planning.crush.crush_names import DECIDING
+from orchestrator.planning.handover import file_options
 
 
 def as_markdown(

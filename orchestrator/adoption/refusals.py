@@ -8,7 +8,7 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
-from orchestrator.planning.adoption import as_found, file_options, from_cephadm, whole_cluster
+from orchestrator.planning.handover import as_found, file_options, from_cephadm, whole_cluster
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.identity import other_clusters
 

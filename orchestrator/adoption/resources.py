@@ -12,7 +12,7 @@ from orchestrator.kinds.pools import owners, statistics
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import certificates
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
-from orchestrator.planning.adoption import file_options
+from orchestrator.planning.handover import file_options
 from orchestrator.planning.options import option_values
 
 _OF_CEPHADM = ("agent.", "ceph-exporter.", "cephfs-mirror.", "iscsi.", "nfs.", "nvmeof.", "smb.")

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from orchestrator import planner
 from orchestrator.adoption import refusals
 from orchestrator.adoption.documents import Document, parse
 from orchestrator.model.facts import Facts
@@ -11,6 +10,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, AdoptionStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons.daemon_repair import CONF
+from orchestrator.reconcile import planner
 
 
 def cluster_refusals(main: Document, facts: Facts) -> Iterator[Reason]:

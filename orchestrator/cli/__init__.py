@@ -1,8 +1,5 @@
 """The command line of the orchestrator. Each command has its own module.
 
-The commands share three modules. `options` defines common options, and `reading` reads
-the manifest. `ending` prints the last messages and sets the exit code.
-
 `--help` and completion load every command. So a command imports the planner, Ansible and the
 libraries for output inside its functions.
 """
@@ -17,29 +14,23 @@ from orchestrator import __version__
 from orchestrator.cli import (
     adopt,
     audit,
-    backup,
     credentials,
     delete,
     devices,
     discover,
-    ending,
-    host,
     init,
-    move,
     operator,
-    options,
-    osd,
     plan,
-    recover,
     release,
-    repeats,
     report,
     run,
     status,
-    upgrade,
     what_if,
 )
-from orchestrator.cli.daily import bundle, daemons, logs, monitoring, restart, tools
+from orchestrator.cli.common import ending, options, repeats
+from orchestrator.cli.daily import bundle, daemons, logs, monitoring, tools
+from orchestrator.cli.maintenance import host, move, osd, restart, upgrade
+from orchestrator.cli.recovery import backup, recover
 
 
 def main() -> NoReturn:

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any, NoReturn
 import click
 from click.core import ParameterSource
 
-from orchestrator.cli import ending, options, passwords, sources
-from orchestrator.cli.folder import INVENTORY
+from orchestrator.cli.common import ending, options, passwords, sources
+from orchestrator.cli.common.folder import INVENTORY
 
 if TYPE_CHECKING:
     from orchestrator.ansible.passwords import Passwords
@@ -155,7 +155,7 @@ def _gather_facts(
     inventories: tuple[Path, ...], given: Passwords
 ) -> tuple[Facts, dict[str, dict[str, Any]]]:
     """Return the facts, and the inventory's variables."""
-    from orchestrator.cli import looks
+    from orchestrator.cli.common import looks
 
     with tempfile.TemporaryDirectory() as scratch:
         hosts = looks.Hosts(inventories, given, Path(scratch))

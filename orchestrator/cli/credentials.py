@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, passwords
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common import ending, options, passwords
+from orchestrator.cli.common.sources import Sources
 from orchestrator.console import credentials as printed
 
 if TYPE_CHECKING:
@@ -64,8 +64,8 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     The key is only printed, or written to --file. It is in no log or report of this program. In
     Kubernetes an application reads the Secret of the object instead.
     """
-    from orchestrator import app
-    from orchestrator.cli import reading
+    from orchestrator.cli.common import reading
+    from orchestrator.workstation import on_hosts
 
     kind, grant, called = _parse_kind_and_name(wanted, peer_token=peer_token)
     if target:
@@ -73,7 +73,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     found = reading.manifest(manifest, name, warn=False)
     child = _find_resource(found.children, kind, called)
     given = passwords.prompt_for_passwords(asked)
-    station = app.build_workstation(
+    station = on_hosts.build_workstation(
         found, inventories, reading.state_directory(), reading.quiet_progress_view(), given
     )
     shown, seen = station.credentials(child, grant)

@@ -7,8 +7,8 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, passwords
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common import ending, options, passwords
+from orchestrator.cli.common.sources import Sources
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -47,9 +47,10 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     An object that still has something inside, such as images, is not deleted. The exception is
     an ObjectBucketClaim: with the reclaim policy Delete, its bucket goes with all objects.
     """
-    from orchestrator import app
-    from orchestrator.cli import object_deletion, reading
+    from orchestrator.cli import object_deletion
+    from orchestrator.cli.common import reading
     from orchestrator.console import documents, plans
+    from orchestrator.workstation import on_hosts
 
     view = reading.progress_view(output)
     kinds = [object_deletion.parse_kind(one) for one in objects]
@@ -57,7 +58,7 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     cluster = replace(found.cluster, deleting=not objects)
     found = replace(found, cluster=cluster)
     given = passwords.prompt_for_passwords(asked)
-    station = app.build_workstation(found, inventories, reading.state_directory(), view, given)
+    station = on_hosts.build_workstation(found, inventories, reading.state_directory(), view, given)
     if objects:
         with view.showing(check=True):
             wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, shells
 
 
@@ -25,7 +25,7 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
     """Show every disk of every host: its health, whether it is used, and why."""
     from rich.console import Console
 
-    from orchestrator.cli import reading, stations
+    from orchestrator.cli.common import reading, stations
     from orchestrator.cli.daily import disks
     from orchestrator.console import devices as device_lists
     from orchestrator.console import documents

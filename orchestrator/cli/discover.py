@@ -4,7 +4,7 @@ import os
 
 import click
 
-from orchestrator.cli import ending
+from orchestrator.cli.common import ending
 from orchestrator.model.formats import durations
 
 WHOLE = "60m"

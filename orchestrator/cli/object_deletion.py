@@ -6,19 +6,19 @@ from typing import Any
 
 import click
 
-from orchestrator import app
-from orchestrator.cli import ending
+from orchestrator.cli.common import ending
 from orchestrator.kinds import leaving
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children
 from orchestrator.model.outcome import causes_of
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.planner import ObjectDeletion
+from orchestrator.reconcile.planner import ObjectDeletion
+from orchestrator.workstation import on_hosts
 
 LOST = "\nWhat is removed is lost. There is no way back."
 
 
-def plan(station: app.Workstation, wanted: Mapping[str, Kind]) -> Plan:
+def plan(station: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """Return the plan that deletes the given resources, such as `CephBlockPool/rbd`.
 
     The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still

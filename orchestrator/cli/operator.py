@@ -4,7 +4,7 @@ from pathlib import Path
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 
 EPILOG = """
 \b
@@ -59,7 +59,7 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
     resync: int,
 ) -> None:
     """Manage the CephClusters of a Kubernetes cluster. This can run in a pod or outside."""
-    from orchestrator.cli import kubernetes, reading
+    from orchestrator.cli.common import kubernetes, reading
 
     composed = kubernetes.import_operator()
     settings = composed.Settings(

@@ -6,8 +6,9 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, report, what_if
+from orchestrator.cli import report, what_if
 from orchestrator.cli.audit import sources
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
 
 
@@ -33,7 +34,7 @@ def plan(  # noqa: PLR0913 - one for each option
 
     With --kubeconfig and -f, the plan is for the manifest in the file, as if it were applied.
     """
-    from orchestrator.cli import reading, stations
+    from orchestrator.cli.common import reading, stations
     from orchestrator.console import differences, documents, forecasts, placements, plans
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)

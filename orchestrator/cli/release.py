@@ -7,8 +7,8 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, passwords
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common import ending, options, passwords
+from orchestrator.cli.common.sources import Sources
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -39,15 +39,15 @@ def release(  # noqa: PLR0913 - one for each option
     Files, users and units become as they were found. What the manifest has added or changed since,
     such as OSDs, pools and options, stays. Another `run` adopts the cluster again.
     """
-    from orchestrator import app
-    from orchestrator.cli import reading
+    from orchestrator.cli.common import reading
     from orchestrator.console import documents, plans
-    from orchestrator.planner import Release
+    from orchestrator.reconcile.planner import Release
+    from orchestrator.workstation import on_hosts
 
     view, found = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
     found = replace(found, cluster=replace(found.cluster, deleting=False))
     given = passwords.prompt_for_passwords(asked)
-    station = app.build_workstation(
+    station = on_hosts.build_workstation(
         found,
         inventories,
         reading.state_directory(),

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from orchestrator.cli import ending, options
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common import ending, options
+from orchestrator.cli.common.sources import Sources
 
 if TYPE_CHECKING:
     from orchestrator.console.findings import Shown
@@ -40,13 +40,13 @@ page_option = click.option(
 @ending.report_user_errors
 def report(manifest: Sources | None, name: str, output: Path) -> None:
     """Write an HTML page about the last run: its changes with reasons, times, and hosts."""
-    from orchestrator import app
-    from orchestrator.cli import reading
+    from orchestrator.cli.common import reading
     from orchestrator.report import making
+    from orchestrator.workstation import on_hosts
 
     home = reading.state_directory()
     key = reading.cluster_key(home, manifest, name, warn=False)
-    page = making.render_last_run(home, key, app.last_status(home, key), datetime.now(UTC))
+    page = making.render_last_run(home, key, on_hosts.last_status(home, key), datetime.now(UTC))
     if not page:
         ending.print_to_stderr(
             f"Error: no run of {key} is known here; use `orchestrator run` first"

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, report
+from orchestrator.cli import report
+from orchestrator.cli.common import ending, options
 
 if TYPE_CHECKING:
-    from orchestrator import app
     from orchestrator.console import progress
-    from orchestrator.reconcile import Result
+    from orchestrator.reconcile.one_pass import Result
+    from orchestrator.workstation import on_hosts
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -59,7 +60,8 @@ def run(  # noqa: PLR0913 - one for each option
     metrics_file: Path | None,
 ) -> NoReturn:
     """Change the hosts, or the daemons in Kubernetes, until they match the manifest."""
-    from orchestrator.cli import consent, reading, stations, watch
+    from orchestrator.cli import watch
+    from orchestrator.cli.common import consent, reading, stations
     from orchestrator.console import documents
 
     if check and watching:
@@ -69,7 +71,7 @@ def run(  # noqa: PLR0913 - one for each option
     view = reading.progress_view(output)
     asks = not yes and consent.has_terminal(target)
 
-    def bring(station: app.Workstation) -> Result:
+    def bring(station: on_hosts.Workstation) -> Result:
         def once() -> Result:
             with view.showing():
                 return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
@@ -94,7 +96,7 @@ def run(  # noqa: PLR0913 - one for each option
     ending.finish(station, bring(station))
 
 
-def _write_metrics(path: Path | None, station: app.Workstation, result: Result) -> None:
+def _write_metrics(path: Path | None, station: on_hosts.Workstation, result: Result) -> None:
     if path is None:
         return
     from orchestrator.console import findings
@@ -106,7 +108,9 @@ def _write_metrics(path: Path | None, station: app.Workstation, result: Result) 
         ending.print_to_stderr(f"Warning: {error.format_message()}")
 
 
-def _run_check_mode(station: app.Workstation, view: progress.ProgressView, output: str) -> NoReturn:
+def _run_check_mode(
+    station: on_hosts.Workstation, view: progress.ProgressView, output: str
+) -> NoReturn:
     """Show what a run would change. The exit code is the same as for `plan`."""
     from orchestrator.console import differences, documents, plans
 

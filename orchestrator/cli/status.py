@@ -6,7 +6,7 @@ from typing import Any, NoReturn
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.model.names import ClusterKey
 
 HEALTHY = "HEALTH_OK"
@@ -38,7 +38,7 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     """
     from rich.console import Console
 
-    from orchestrator.cli import kubernetes
+    from orchestrator.cli.common import kubernetes
     from orchestrator.console import documents, statuses
 
     seen = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
@@ -60,7 +60,7 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
 
     The operator updates this status.
     """
-    from orchestrator.cli import kubernetes
+    from orchestrator.cli.common import kubernetes
 
     end = time.monotonic() + wait_seconds
     while True:
@@ -72,19 +72,19 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
 
 
 def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:
-    from orchestrator import app
-    from orchestrator.cli import reading
+    from orchestrator.cli.common import reading
+    from orchestrator.workstation import on_hosts
 
     if (target.inventories or wait_seconds) and not (target.manifest and target.inventories):
         raise click.UsageError("looking at the hosts needs both -f and -i")
     home = reading.state_directory()
     key = reading.cluster_key(home, target.manifest, target.name)
     healthy = _refresh_status(target, wait_seconds) if target.manifest else True
-    return key, app.last_status(home, key), healthy
+    return key, on_hosts.last_status(home, key), healthy
 
 
 def _refresh_status(target: options.Target, wait_seconds: float) -> bool:
-    from orchestrator.cli import reading, stations
+    from orchestrator.cli.common import reading, stations
 
     if not target.inventories:
         return True

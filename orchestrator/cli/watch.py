@@ -13,25 +13,25 @@ from typing import NoReturn
 
 import click
 
-from orchestrator import app
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.backups import BackupError, automatic
-from orchestrator.cli import ending, passwords, reading, texts
-from orchestrator.cli.options import Target
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common import ending, passwords, reading, texts
+from orchestrator.cli.common.options import Target
+from orchestrator.cli.common.sources import Sources
 from orchestrator.console import documents
 from orchestrator.console.progress import ProgressView
 from orchestrator.model import manifest
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
-from orchestrator.procedures import mon_errands
-from orchestrator.reconcile import Result
+from orchestrator.reconcile.one_pass import Result
 from orchestrator.stores import StoreError
-from orchestrator.watching.loop import Conclusion, UnusableError, Watch, Ways
-from orchestrator.watching.pace import Pace
-from orchestrator.watching.systemd import Notifier
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.watching.loop import Conclusion, UnusableError, Watch, Ways
+from orchestrator.workstation.watching.pace import Pace
+from orchestrator.workstation.watching.systemd import Notifier
 
 
 @dataclass(slots=True, kw_only=True)
@@ -67,13 +67,13 @@ class Manifest:
 
     def station(
         self, cluster: CephCluster, view: ProgressView, ansible_passwords: Passwords
-    ) -> app.Workstation:
+    ) -> on_hosts.Workstation:
         """Build the Workstation object for one run.
 
         The run gets the child resources, such as pools, from the latest manifest before each step.
         For example, the user adds a pool during a long run. The same run then creates this pool.
         """
-        found = app.build_workstation(
+        found = on_hosts.build_workstation(
             manifest.Manifest(cluster=cluster),
             self.target.inventories,
             reading.state_directory(),
@@ -87,7 +87,7 @@ class Manifest:
 def watch(
     target: Target,
     view: ProgressView,
-    run: Callable[[app.Workstation], Result],
+    run: Callable[[on_hosts.Workstation], Result],
     *,
     output: str,
     interval: float,
@@ -134,7 +134,7 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
         return ()  # this counts as a change, and the reading that follows reports the error
 
 
-def _back_up(station: app.Workstation, result: Result) -> str:
+def _back_up(station: on_hosts.Workstation, result: Result) -> str:
     """Keep a backup if the environment asks for it. A failure is only a warning."""
     if result.facts is None or station.interruption.event.is_set():
         return ""
@@ -151,7 +151,7 @@ def _back_up(station: app.Workstation, result: Result) -> str:
     return f"Warning: BackupFailed: {'; '.join(map(str, outcome.failures))}"
 
 
-def _summarize_run(station: app.Workstation, result: Result) -> Conclusion:
+def _summarize_run(station: on_hosts.Workstation, result: Result) -> Conclusion:
     code, words = ending.exit_code_and_messages(station, result)
     return Conclusion(text="\n".join(words), converged=code == ending.CONVERGED)
 

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, report
+from orchestrator.cli import report
 from orchestrator.cli.audit import sources
+from orchestrator.cli.common import ending, options
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

@@ -24,7 +24,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.reconcile import Result
+from orchestrator.reconcile.one_pass import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _RENEWS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}

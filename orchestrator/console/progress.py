@@ -11,7 +11,7 @@ from orchestrator.console.documents import event_line, playbook
 from orchestrator.console.plans import reason_text, verb, warning_lines
 from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
-from orchestrator.reconcile import Result
+from orchestrator.reconcile.one_pass import Result
 
 MOST_NAMES = 4
 """The maximum number of changes or hosts that are listed by name. The rest are only counted."""

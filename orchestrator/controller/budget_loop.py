@@ -11,9 +11,7 @@ from typing import Any
 
 import structlog
 
-from orchestrator import condition_times
 from orchestrator.ansible.arguments import variables
-from orchestrator.condition_times import DELETION_IS_BLOCKED
 from orchestrator.controller.announcements import Tell
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
@@ -27,6 +25,8 @@ from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import budgets, stop_consent
 from orchestrator.planning.osds import drains
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import DELETION_IS_BLOCKED
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, CONFIG_MAP
 from orchestrator.stores.kubernetes.events import WARNING

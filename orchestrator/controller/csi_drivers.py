@@ -6,10 +6,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator import condition_times
-from orchestrator.condition_times import VOLUMES_SERVED
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import VOLUMES_SERVED
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import ForbiddenError
 from orchestrator.stores.kubernetes.drivers import Drivers

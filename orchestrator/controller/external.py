@@ -8,12 +8,12 @@ from collections.abc import Callable
 
 from orchestrator import status
 from orchestrator.ansible.results import facts as answers
-from orchestrator.condition_times import Condition
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.verdict import RESYNC_SECONDS, Ending, Verdict
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.spec import CephCluster
+from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind
 

@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from orchestrator import planner
 from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.announcements import Tell, announce
@@ -17,8 +16,8 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.controller.wakes import Claims
+from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds import dependents, replicated, states, upgrading
-from orchestrator.kinds import planning as beside
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.states import Phase, State
@@ -35,10 +34,11 @@ from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import ObjectPlan, ObjectStep, Plan, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.subjects import Subject
-from orchestrator.planner import Memory
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves import consequences
-from orchestrator.reconcile import Result
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.planner import Memory
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED

@@ -14,8 +14,7 @@ from dataclasses import dataclass, replace
 
 import structlog
 
-from orchestrator import condition_times, status
-from orchestrator.condition_times import Condition
+from orchestrator import status
 from orchestrator.controller import external, verdict
 from orchestrator.controller.announcements import Tell, announce, announce_plan
 from orchestrator.controller.logs import log
@@ -27,13 +26,15 @@ from orchestrator.controller.object_changes import (
 )
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.verdict import Ending, Verdict
-from orchestrator.converge import Patience, converge
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.services.host_services import UNSERVED
-from orchestrator.reconcile import Result
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import dependents, external_drivers
 from orchestrator.stores.kubernetes.client_profiles import (

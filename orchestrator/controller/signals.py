@@ -8,7 +8,7 @@ import threading
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 
-from orchestrator.signals import temporary_handler
+from orchestrator.console.signals import temporary_handler
 
 
 @dataclass(slots=True)

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import dependents, planning
+from orchestrator.kinds import all_resources, dependents
 from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
@@ -87,7 +87,7 @@ def plan_deletion(
         *_refuse_foreign_resources(found, facts),
         *_refuse_if_depended_on(found, wanted, facts),
     )
-    work = planning.merge_into_step([one for _, one in found], cluster_plan)
+    work = all_resources.merge_into_step([one for _, one in found], cluster_plan)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
     going = [child for child, removal in found if removal.changes]
     return Plan(

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from orchestrator import condition_times
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications import replication
 from orchestrator.model.applications.replication import Health, Replication
@@ -12,6 +11,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Reason
+from orchestrator.status import condition_times
 
 FIELD = "replication"
 

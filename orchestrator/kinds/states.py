@@ -10,7 +10,6 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from orchestrator import condition_times
 from orchestrator.kinds.pools import owners
 from orchestrator.model.applications import losses, redundancy, replication
 from orchestrator.model.applications.replication import Replication
@@ -19,6 +18,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.outcome import NOT_EMPTY, Cause, Failure, causes_of
 from orchestrator.model.plan import Change, Loss, ObjectPlan, Reason
+from orchestrator.status import condition_times
 
 READY = "Ready"
 DEPENDENTS = "DeletionIsBlocked"

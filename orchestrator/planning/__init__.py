@@ -24,7 +24,6 @@ from orchestrator.planning import (
     takeover,
     unbuilt,
 )
-from orchestrator.planning.adoption import first_step
 from orchestrator.planning.config import config, moved_options, osd_faults
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import (
@@ -37,6 +36,7 @@ from orchestrator.planning.deletion import deletion_order
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.disks.unmatched import unmatched
 from orchestrator.planning.explanations import explain
+from orchestrator.planning.handover import first_step
 from orchestrator.planning.hosts import cluster_hosts, host_names
 from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders, other_clusters
 from orchestrator.planning.identity.identity import Fresh, Unknown, identify

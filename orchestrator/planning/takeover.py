@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
-from orchestrator.planning.adoption import as_found
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line
+from orchestrator.planning.handover import as_found
 
 KEYRINGS = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
 RECORDS = "notes in /var/lib/ceph-orchestrator"

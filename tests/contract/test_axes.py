@@ -49,7 +49,7 @@ def test_some_rule_asks_each_question(question):
     ],
 )
 def test_one_file_knows_units_and_installed_programs(knowledge):
-    hosts_table, our_own_unit = "model/daemons/daemon_names.py", "watching/systemd.py"
+    hosts_table, our_own_unit = "model/daemons/daemon_names.py", "workstation/watching/systemd.py"
     others = {hosts_table, our_own_unit, "cli/daily/programs/log.py"}  # that one runs on a host
 
     assert files_with(knowledge) - others == {"model/daemons/supervisor.py"}

@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from orchestrator.condition_times import Cause
 from orchestrator.console import links
 from orchestrator.console.explanations import explanations
+from orchestrator.status.condition_times import Cause
 from tests.contract.paths import ROOT
 
 PAGE = ROOT / "docs" / "troubleshooting.md"
@@ -82,7 +82,7 @@ def test_operations_names_every_reason_of_the_condition_up_to_date() -> None:
 
 def told_in_conditions_and_events():
     """Yield the reason codes that appear in conditions and events."""
-    for name in ("status.py", "condition_times.py", "controller/passes.py"):
+    for name in ("status/__init__.py", "status/condition_times.py", "controller/passes.py"):
         text = (SOURCES / name).read_text()
         yield from re.findall(r'reason="(\w+)"', text)
         yield from re.findall(r'"(Health[A-Z]\w+|NotAnswered|Reconcile[A-Z]\w+)"', text)

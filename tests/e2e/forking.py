@@ -13,7 +13,9 @@ from pathlib import Path
 
 _TIDY_SECONDS = 10
 _FORKS = multiprocessing.get_context("forkserver")
-_FORKS.set_forkserver_preload([__name__, "orchestrator.cli.stations", "orchestrator.cli.watch"])
+_FORKS.set_forkserver_preload(
+    [__name__, "orchestrator.cli.common.stations", "orchestrator.cli.watch"]
+)
 
 
 def run(

@@ -5,7 +5,7 @@ from typing import Any
 
 from orchestrator.model.adoption import INTENT, HostAdoption, RunningOption
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts
-from orchestrator.planning.adoption import as_found
+from orchestrator.planning.handover import as_found
 from tests.fakes import facts
 
 MGRS = tuple(AuthEntity(entity=f"mgr.{name}", caps=DaemonType.MGR.about.caps) for name in "ab")

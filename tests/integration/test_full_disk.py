@@ -12,9 +12,10 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from orchestrator import app, cli
+from orchestrator import cli
 from orchestrator.ansible import private
 from orchestrator.ansible.run import Runner
+from orchestrator.workstation import on_hosts
 from tests.fakes.clusters import room
 from tests.fakes.commands import MANIFEST
 from tests.fakes.commands import Runner as FakeRunner
@@ -86,7 +87,7 @@ def test_without_space_for_its_files_a_run_fails_with_one_message(
 @pytest.fixture
 def fake(monkeypatch: pytest.MonkeyPatch) -> type[FakeRunner]:
     found = type("Fake", (FakeRunner,), {"machines": room(3, 1)})
-    monkeypatch.setattr(app, "Runner", found)
+    monkeypatch.setattr(on_hosts, "Runner", found)
     return found
 
 

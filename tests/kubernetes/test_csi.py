@@ -14,7 +14,7 @@ from lab import hosts, podman
 from lab.kubernetes import cluster, demo, guest_node, kubectl, pods, volumes
 from lab.proc import LabError
 from lab.settings import Options
-from orchestrator.condition_times import VOLUMES_SERVED, find_condition
+from orchestrator.status.condition_times import VOLUMES_SERVED, find_condition
 from tests import guides
 from tests.contract.paths import ROOT
 from tests.kubernetes.deletion import apply, manifest

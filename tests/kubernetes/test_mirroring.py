@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from orchestrator.condition_times import find_condition
+from orchestrator.status.condition_times import find_condition
 from tests.applications.mirroring import FILESYSTEM, NAMESPACE, POOL, SENDING_FILESYSTEM
 from tests.kubernetes.deletion import apply
 from tests.kubernetes.site import Site, until

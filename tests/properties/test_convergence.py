@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.converge import Patience, converge
-from orchestrator.reconcile import Result, World, reconcile
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.one_pass import Result, World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 

@@ -6,8 +6,8 @@ from dataclasses import replace
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator.converge import converge
-from orchestrator.reconcile import World
+from orchestrator.reconcile.converge import converge
+from orchestrator.reconcile.one_pass import World
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk, Machines, Unit
 from tests.fakes.stores import Specs, world

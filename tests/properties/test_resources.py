@@ -4,7 +4,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator import planning
-from orchestrator.converge import Patience, converge
+from orchestrator.reconcile.converge import Patience, converge
 from tests.fakes import clusters
 from tests.fakes.stores import world
 

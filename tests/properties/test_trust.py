@@ -6,10 +6,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator import planning
-from orchestrator.converge import Patience, converge
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
-from orchestrator.reconcile import World, get_or_gather_facts
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.one_pass import World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 

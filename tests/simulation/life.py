@@ -14,20 +14,20 @@ from types import MappingProxyType
 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 
-from orchestrator import reconcile
 from orchestrator.ansible.arguments import variables
-from orchestrator.app import Interruption, Workstation
-from orchestrator.converge import Patience, converge
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.owner import Owner
 from orchestrator.planning.recovery import choice
 from orchestrator.planning.retirement import host_requests, osd_requests
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
-from orchestrator.procedures import BlockedError, FailedError
-from orchestrator.procedures.reboot import Reboot, Wishes
-from orchestrator.procedures.recovery_on_hosts import Recover
+from orchestrator.reconcile import one_pass
+from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.stores import files
+from orchestrator.workstation.on_hosts import Interruption, Workstation
+from orchestrator.workstation.procedures import BlockedError, FailedError
+from orchestrator.workstation.procedures.reboot import Reboot, Wishes
+from orchestrator.workstation.procedures.recovery_on_hosts import Recover
 from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
 from tests.fakes.machines.living import Killed, Living
@@ -101,7 +101,7 @@ class Life:
 
     def status(self, _number=0):
         world = self.world()
-        reconcile.refresh_status(world.specs.cluster.key, world)
+        one_pass.refresh_status(world.specs.cluster.key, world)
         if world.cache.facts[world.specs.cluster.key].cluster:
             promises.check_status(self.ceph, world.statuses.status)
 
@@ -109,10 +109,10 @@ class Life:
         """Store a request as `orchestrator osd` and `host` do, unless they would refuse it."""
         world = self.world()
         cluster = world.specs.cluster
-        facts, _ = reconcile.get_or_gather_facts(cluster.key, world, cluster)
+        facts, _ = one_pass.get_or_gather_facts(cluster.key, world, cluster)
         with suppress(NotFoundError, RefusedError):
             proposal = propose(facts)
-            plan = reconcile.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
+            plan = one_pass.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
             step = plan.admin_host and not proposal.objection(plan) and proposal.step(plan, facts)
             if step:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))

@@ -22,7 +22,7 @@ AREAS = {
     r"recover": "*recovery* quorum-* k8s-rebuild",
     r"stretch": "*stretch",
     r"^molecule/": "collection k8s-molecule",
-    r"kubernetes|^orchestrator/(controller/|operator|station)|^deploy/": "k8s-* without-ceph",
+    r"kubernetes|^orchestrator/(controller/|workstation/on_nodes)|^deploy/": "k8s-* without-ceph",
 }
 """For the paths that match, the parts that run their code. The first match counts."""
 

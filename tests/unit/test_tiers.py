@@ -129,7 +129,7 @@ def test_parts_of_one_lab_share_a_job_and_go_on_after_a_failed_one():
 @pytest.mark.parametrize(
     ("path", "touched", "spared"),
     [
-        ("orchestrator/planner.py", "keys k8s-csi", ""),
+        ("orchestrator/reconcile/planner.py", "keys k8s-csi", ""),
         ("orchestrator/controller/manager.py", "k8s-csi without-ceph", "keys"),
         ("tests/e2e/test_keys.py", "keys", "mons"),
         ("tests/e2e/wide_cluster.py", "forecasts stretch", "keys"),

@@ -9,7 +9,7 @@ from orchestrator.adoption.cephadm import specs
 from orchestrator.adoption.documents import Document, Fields, without_empty
 from orchestrator.model.daemons.containers import Cephadm
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.adoption import from_cephadm
+from orchestrator.planning.handover import from_cephadm
 
 _DAEMONS_OF = {"CephFilesystem": "metadataServer", "CephObjectStore": "gateway"}
 _KEPT = ("custom_configs", "extra_container_args", "extra_entrypoint_args")

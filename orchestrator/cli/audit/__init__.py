@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from orchestrator.cli import options, report
+from orchestrator.cli import report
 from orchestrator.cli.audit import sources
+from orchestrator.cli.common import options
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

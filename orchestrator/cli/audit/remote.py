@@ -12,7 +12,7 @@ from typing import Any
 import click
 
 from orchestrator.cli.audit import report_files
-from orchestrator.cli.options import Target
+from orchestrator.cli.common.options import Target
 
 _HERE = Path(__file__).parent
 _SECONDS = 300

@@ -15,7 +15,7 @@ from typing import IO, Any
 
 import click
 
-from orchestrator.cli import texts
+from orchestrator.cli.common import texts
 
 MOST_MIB = 200
 """A report of 1,000 OSDs has about 5 MiB."""

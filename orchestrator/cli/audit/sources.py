@@ -12,15 +12,16 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
-from orchestrator.cli import ending, folder, init, options, texts
+from orchestrator.cli import init
+from orchestrator.cli.common import ending, folder, options, texts
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
-    from orchestrator import app
     from orchestrator.model.disks.forecast import Forecast
     from orchestrator.model.facts import Cluster, Facts
     from orchestrator.planning.moves.what_if import Ask
+    from orchestrator.workstation import on_hosts
 
 R = TypeVar("R")
 
@@ -131,7 +132,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
 
 
 def _of_manifest(target: options.Target) -> Source:
-    from orchestrator.cli import kubernetes, reading, stations
+    from orchestrator.cli.common import kubernetes, reading, stations
     from orchestrator.cli.daily import daemons
 
     if not (target.manifest or kubernetes.is_meant(target)):
@@ -140,19 +141,19 @@ def _of_manifest(target: options.Target) -> Source:
     return _looked(str(station.cluster.key), daemons.look(station), asker(station))
 
 
-def asker(station: app.Workstation) -> Ask:
-    from orchestrator import reconcile
+def asker(station: on_hosts.Workstation) -> Ask:
+    from orchestrator.reconcile import one_pass
 
     def look(question: Mapping[str, Any]) -> Cluster | None:
         with station.interruption.noticed():
-            return reconcile.ask(station.world, question)
+            return one_pass.ask(station.world, question)
 
     return lambda question: _patiently(look, question)
 
 
 def _of_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.ansible.results import facts as parsing
-    from orchestrator.cli import looks, passwords
+    from orchestrator.cli.common import looks, passwords
     from orchestrator.model.facts import Restarts
 
     hosts = looks.Hosts(target.inventories, passwords.prompt_for_passwords(target.asked), scratch)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, logs, shells
 
 

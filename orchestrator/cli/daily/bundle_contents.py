@@ -10,13 +10,15 @@ from pathlib import Path
 
 import re2
 
-from orchestrator import __version__, app, reconcile
+from orchestrator import __version__
 from orchestrator.cli.daily import daemons, shells
 from orchestrator.console import daemons as daemon_lists
 from orchestrator.console import devices, documents, plans
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts
+from orchestrator.reconcile import one_pass
 from orchestrator.report import cleaning
+from orchestrator.workstation import on_hosts
 
 _QUESTIONS = (
     *("status", "health detail", "versions", "df detail", "osd df tree", "osd dump", "mon dump"),
@@ -33,7 +35,7 @@ _HIDDEN = b"********"
 
 
 def gather(
-    station: app.Workstation, shell: shells.Shell, *, since: int, tail: int
+    station: on_hosts.Workstation, shell: shells.Shell, *, since: int, tail: int
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the texts by file name, and why others are missing."""
     facts = daemons.look(station)
@@ -60,10 +62,10 @@ def gather(
     return own | {name: without_secrets(text) for name, text in texts.items()}, missing | failed
 
 
-def _own_texts(station: app.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
+def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
     key, plan = station.cluster.key, station.plan()[0]
     if not facts.platform.stores_objects:  # else the operator writes the status
-        reconcile.refresh_status(key, station.world)
+        one_pass.refresh_status(key, station.world)
     parts = {
         "plan": documents.plan_document(plan),
         "status": station.world.statuses.get(key),

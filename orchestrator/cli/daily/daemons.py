@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING, TypeVar
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import shells
 from orchestrator.model.daemons.daemon_names import TYPES
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from orchestrator import app
     from orchestrator.model.daemons.roster import Process
     from orchestrator.model.facts import Facts
+    from orchestrator.workstation import on_hosts
 
 Listed = TypeVar("Listed", bound="Process")
 WIDE = 240  # the width in columns if the output is no terminal
@@ -61,19 +61,19 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
         ending.print_to_stderr(f"Warning: the daemons of {host.name} are unknown: {host.error}")
 
 
-def quiet_station(target: options.Target, *, plans: bool = False) -> app.Workstation:
+def quiet_station(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
     """Only a plan needs `ceph_secrets`, whose files may be on another workstation."""
-    from orchestrator.cli import reading, stations
+    from orchestrator.cli.common import reading, stations
 
     return stations.build_workstation(
         target, reading.quiet_progress_view(), preview=True, warn=False, reads_secrets=plans
     )
 
 
-def look(station: app.Workstation) -> Facts:
+def look(station: on_hosts.Workstation) -> Facts:
     from orchestrator.model.daemons import roster
-    from orchestrator.procedures import mon_errands
     from orchestrator.stores import files
+    from orchestrator.workstation.procedures import mon_errands
 
     key, facts = station.cluster.key, mon_errands.look(station)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]

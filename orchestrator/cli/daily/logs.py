@@ -10,7 +10,7 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, shells
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}

@@ -2,7 +2,7 @@
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, shells
 
 

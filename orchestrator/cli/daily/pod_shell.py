@@ -12,8 +12,8 @@ import jmespath
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
+from orchestrator.cli.common.options import Target
 from orchestrator.cli.daily import shells
-from orchestrator.cli.options import Target
 from orchestrator.kinds.object_stores import frontends
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at

@@ -9,15 +9,15 @@ from typing import TYPE_CHECKING, Protocol, TypeVar
 
 import click
 
-from orchestrator.cli import ending
+from orchestrator.cli.common import ending
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 
-    from orchestrator import app
-    from orchestrator.cli.options import Target
+    from orchestrator.cli.common.options import Target
     from orchestrator.model.daemons.roster import Process, Row
     from orchestrator.model.names import HostName
+    from orchestrator.workstation import on_hosts
 
 Key = TypeVar("Key")
 _SECONDS = 120
@@ -48,8 +48,8 @@ class Shell(Protocol):
 
 
 @contextmanager
-def opened(target: Target, station: app.Workstation) -> Iterator[Shell]:
-    from orchestrator.cli import kubernetes
+def opened(target: Target, station: on_hosts.Workstation) -> Iterator[Shell]:
+    from orchestrator.cli.common import kubernetes
 
     if kubernetes.is_meant(target):
         from orchestrator.cli.daily.pod_shell import PodShell

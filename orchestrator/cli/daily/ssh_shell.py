@@ -9,13 +9,13 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
 
-from orchestrator import app
 from orchestrator.ansible import private
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.cli.daily import shells
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
-from orchestrator.procedures import mon_errands
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.procedures import mon_errands
 
 _PLAYBOOK = "connect.yml"
 _FIND = (
@@ -28,7 +28,7 @@ _AS_ROOT = ("sh", "-c", '[ "$(id -u)" = 0 ] || exec sudo -- "$@"; exec "$@"', "s
 
 @dataclass
 class SshShell:
-    station: app.Workstation
+    station: on_hosts.Workstation
     folder: Path
     failures: dict[HostName | None, str] = field(default_factory=dict)
 
@@ -79,7 +79,7 @@ class SshShell:
 
 
 @contextmanager
-def opened(station: app.Workstation) -> Iterator[SshShell]:
+def opened(station: on_hosts.Workstation) -> Iterator[SshShell]:
     with private.directory() as folder:
         try:
             yield SshShell(station, folder)

@@ -6,7 +6,7 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options
+from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, shells
 
 _WITH_FILES = {

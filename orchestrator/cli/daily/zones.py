@@ -4,16 +4,16 @@ from collections.abc import Sequence
 
 import click
 
-from orchestrator import app
 from orchestrator.cli.daily import daemons
 from orchestrator.kinds.object_stores import found_gateways, planning
 from orchestrator.model.facts import Facts
+from orchestrator.workstation import on_hosts
 
 _ABOUT_SITES = {"realm", "zonegroup", "zone", "period"}
 _CHOICES = ("--rgw-zone", "--rgw-realm", "--zone-id", "--realm-id", "--help", "--version")
 
 
-def arguments(words: Sequence[str], station: app.Workstation) -> list[str]:
+def arguments(words: Sequence[str], station: on_hosts.Workstation) -> list[str]:
     if (
         not words
         or words[0] in _ABOUT_SITES

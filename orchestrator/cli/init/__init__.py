@@ -9,8 +9,8 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.cli import ending, options, passwords
-from orchestrator.cli.folder import INVENTORY, MANIFESTS
+from orchestrator.cli.common import ending, options, passwords
+from orchestrator.cli.common.folder import INVENTORY, MANIFESTS
 
 _HOST = re.compile(
     r"(?:([\w.-]{1,64})@)?(\w[\w.-]{0,252}|\[[0-9a-fA-F:]{2,45}\])(?::([0-9]{1,5}))?"
@@ -97,7 +97,7 @@ def init(  # noqa: PLR0913 - one for each option
 
 
 def _check_arguments(name: str, folder: Path) -> None:
-    from orchestrator.cli import reading
+    from orchestrator.cli.common import reading
     from orchestrator.model.manifest import metadata
     from orchestrator.model.names import ClusterKey
     from orchestrator.stores import files

@@ -10,19 +10,20 @@ from pathlib import Path
 import jinja2
 import yaml
 
-from orchestrator import app, reconcile
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.ansible.results.facts import parse_host
-from orchestrator.cli import ending, reading
+from orchestrator.cli.common import ending, reading
+from orchestrator.cli.common.folder import INVENTORY, MANIFESTS
+from orchestrator.cli.common.sources import Sources
 from orchestrator.cli.daily import ssh_shell
-from orchestrator.cli.folder import INVENTORY, MANIFESTS
 from orchestrator.cli.init import checks
 from orchestrator.cli.init.checks import Check
-from orchestrator.cli.sources import Sources
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.formats import wording
 from orchestrator.planning.disks import refusals
+from orchestrator.reconcile import one_pass
 from orchestrator.stores import files
+from orchestrator.workstation import on_hosts
 
 Variables = Mapping[str, object]
 Disks = Mapping[str, Sequence[tuple[Device, str]]]
@@ -52,18 +53,18 @@ def examine(
             return texts, list(checks.of_plan(station.plan()[0], facts, shell))
 
 
-def _station(folder: Path, texts: Mapping[str, str], given: Passwords) -> app.Workstation:
+def _station(folder: Path, texts: Mapping[str, str], given: Passwords) -> on_hosts.Workstation:
     (folder / MANIFESTS).mkdir(exist_ok=True)
     for path, text in texts.items():
         (folder / path).write_text(text, encoding="utf-8")
     manifest = reading.manifest(Sources((folder / MANIFESTS,)), "", warn=False)
     home, view = files.Home(folder / "state"), reading.quiet_progress_view()
-    return app.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
+    return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
 
 
-def _look(station: app.Workstation) -> Facts:
+def _look(station: on_hosts.Workstation) -> Facts:
     with station.interruption.noticed():
-        facts, seen = reconcile.get_or_gather_facts(station.cluster.key, station.world, None)
+        facts, seen = one_pass.get_or_gather_facts(station.cluster.key, station.world, None)
     ending.exit_if_no_facts(station, seen)
     # A run refuses a machine that has another name than in the inventory. We ask for its name.
     reports = seen.reports if seen else {}

@@ -12,7 +12,7 @@ from orchestrator.model import adoption
 from orchestrator.model.facts import Cluster, Daemon, Facts, Host
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Reason
-from orchestrator.planning.adoption import file_options
+from orchestrator.planning.handover import file_options
 
 REALM_OPTIONS = ("rgw_realm", "rgw_zonegroup")
 _SHARED_SECTIONS = ("global", "client", "client.rgw")

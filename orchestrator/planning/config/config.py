@@ -29,7 +29,6 @@ from orchestrator.model.plan import (
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.adoption import as_found
 from orchestrator.planning.config import (
     mclock,
     moved_options,
@@ -40,6 +39,7 @@ from orchestrator.planning.config import (
 )
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import mon_release
+from orchestrator.planning.handover import as_found
 from orchestrator.planning.network import network_options, osd_networks
 from orchestrator.planning.options import (
     full_ratios,

@@ -11,8 +11,8 @@ from orchestrator.model.facts import Host
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ConfigSetting, Reason
-from orchestrator.planning.adoption import file_options
 from orchestrator.planning.context import Context
+from orchestrator.planning.handover import file_options
 from orchestrator.planning.options import option_values
 
 

@@ -13,9 +13,9 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.adoption import as_found
 from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
+from orchestrator.planning.handover import as_found
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import option_values
 

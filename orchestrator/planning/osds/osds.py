@@ -26,11 +26,11 @@ from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.adoption import from_cephadm
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
 from orchestrator.planning.crush.crush_names import crush_name
 from orchestrator.planning.daemons.daemon_repair import needed_repair
+from orchestrator.planning.handover import from_cephadm
 from orchestrator.planning.network import network_options
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import config_hash, describe

@@ -12,7 +12,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Daemon, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.adoption import as_found
+from orchestrator.planning.handover import as_found
 from orchestrator.planning.users import csi_users
 
 ADMIN = "client.admin"

@@ -6,7 +6,6 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
-from orchestrator import condition_times
 from orchestrator.kinds import immutable, states
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.buckets import names as bucket_names
@@ -19,6 +18,7 @@ from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.model.objects import Child
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import CephCluster
+from orchestrator.status import condition_times
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles

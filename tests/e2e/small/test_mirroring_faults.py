@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from orchestrator.condition_times import find_condition
 from orchestrator.model.formats.times import timestamp
+from orchestrator.status.condition_times import find_condition
 from tests.applications.mirroring import (
     DISK,
     FILESYSTEM,

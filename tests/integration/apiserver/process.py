@@ -9,7 +9,7 @@ import os
 import sys
 from pathlib import Path
 
-from orchestrator import operator
+from orchestrator.controller import operator
 from orchestrator.stores import files
 from tests.fakes.operators import Runners, Scripted
 from tests.integration.apiserver.site import BRISK

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from orchestrator import operator
+from orchestrator.controller import operator
 from orchestrator.controller.lease import Lease, Times
 from orchestrator.controller.manager import Manager
 from orchestrator.controller.metrics import Metrics

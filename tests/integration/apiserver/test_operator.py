@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from lab.kubernetes.plane import ControlPlane
-from orchestrator import operator
+from orchestrator.controller import operator
 from orchestrator.model import ownership
 from orchestrator.model.consent import DESPITE
 from orchestrator.model.names import ClusterKey

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from orchestrator import adoption, planning
-from orchestrator.kinds import planning as kinds
+from orchestrator.kinds import all_resources as kinds
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.adoption import HostAdoption
@@ -14,7 +14,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.manifest import SpecError, parse_manifest
 from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
-from orchestrator.planning.adoption import file_options
+from orchestrator.planning.handover import file_options
 from tests.fakes import facts
 from tests.fakes import facts as fake
 from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line

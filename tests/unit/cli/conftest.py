@@ -3,7 +3,8 @@
 import pytest
 from click.testing import CliRunner
 
-from orchestrator import app, cli
+from orchestrator import cli
+from orchestrator.workstation import on_hosts
 from tests.fakes.clusters import room
 from tests.fakes.commands import MANIFEST, Runner
 
@@ -11,7 +12,7 @@ from tests.fakes.commands import MANIFEST, Runner
 @pytest.fixture
 def fake(monkeypatch):
     found = type("FakeRunner", (Runner,), {"machines": room(3, 1)})
-    monkeypatch.setattr(app, "Runner", found)
+    monkeypatch.setattr(on_hosts, "Runner", found)
     return found
 
 

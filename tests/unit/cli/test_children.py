@@ -5,7 +5,8 @@ import sys
 
 import pytest
 
-from orchestrator.cli import consent, stations, watch
+from orchestrator.cli import watch
+from orchestrator.cli.common import consent, stations
 from tests.fakes.commands import MANIFEST
 
 POOL = """\

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from orchestrator import planning
-from orchestrator.cli import reading
+from orchestrator.cli.common import reading
+from orchestrator.cli.common.sources import Sources
 from orchestrator.cli.init import checks, survey
-from orchestrator.cli.sources import Sources
 from orchestrator.planning.users import csi_users
 from tests.fakes import facts
 

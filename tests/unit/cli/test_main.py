@@ -6,7 +6,7 @@ import signal
 import pytest
 
 from orchestrator import cli
-from orchestrator.cli import reading
+from orchestrator.cli.common import reading
 from tests.fakes import kubeconfigs
 from tests.fakes.commands import KEY, MANIFEST, home
 

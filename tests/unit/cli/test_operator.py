@@ -6,7 +6,7 @@ import pytest
 from click.testing import CliRunner
 
 from orchestrator import cli
-from orchestrator import operator as composition
+from orchestrator.controller import operator as composition
 
 
 @pytest.fixture

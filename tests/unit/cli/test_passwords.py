@@ -3,7 +3,7 @@
 import pytest
 
 from orchestrator.ansible.passwords import Passwords
-from orchestrator.cli import passwords
+from orchestrator.cli.common import passwords
 
 CONFIG = "[defaults]\nask_pass = {ssh}\n[privilege_escalation]\nbecome_ask_pass = {become}\n"
 

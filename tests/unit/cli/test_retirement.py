@@ -6,11 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator import app, reconcile
-from orchestrator.cli import retirement
+from orchestrator.cli.maintenance import retirement
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
-from orchestrator.procedures import requests
+from orchestrator.reconcile import one_pass
 from orchestrator.stores import BusyError
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.procedures import requests
 from tests.fakes import facts
 from tests.fakes.commands import KEY
 from tests.fakes.retirement import asked, cluster, destroyed, in_ceph, out, plan, purged, with_host
@@ -47,7 +48,7 @@ class Script:
         self.states = self.states[1:] or self.states
         if self.busy:
             raise BusyError("another run is at work")
-        return reconcile.Result(plan=self.plan(station)[0], facts=self.states[0])
+        return one_pass.Result(plan=self.plan(station)[0], facts=self.states[0])
 
     def refresh(self, _station, **_limits):
         self.in_status = list(self.stored)
@@ -64,7 +65,7 @@ def script(monkeypatch):
     found = Script()
     for name in ("plan", "request", "run", "refresh"):
         method = getattr(found, name)
-        monkeypatch.setattr(app.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
+        monkeypatch.setattr(on_hosts.Workstation, name, lambda *a, call=method, **k: call(*a, **k))
     monkeypatch.setattr(retirement, "time", found)
     return found
 
@@ -169,7 +170,7 @@ def test_with_json_standard_output_has_nothing_else(ask):
 
 
 def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
-    run, stores = app.Workstation.run, []
+    run, stores = on_hosts.Workstation.run, []
 
     def run_twice(station, **limits):
         for _ in range(2):
@@ -177,7 +178,7 @@ def test_repeated_runs_do_not_wrap_the_stores_again(built, monkeypatch):
             stores.append(station.world.statuses)
         return result
 
-    monkeypatch.setattr(app.Workstation, "run", run_twice)
+    monkeypatch.setattr(on_hosts.Workstation, "run", run_twice)
     assert built("run", "-f", "F", "-i", "I").exit_code == 0
     assert stores[0] is stores[1]
 

@@ -9,9 +9,10 @@ import pytest
 import yaml
 from click.testing import CliRunner
 
-from orchestrator import app, cli
-from orchestrator.cli.sources import Sources
-from orchestrator.watching import loop
+from orchestrator import cli
+from orchestrator.cli.common.sources import Sources
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.watching import loop
 from tests.fakes.commands import MANIFEST
 
 
@@ -148,10 +149,10 @@ def test_a_watch_follows_files_that_come_change_and_go(built, monkeypatch):
     def run(station, **_limits):
         runs.append(" ".join(one.key.name for one in station.world.children(station.cluster)))
         edits.pop(0)()
-        return loop.Result(plan=app.Plan())
+        return loop.Result(plan=on_hosts.Plan())
 
     write("extra.yaml", pool("b"))
-    monkeypatch.setattr(app.Workstation, "run", run)
+    monkeypatch.setattr(on_hosts.Workstation, "run", run)
     monkeypatch.setattr(loop, "LOOK_SECONDS", 0.01)
     monkeypatch.setattr(loop.Pace, "delay", lambda *_: 3600)  # only a change starts a run
     built("run", "--watch", "-f", "extra.yaml", "-Rf", "ceph", "-i", "I")

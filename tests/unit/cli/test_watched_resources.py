@@ -2,7 +2,7 @@ from types import SimpleNamespace
 from unittest.mock import Mock
 
 from orchestrator.ansible.passwords import NONE
-from orchestrator.cli.sources import Sources
+from orchestrator.cli.common.sources import Sources
 from orchestrator.cli.watch import Manifest
 from tests.contract.paths import ROOT
 

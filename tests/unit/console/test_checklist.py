@@ -14,7 +14,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Action, Change, ObjectStep, OsdStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.reconcile import Result
+from orchestrator.reconcile.one_pass import Result
 from tests.fakes import facts, retirement
 
 HEALTHY = facts.healthy()

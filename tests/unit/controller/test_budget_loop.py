@@ -9,8 +9,8 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.tokens import Rights
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
-from orchestrator.planner import Memory
 from orchestrator.planning import budgets
+from orchestrator.reconcile.planner import Memory
 from orchestrator.stores import StoreError
 from tests.fakes import facts as fake
 from tests.unit.planning.osds.test_drains import CLEAN, MADE, MOVING, WEAK, room, with_budgets

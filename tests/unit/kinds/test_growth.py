@@ -12,7 +12,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import leaving, planning, states
+from orchestrator.kinds import all_resources, leaving, states
 from orchestrator.kinds.clients import keyrings
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import (
@@ -196,7 +196,7 @@ def test_planning(platform, exist):
         seen = facts_with(number if exist else 0, pods=platform is Platform.KUBERNETES)
 
         def work():
-            plans = dict(zip(KINDS, planning.plan_each_kind(wanted, seen), strict=True))
+            plans = dict(zip(KINDS, all_resources.plan_each_kind(wanted, seen), strict=True))
             for kind in ("CephBucketTopic", "CephObjectStoreUser", "ObjectBucketClaim"):
                 assert len(plans[kind].changes) >= number, plans[kind].blocked[:1]
             leaving.deletable_resources(wanted, seen)
@@ -222,7 +222,9 @@ def test_the_status_of_many_objects_that_are_not_ready():
         )
         return lambda: [
             states.compute_after_run(KINDS[child.key.kind], child, left[child.key], seen, ())
-            for left in [planning.by_object(planning.plan_each_kind(wanted, seen), wanted)]
+            for left in [
+                all_resources.by_object(all_resources.plan_each_kind(wanted, seen), wanted)
+            ]
             for child in wanted.children
         ]
 

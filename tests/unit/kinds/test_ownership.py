@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import planning
+from orchestrator.kinds import all_resources
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import Platform, parse_files
 from orchestrator.model.objects import Objects
@@ -20,14 +20,14 @@ def described(platform):
 
 
 def own_plans(wanted, facts):
-    return planning.by_object(planning.plan_each_kind(wanted, facts), wanted)
+    return all_resources.by_object(all_resources.plan_each_kind(wanted, facts), wanted)
 
 
 @pytest.mark.parametrize("platform", Platform)
 @pytest.mark.parametrize("existing", [0, 2])
 def test_every_kind_names_the_resource_of_each_line(platform, existing):
     facts = facts_with(existing, pods=platform is Platform.KUBERNETES)
-    plans = planning.plan_each_kind(described(platform), facts)
+    plans = all_resources.plan_each_kind(described(platform), facts)
     for kind, plan in zip(CHILDREN, plans, strict=True):
         assert all(isinstance(change.subject, Subject) for change in plan.changes)
         lines = (*plan.changes, *plan.later, *plan.blocked, *plan.notices)

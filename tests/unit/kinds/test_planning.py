@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import filesystems, planning, pools, table
+from orchestrator.kinds import all_resources, filesystems, pools, table
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
@@ -50,12 +50,12 @@ def kind(role, subject):
 
 
 def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeypatch):
-    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
+    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
     objects = Objects(
         cluster=cluster(),
         children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
     )
-    found = planning.plan(objects, FACTS, PLAN)
+    found = all_resources.plan(objects, FACTS, PLAN)
 
     assert found.steps[0] is BEFORE
     (step,) = found.steps[1:]
@@ -66,9 +66,9 @@ def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeyp
 
 
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
-    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
+    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
     both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = planning.plan(Objects(cluster=cluster(), children=both), FACTS, PLAN)
+    found = all_resources.plan(Objects(cluster=cluster(), children=both), FACTS, PLAN)
     assert found.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
 
 
@@ -78,15 +78,15 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
         work = ObjectPlan(changes=(change,), hosts={ADMIN: {name: 1}})
         return replace(pools.BLOCK_POOL, name=name, plan=lambda _wanted, _facts: work)
 
-    monkeypatch.setattr(planning, "CHILDREN", [planned("A"), planned("B")])
+    monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
     children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = planning.plan(Objects(cluster=cluster(), children=children), FACTS, PLAN)
+    found = all_resources.plan(Objects(cluster=cluster(), children=children), FACTS, PLAN)
     assert found.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
 
 
 def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
-    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "CephBlockPool")])
-    found = planning.plan(wanted("a"), FACTS, replace(PLAN, admin_host=None))
+    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "CephBlockPool")])
+    found = all_resources.plan(wanted("a"), FACTS, replace(PLAN, admin_host=None))
     assert found.steps == (BEFORE,)
 
 
@@ -109,8 +109,10 @@ NEW, RESTART = osd_step(devices=("/dev/sdb",)), osd_step(restarts=(0,))
     [((BEFORE, RESTART, RESTART), 1), ((NEW, RESTART, BEFORE), 1), ((RESTART, NEW, BEFORE), 3)],
 )
 def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, steps, place):
-    monkeypatch.setattr(planning, "CHILDREN", [kind("pools", "Pool")])
-    found = list(planning.plan(wanted("a", kind="Pool"), FACTS, replace(PLAN, steps=steps)).steps)
+    monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "Pool")])
+    found = list(
+        all_resources.plan(wanted("a", kind="Pool"), FACTS, replace(PLAN, steps=steps)).steps
+    )
     assert found.pop(place).roles == {"pools": {"pools_wanted": ["a"]}}
     assert tuple(found) == steps
 
@@ -124,6 +126,6 @@ def test_placement_groups_of_all_kinds_count_together(pg_num, told):
         Child(key=ObjectKey(one.name, "rook-ceph", "a"), spec=one.spec.model_validate(spec))
         for one, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
     )
-    plan = planning.plan(Objects(cluster=cluster(), children=children), room(), PLAN)
+    plan = all_resources.plan(Objects(cluster=cluster(), children=children), room(), PLAN)
     assert plan.blocked == ()
     assert re.findall(r"each OSD would have \d+", str(plan.notices)) == told

@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 
 from rich.console import Console
 
-from orchestrator import condition_times
 from orchestrator.console import statuses
 from orchestrator.controller.metrics import Metrics
 from orchestrator.kinds import replicated, states
 from orchestrator.model.applications.replication import Health, Replication
 from orchestrator.model.names import ClusterKey, ObjectKey
+from orchestrator.status import condition_times
 
 NOW, KEY = datetime(2026, 1, 1, 1, tzinfo=UTC), ClusterKey("rook-ceph", "east")
 WORKING = Replication(

@@ -1,7 +1,7 @@
 from dataclasses import replace
 
 from orchestrator import planning
-from orchestrator.kinds import planning as every_kind
+from orchestrator.kinds import all_resources as every_kind
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
 from tests.fakes.clusters import cluster

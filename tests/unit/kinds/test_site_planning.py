@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import leaving, planning, sites, zones
+from orchestrator.kinds import all_resources, leaving, sites, zones
 from orchestrator.kinds.object_stores import OBJECT_STORE
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import AuthEntity, Pool, Setting
@@ -47,7 +47,7 @@ def seen(*pools: Pool, made=(), secrets=(), **more):
 
 
 def planned(documents, facts):
-    return planning.plan(objects(documents), facts, CLUSTER_PLAN)
+    return all_resources.plan(objects(documents), facts, CLUSTER_PLAN)
 
 
 def recorded(documents, **given):
@@ -127,7 +127,7 @@ def test_the_commands_of_zones_run_at_a_mon_that_answers_and_is_in_quorum(quorum
     found = seen(quorum_names=tuple(quorum))
     found = fake.changed(found, *(fake.silent(f"store-{one}") for one in silent))
     wanted = objects(guide.first_site())
-    steps = planning.plan(wanted, found, plan_cluster(wanted.cluster.spec, found)).steps
+    steps = all_resources.plan(wanted, found, plan_cluster(wanted.cluster.spec, found)).steps
     (step,) = (one for one in steps if "zones" in getattr(one, "roles", ()))
     assert step.admin_host == expected
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from orchestrator.kinds import planning, states
+from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.kinds.states import Phase, State
@@ -30,7 +30,7 @@ def failed(*causes, message="the text of the whole run"):
 
 def judged(name, found, failures=()):
     wanted = Objects(cluster=cluster(), children=(child("images"), child("other")))
-    left = planning.by_object(planning.plan_each_kind(wanted, found), wanted)
+    left = all_resources.by_object(all_resources.plan_each_kind(wanted, found), wanted)
     told = states.told_to_owners(failures, left.values())
     return states.compute_after_run(BLOCK_POOL, child(name), left[child(name).key], found, told)
 

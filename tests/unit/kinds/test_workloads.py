@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from orchestrator.kinds import planning, workloads
+from orchestrator.kinds import all_resources, workloads
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications.workloads import Workload
 from orchestrator.model.facts import Pool
@@ -40,7 +40,7 @@ def wanted(*documents):
 
 
 def plan(*documents, on):
-    (found,) = planning.plan_each_kind(wanted(*documents), on)
+    (found,) = all_resources.plan_each_kind(wanted(*documents), on)
     return found
 
 
@@ -139,7 +139,7 @@ def test_the_strategy_decides_whether_the_driver_runs():
     auto, never = (edited(DRIVER, deploymentStrategy=one) for one in ("Auto", "Never"))
     store = guides.manifests("object-stores.md")[0]
     assert plan(auto, on=room()).changes == ()
-    assert lines(planning.plan_each_kind(wanted(auto, store), room())[0]) == [
+    assert lines(all_resources.plan_each_kind(wanted(auto, store), room())[0]) == [
         "create ceph-cosi-driver"
     ]
     assert plan(auto, on=room(*running(DRIVER))).changes == ()

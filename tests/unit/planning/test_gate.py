@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planner, planning
+from orchestrator import planning
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, StopAnswer, Taint
 from orchestrator.model.objects import Objects
@@ -12,6 +12,7 @@ from orchestrator.model.plan import Action, Change, KeyStep, Plan
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate, admit
 from orchestrator.planning.retirement import host_requests
+from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import (
     SPEC,

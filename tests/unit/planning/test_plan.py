@@ -6,7 +6,7 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator import planning
-from orchestrator.kinds import planning as beside
+from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import ObjectKey

@@ -7,7 +7,7 @@ import pytest
 
 from orchestrator import status
 from orchestrator.console import documents, plans
-from orchestrator.kinds import planning
+from orchestrator.kinds import all_resources
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.disks import retirement
@@ -49,7 +49,7 @@ def planned(kind, seen, **fields):
     model = next(row.spec for row in CHILDREN if row.name == name)
     child = Child(key=ObjectKey(name, "rook-ceph", "s"), spec=model.model_validate(spec | fields))
     wanted = Objects(cluster=clusters.cluster(), children=(child,))
-    return planning.plan(wanted, seen, Plan(admin_host="store-a"))
+    return all_resources.plan(wanted, seen, Plan(admin_host="store-a"))
 
 
 def running(kind, *states, pods=False):
@@ -188,7 +188,7 @@ def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
 
 
 def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
-    plan = planning.plan(
+    plan = all_resources.plan(
         Objects(cluster=clusters.cluster(), children=()), running("rgw", STUCK), Plan()
     )
     assert "rgw.s.a runs and does not serve" in status.end_of_pass_condition(plan, None).lacking

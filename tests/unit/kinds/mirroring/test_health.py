@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import planning
+from orchestrator.kinds import all_resources
 from orchestrator.kinds.mirroring import health
 from orchestrator.kinds.pools import mirroring
 from orchestrator.model.applications.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
@@ -64,7 +64,7 @@ def test_a_pool_without_peer_and_images_is_not_listed():
 )
 def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
     facts = facts_with(replace(SENT, there=there))
-    plan = planning.plan(objects(pool(ON)), facts, Plan(admin_host=HostName("store-a")))
+    plan = all_resources.plan(objects(pool(ON)), facts, Plan(admin_host=HostName("store-a")))
     assert (code in [note.code for note in plan.notices], plan.blocked) == (True, ())
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from pydantic import ValidationError
 
-from orchestrator.kinds import planning as every_kind
+from orchestrator.kinds import all_resources as every_kind
 from orchestrator.kinds.mirror_daemons.spec import RbdMirrorSpec
 from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.pools import mirroring, namespaces, planning, removal

@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import planning
+from orchestrator.kinds import all_resources
 from orchestrator.kinds.pools import crush_roots
 from tests.fakes.pools import IMAGES, OWNERS, RULE, described, stored
 
 
 def roots(wanted, facts):
-    plans = planning.plan_each_kind(wanted, facts)
+    plans = all_resources.plan_each_kind(wanted, facts)
     assert [reason for plan in plans for reason in plan.blocked] == []
     variables = (plan.roles.get("pools", {}) for plan in plans)
     return {pool["root"] for given in variables for pool in given.get("pools_wanted", ())}

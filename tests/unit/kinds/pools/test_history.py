@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import planning
+from orchestrator.kinds import all_resources
 from orchestrator.kinds.clients.spec import ClientSpec
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
 from orchestrator.model.applications import losses
@@ -17,7 +17,9 @@ POOL = described("CephBlockPool", {})
 
 
 def lost(wanted, facts):
-    changes = (change for plan in planning.plan_each_kind(wanted, facts) for change in plan.changes)
+    changes = (
+        change for plan in all_resources.plan_each_kind(wanted, facts) for change in plan.changes
+    )
     return {loss.owner: loss.cost for loss in losses.planned(changes)}
 
 
@@ -68,7 +70,9 @@ def test_a_lost_user_has_a_new_key():
 
 def after_dropping(name, before, ours, pool):
     record = {"id": 1, "values": {name: {"before": before, "ours": [ours]}}}
-    (plan,) = planning.plan_each_kind(POOL, stored(pool, intents={"earlier/pool/images": record}))
+    (plan,) = all_resources.plan_each_kind(
+        POOL, stored(pool, intents={"earlier/pool/images": record})
+    )
     return plan.roles["pools"]["pools_wanted"][0] if plan.changes else None
 
 

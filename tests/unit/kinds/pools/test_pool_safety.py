@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator.kinds import planning, states
+from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications import redundancy
 from orchestrator.model.facts import CrushRule, Filesystem, Setting
@@ -29,7 +29,9 @@ PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
 
 
 def changes(spec, pool=IMAGES, kind="CephBlockPool", **view):
-    plans = planning.plan_each_kind(described(kind, spec), stored(pool, crush_rules=RULES, **view))
+    plans = all_resources.plan_each_kind(
+        described(kind, spec), stored(pool, crush_rules=RULES, **view)
+    )
     return [change for plan in plans for change in plan.changes]
 
 
@@ -155,7 +157,7 @@ def test_a_pool_that_left_data_pools_gets_a_note(attached, way_out):
     names = ("images-metadata", *attached)
     pools = (replace(IMAGES, name=name, owner="CephFilesystem=images") for name in names)
     filesystem = Filesystem(name="images", metadata_pool=names[0], data_pools=attached)
-    (plan,) = planning.plan_each_kind(
+    (plan,) = all_resources.plan_each_kind(
         described("CephFilesystem", {}), stored(*pools, filesystems=(filesystem,))
     )
     (note,) = (note for note in plan.notices if note.code == "DataPoolNotInManifest")

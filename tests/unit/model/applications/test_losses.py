@@ -3,12 +3,13 @@
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from orchestrator import condition_times, status
+from orchestrator import status
 from orchestrator.ansible.arguments import variables
-from orchestrator.kinds import planning, states
+from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.model.applications import losses
 from orchestrator.model.plan import Action, Change, ObjectPlan, Plan
+from orchestrator.status import condition_times
 from tests.fakes import pools
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
@@ -16,7 +17,9 @@ WANTED = pools.described("CephBlockPool", {})
 CLUSTER_PLAN = Plan(admin_host=next(iter(pools.stored().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 copies")
 LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
-STEP = planning.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN)
+STEP = all_resources.merge_into_step(
+    [ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN
+)
 BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
 AFTER = (
     "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "
@@ -46,10 +49,12 @@ def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
 
 
 def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
-    plan = planning.plan(WANTED, after_the_run(), CLUSTER_PLAN)
+    plan = all_resources.plan(WANTED, after_the_run(), CLUSTER_PLAN)
     assert plan.converged
     assert [(notice.code, notice.message) for notice in plan.notices] == [("NewAndEmpty", AFTER)]
-    assert not planning.plan(replace(WANTED, children=()), after_the_run(), CLUSTER_PLAN).notices
+    assert not all_resources.plan(
+        replace(WANTED, children=()), after_the_run(), CLUSTER_PLAN
+    ).notices
 
 
 def test_the_status_tells_until_the_record_is_known_to_be_gone():

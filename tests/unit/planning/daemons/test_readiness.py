@@ -6,9 +6,9 @@ The run waits for these daemons, but other work continues.
 from dataclasses import replace
 
 from orchestrator import planning
-from orchestrator.converge import Patience, converge
 from orchestrator.model.names import ClusterKey
-from orchestrator.reconcile import World, reconcile
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.one_pass import World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
 from tests.fakes.stores import world

@@ -2,11 +2,11 @@
 
 import pytest
 
-from orchestrator import planner
 from orchestrator.adoption import refusals
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.planning.hosts import shared_conf
+from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
 

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planner
 from orchestrator.console import documents, forecasts
 from orchestrator.model.disks import pace
 from orchestrator.model.disks.forecast import Forecast, Move, OsdFill, PoolForecast
@@ -13,6 +12,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.plan import MoveStep
 from orchestrator.planning.moves import consequences, edits
 from orchestrator.planning.retirement import osd_requests
+from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import SPEC, asked, cluster, in_ceph, with_host, with_osd
 from tests.unit.kinds.pools import test_pool_planning as pools

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planner, status
+from orchestrator import status
 from orchestrator.addons import orch_backend
 from orchestrator.console import findings
 from orchestrator.model.daemons import roster
@@ -22,6 +22,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.plan import CephadmStep, ImageStep
 from orchestrator.planning import skipped_steps
 from orchestrator.planning.retirement import host_requests
+from orchestrator.reconcile import planner
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
 from tests.unit.planning.packages.test_package_plan import ALL, NEW, OLD, altered, empty, running

@@ -1,0 +1,184 @@
+"""Ends a command: prints its last messages and chooses its exit code."""
+
+from __future__ import annotations
+
+import errno
+import signal
+import sys
+from collections.abc import Callable
+from functools import wraps
+from typing import TYPE_CHECKING, NoReturn, ParamSpec, TypeVar
+
+import click
+
+if TYPE_CHECKING:
+    from orchestrator.model.outcome import Outcome
+    from orchestrator.model.plan import Plan
+    from orchestrator.reconcile.one_pass import Result
+    from orchestrator.workstation import on_hosts
+    from orchestrator.workstation.procedures import FailedError
+
+CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
+INTERRUPTED = 128
+FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+EXIT_CODES = """
+\b
+Exit codes: 0 converged (plan: nothing to do), 1 a run failed,
+2 wrong usage, manifest or inventory, 3 blocked, 10 changes pending (plan).
+"""
+
+
+def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
+    """Wrap a command so that it prints a short message for errors that the user can correct.
+
+    Only a bug shows a traceback.
+    """
+
+    @wraps(command)
+    def wrapped(*args: P.args, **kwargs: P.kwargs) -> R:
+        from orchestrator.ansible.inventories import InventoryError
+        from orchestrator.model.manifest import SpecError
+        from orchestrator.stores import AccessError, SilentError, StoreError
+        from orchestrator.workstation.procedures import BlockedError, FailedError
+
+        try:
+            return command(*args, **kwargs)
+        except (SpecError, InventoryError, AccessError) as error:
+            print_to_stderr(f"Error: {error}")
+            sys.exit(USAGE)
+        except click.FileError as error:  # click would exit with 1, which means a failed run
+            print_to_stderr(f"Error: {error.format_message()}")
+            sys.exit(USAGE)
+        except BlockedError as error:
+            stop(BLOCKED, str(error))
+        except FailedError as error:
+            _exit_after(error)
+        except StoreError as error:
+            print_to_stderr(f"Error: {error}")
+            sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
+        except OSError as error:
+            if error.errno not in FULL:
+                raise
+            print_to_stderr(
+                f"Error: cannot write {error.filename or 'the output'}: {error.strerror}"
+            )
+            sys.exit(FAILED)
+        except KeyboardInterrupt:
+            sys.exit(INTERRUPTED + signal.SIGINT)
+
+    return wrapped
+
+
+def _exit_after(error: FailedError) -> NoReturn:
+    if str(error):
+        print_to_stderr(str(error))
+    if error.outcome.canceled:
+        sys.exit(INTERRUPTED + error.signal)
+    stop(FAILED, failure_text(error.outcome))
+
+
+SHOWN_AFTER_FAILURE = ("OsdNotBack", "MgrNotBack", "RestartWaits", "PortInUse", "TakeoverRefused")
+"""The reason codes that are still printed after a failed run.
+
+A plan lists the reasons why some work is blocked. After a failure, we print only these:
+
+- OsdNotBack and MgrNotBack: the run itself may have caused these problems.
+- RestartWaits and PortInUse: they say which daemons were left as they are.
+- TakeoverRefused: a run fails if it is not allowed to take over an existing S3 user. The
+  admin should then see all other refused takeovers too.
+"""
+
+
+def exit_if_no_facts(station: on_hosts.Workstation, outcome: Outcome | None) -> None:
+    """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
+    from orchestrator.workstation.procedures import FailedError, mon_errands
+
+    try:
+        mon_errands.require_facts(station, outcome)
+    except FailedError as error:
+        _exit_after(error)
+
+
+def plan_exit_code(plan: Plan) -> int:
+    """Return the exit code of `plan` and of `run --check`."""
+    if plan.steps:
+        return PENDING
+    return BLOCKED if plan.blocked else CONVERGED
+
+
+def finish(station: on_hosts.Workstation, result: Result) -> NoReturn:
+    """Print the result of a run, and exit with the matching exit code."""
+    code, words = exit_code_and_messages(station, result)
+    for line in words:
+        print_to_stderr(line)
+    sys.exit(code)
+
+
+def exit_code_and_messages(
+    station: on_hosts.Workstation, result: Result
+) -> tuple[int, tuple[str, ...]]:
+    """Return the exit code of a run and its last messages."""
+    from orchestrator.console import links, plans
+    from orchestrator.reconcile.planner import ObjectDeletion
+
+    key = station.cluster.key
+    unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
+    lacking = tuple(f"note: {plans.reason_text(one)}" for one in unwritten)
+    if result.outcome and result.outcome.canceled:
+        text = f"{key}: interrupted; nothing is undone, and the next run continues from here"
+        return INTERRUPTED + station.interruption.number, (*lacking, text)
+    if result.failed and result.outcome:
+        place = station.home.runs(key) / result.outcome.run / "stdout"
+        output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
+        held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
+        blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
+        return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
+    deleting = station.cluster.deleting or isinstance(station.world.memory.errand, ObjectDeletion)
+    answered = result.facts and result.facts.cluster
+    checks = station.health_checks() if answered and not deleting else {}
+    words = (
+        *(f"health: {code}: {message}" for code, message in checks.items()),
+        *(f"note: {plans.reason_text(reason)}" for reason in result.plan.notices),
+        *(f"blocked: {plans.reason_text(reason)}" for reason in result.plan.blocked),
+        *links.help_lines((*result.plan.notices, *result.plan.blocked)),
+    )
+    if result.plan.blocked:
+        return BLOCKED, words
+    return CONVERGED, (*words, *_success_lines(station))
+
+
+def _success_lines(station: on_hosts.Workstation) -> list[str]:
+    from orchestrator.kinds import leaving
+    from orchestrator.reconcile.planner import ObjectDeletion, Release
+
+    key, errand = station.cluster.key, station.world.memory.errand
+    if isinstance(errand, ObjectDeletion):
+        return [f"{leaving.label(one)}: deleted" for one in errand.objects]
+    if isinstance(errand, Release):
+        return [f"{key}: released"]
+    if station.cluster.deleting:
+        return [f"{key}: deleted"]
+    return [f"{key}: converged, {station.health() or 'health not known yet'}"]
+
+
+def failure_text(outcome: Outcome) -> str:
+    """Return one line for each failure."""
+    return "\n".join(f"failed: {failure}" for failure in outcome.failures)
+
+
+def print_to_stderr(text: str) -> None:
+    """Print to standard error, so that JSON on standard output stays valid."""
+    click.echo(text, err=True)
+
+
+def refuse(why: str) -> NoReturn:
+    stop(BLOCKED, f"refused: {why}\nnothing was changed")
+
+
+def stop(code: int, text: str) -> NoReturn:
+    print_to_stderr(text)
+    sys.exit(code)

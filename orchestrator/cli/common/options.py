@@ -1,0 +1,218 @@
+"""Options that several commands share."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from functools import wraps
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeVar
+
+import click
+
+from orchestrator.cli.common import folder, passwords, sources
+from orchestrator.cli.common.passwords import NOTHING, Asked
+from orchestrator.cli.common.sources import Sources
+from orchestrator.model.owner import LOCK_SECONDS
+
+if TYPE_CHECKING:
+    from orchestrator.ansible.launch import Launch
+
+R = TypeVar("R")
+
+VERBOSE = "orchestrator.verbose"
+PROGRAM = object()
+"""The `obj` of click's context if the command is the whole process, and no call from Python."""
+FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
+
+Decorator = Callable[[Callable[..., Any]], Callable[..., Any]]
+
+
+def _manifest(help_text: str = "", *, required: bool = False) -> Decorator:
+    """Create the options -f and -R. The command gets them as the argument `manifest`."""
+    files = click.option(
+        "-f",
+        "--filename",
+        "manifest",
+        multiple=True,
+        required=required,
+        default=lambda: folder.default(folder.MANIFESTS),
+        type=click.Path(allow_dash=True),
+        callback=lambda _context, _option, values: tuple(sources.parse_paths(values)),
+        help="A file or folder with the CephCluster or its objects, - for standard input; may be "
+        f"given more than once. {help_text}".strip(),
+    )
+    deeper = click.option(
+        "-R", "--recursive", is_flag=True, help="Also read the subfolders of the folders of -f."
+    )
+    return lambda command: files(deeper(_with_sources(command)))
+
+
+def _with_sources(command: Callable[..., R]) -> Callable[..., R]:
+    @wraps(command)
+    def called(*, manifest: tuple[Path, ...], recursive: bool, **given: Any) -> R:  # noqa: ANN401
+        named = Sources(manifest, recursive, given.get("inventories", ()))
+        return command(manifest=named if manifest else None, **given)
+
+    return called
+
+
+def _inventory(*, required: bool = False) -> Decorator:
+    return click.option(
+        "-i",
+        "--inventory",
+        "inventories",
+        multiple=True,
+        required=required,
+        default=lambda: folder.default(folder.INVENTORY),
+        type=click.Path(exists=True, path_type=Path),
+        help="An Ansible inventory; may be given more than once.",
+    )
+
+
+manifest_option = _manifest(required=True)
+known_manifest_option = _manifest("Not needed if only one cluster is known here.")
+name_option = click.option("--name", default="", help="Which CephCluster, if there are several.")
+inventory_option = _inventory(required=True)
+optional_inventory_option = _inventory()
+
+
+def output_option(command: Callable[..., R]) -> Callable[..., R]:
+    """Add the options -o and -v, for `reading.progress_view`."""
+    form = click.option(
+        "-o",
+        "--output",
+        type=click.Choice(["auto", "plain", "json"]),
+        default="auto",
+        help="auto: live on a terminal, else plain lines; json: one event a line.",
+    )
+    verbose = click.option(
+        "-v",
+        "--verbose",
+        is_flag=True,
+        expose_value=False,
+        callback=lambda context, _option, given: context.meta.update({VERBOSE: given}),
+        help="Also show Ansible's tasks.",
+    )
+    return form(verbose(command))
+
+
+def output_format_option(human_format: str) -> Decorator:
+    """Create the option -o, which chooses the output format.
+
+    `human_format` is the name of the human-readable format. The other formats are yaml and
+    json.
+    """
+    forms = click.Choice([human_format, "yaml", "json"])
+    return click.option(
+        "-o",
+        "--output",
+        type=forms,
+        default=human_format,
+        show_default=True,
+        help="How to show it.",
+    )
+
+
+patience_option = click.option(
+    "--timeout",
+    "patience",
+    type=click.FloatRange(min=0),
+    default=120.0,
+    show_default=True,
+    help="Seconds to wait for things that only need time, such as an election of the mons.",
+)
+thorough_option = click.option(
+    "--thorough",
+    is_flag=True,
+    help="Compare everything with Ceph now, also what is otherwise read in turns.",
+)
+lock_option = click.option(
+    "--lock-timeout",
+    "lock_seconds",
+    type=click.FloatRange(min=5),
+    default=LOCK_SECONDS,
+    show_default=True,
+    help="If this run is killed, others must wait this many seconds for its lock.",
+)
+kubeconfig_option = click.option(
+    "--kubeconfig",
+    type=FILE,
+    help="The kubeconfig file. Default: the service account in a pod, else $KUBECONFIG.",
+)
+operator_namespace_option = click.option(
+    "--operator-namespace",
+    default="rook-ceph",
+    envvar="POD_NAMESPACE",
+    show_default=True,
+    show_envvar=True,
+    help="The namespace of the operator's Lease.",
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Target:
+    """The cluster that a command works on.
+
+    This is either a manifest with its hosts, or a CephCluster in Kubernetes.
+    """
+
+    manifest: Sources | None
+    name: str
+    inventories: tuple[Path, ...]
+    kubeconfig: Path | None
+    namespace: str
+    operator_namespace: str
+    asked: Asked = NOTHING
+    head_start: "Launch | None" = None
+
+
+def target_options(command: Callable[..., R]) -> Callable[..., R]:
+    """Add the options that select a cluster. The command gets them as the argument `target`."""
+
+    @wraps(command)
+    def called(**given: Any) -> R:  # noqa: ANN401 - whatever the other options are
+        asked = passwords.pop_password_options(given)
+        names = Target.__dataclass_fields__.keys() - {"asked", "head_start"}
+        chosen = {name: given.pop(name) for name in names}
+        return command(target=Target(**chosen, asked=asked), **given)
+
+    with_target: Callable[..., R] = called
+    for option in reversed(TARGET):
+        with_target = option(with_target)
+    return with_target
+
+
+def looks_first(command: Callable[..., R]) -> Callable[..., R]:
+    """Let Ansible start while the command loads. For commands that begin with a look at hosts."""
+
+    @wraps(command)
+    def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
+        is_plain = not (
+            target.kubeconfig or target.asked or given.get("watching") or given.get("named")
+        )
+        is_program = click.get_current_context().obj is PROGRAM
+        if not (target.manifest and target.inventories and is_plain and is_program):
+            return command(target=target, **given)
+        from orchestrator.ansible import head_start
+
+        thorough = bool(given.get("thorough"))
+        with head_start.first_look(target.inventories, thorough=thorough) as look:
+            return command(target=replace(target, head_start=look), **given)
+
+    return called
+
+
+TARGET = (
+    _manifest("Not needed with --kubeconfig."),
+    name_option,
+    _inventory(),
+    click.option(
+        "--kubeconfig",
+        type=FILE,
+        help="Work on a CephCluster in this Kubernetes cluster, not on hosts.",
+    ),
+    click.option(
+        "--namespace", default="", help="With --kubeconfig: the namespace of the CephCluster."
+    ),
+    operator_namespace_option,
+    *passwords.OPTIONS,
+)

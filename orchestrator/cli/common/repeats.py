@@ -1,0 +1,47 @@
+"""Warns when an option that takes one value is given several times.
+
+The last value counts, as with kubectl, so that a command line can override an alias. But who
+writes `--namespace a --namespace b` may have meant both.
+"""
+
+from collections import Counter
+from collections.abc import Iterator
+
+import click
+
+from orchestrator.cli.common import ending
+
+
+class Group(click.Group):
+    """A group that checks the options of all commands below it."""
+
+    def resolve_command(
+        self, ctx: click.Context, args: list[str]
+    ) -> tuple[str | None, click.Command | None, list[str]]:
+        """Find the command as click does, and print the warnings about its options."""
+        name, command, words = super().resolve_command(ctx, args)
+        if not ctx.resilient_parsing:  # else the shell only asks for completions
+            for warning in _warnings(ctx, command, words):
+                ending.print_to_stderr(warning)
+        return name, command, words
+
+
+def _warnings(
+    parent: click.Context, command: click.Command | None, words: list[str]
+) -> Iterator[str]:
+    while isinstance(command, click.Group) and words and words[0] in command.commands:
+        command, words = command.commands[words[0]], words[1:]
+    if command is None:
+        return
+    parser = command.make_parser(click.Context(command, parent, resilient_parsing=True))
+    values, _, given = parser.parse_args(list(words))
+    for option, times in Counter(given).items():
+        if times > 1 and _takes_one_value(option):
+            yield (
+                f"Warning: {max(option.opts, key=len)} takes one value, and is given {times} "
+                f"times; only the last counts: {values[str(option.name)]}"
+            )
+
+
+def _takes_one_value(option: click.Parameter) -> bool:
+    return isinstance(option, click.Option) and not (option.multiple or option.is_flag)

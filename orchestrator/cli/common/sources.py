@@ -1,0 +1,119 @@
+"""Finds the files that the options `-f` and `-R` stand for, as `kubectl apply` does."""
+
+import glob
+import os
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+import click
+
+from orchestrator.cli.common import texts
+from orchestrator.model.formats import wording
+from orchestrator.workstation.watching.fingerprints import VARIABLES
+
+_NAMED = 3
+_ENDINGS = (".yaml", ".yml", ".json")
+_BY_PRODUCTS = (".#", "._")
+"""How the names of Emacs' locks and of macOS' attribute files begin. They end like their file."""
+
+
+@dataclass(frozen=True, slots=True)
+class Sources:
+    """The files, folders and patterns that together are the manifest.
+
+    A folder may also hold the `inventories` and their variables. These are left out.
+    """
+
+    paths: tuple[Path, ...]
+    recursive: bool = False
+    inventories: tuple[Path, ...] = ()
+
+    def __str__(self) -> str:
+        return ", ".join(map(texts.source_name, self.paths))
+
+    @property
+    def named(self) -> frozenset[str]:
+        """The names that the user wrote. Their order is meant; that in a folder is by chance."""
+        return frozenset(map(texts.source_name, self.paths))
+
+    def files(self) -> tuple[Path, ...]:
+        """Return the files that are there now, each once. Raises click.UsageError."""
+        by_real_path: dict[str, Path] = {}
+        try:
+            for path in self.paths:
+                for file in self._files_of(path):
+                    real = os.path.realpath(file)
+                    by_real_path.pop(real, None)  # it counts where it is named last
+                    by_real_path[real] = file
+        except OSError as error:
+            raise click.UsageError(f"{error.filename}: cannot be read: {error.strerror}") from error
+        return tuple(by_real_path.values())
+
+    def _files_of(self, path: Path) -> Iterator[Path]:
+        for match in _matches(path) or [path]:
+            if match != texts.STANDARD_INPUT and match.is_dir():
+                yield from self._files_in(match)
+            else:
+                yield match
+
+    def _files_in(self, folder: Path) -> Iterator[Path]:
+        variables = (path.parent / name for path in self.inventories for name in VARIABLES)
+        of_ansible = {os.path.realpath(path) for path in (*self.inventories, *variables)}
+        for entry in sorted(folder.iterdir()):
+            if os.path.realpath(entry) in of_ansible:
+                continue
+            if not entry.is_dir():
+                if _is_manifest(entry):
+                    yield entry
+            elif self.recursive and not entry.is_symlink():  # a link can lead in a circle
+                yield from self._files_in(entry)
+
+    def warnings(self) -> Iterator[str]:
+        """Name the folders whose manifests are read only with `-R`."""
+        with suppress(click.UsageError):  # a folder that we need not read may be unreadable
+            deeper = set(replace(self, recursive=True).files()) - set(self.files())
+            if folders := sorted({str(file.parent) for file in deeper}):
+                names = wording.join_limited(folders, _NAMED)
+                yield f"the files in {names} are not read; remedy: add -R if they belong here"
+
+    def read(self) -> dict[str, str]:
+        """Return the text of each file by its name. Raises click.UsageError."""
+        files = self.files()
+        if not files:
+            deeper = "" if self.recursive else ", or add -R to read the folders inside"
+            raise click.UsageError(
+                f"{self}: has no file that ends in {', '.join(_ENDINGS)}; "
+                f"remedy: name the files with -f{deeper}"
+            )
+        return {texts.source_name(file): texts.read_manifest_text(file) for file in files}
+
+
+def parse_paths(values: Iterable[str]) -> Iterator[Path]:
+    """Yield the paths in the values of `-f`. One value may list several, with commas."""
+    for value in values:
+        for word in [value] if _exists(value) else value.split(","):
+            if word.startswith(("http://", "https://")):
+                text = "a URL is not fetched; remedy: download the file, or pipe it into -f -"
+                raise click.BadParameter(text)
+            if not _exists(word):
+                raise click.BadParameter(f"File {word!r} does not exist.")
+            yield Path(word)
+
+
+def _exists(word: str) -> bool:
+    # An empty word comes from a variable that is not set. As a Path, it is the current folder.
+    return bool(word and _matches(Path(word)))
+
+
+def _matches(path: Path) -> list[Path]:
+    """Return the path itself if it exists, or else what it matches as a pattern of the shell."""
+    if path == texts.STANDARD_INPUT or os.path.lexists(path):
+        return [path]
+    return sorted(map(Path, glob.glob(str(path))))  # noqa: PTH207 - the pattern may be absolute
+
+
+def _is_manifest(file: Path) -> bool:
+    named = file.suffix.lower() in _ENDINGS and not file.name.startswith(_BY_PRODUCTS)
+    return named and not texts.is_stream(file)

@@ -1,0 +1,1 @@
+"""The commands that begin or pause an operation: `osd`, `host`, `restart`, `move`, `upgrade`."""

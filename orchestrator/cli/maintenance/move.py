@@ -1,0 +1,62 @@
+"""`orchestrator move`: pauses a gentle move of data, or takes it back."""
+
+import sys
+from typing import NoReturn
+
+import click
+
+from orchestrator.cli.common import ending, options
+from orchestrator.cli.daily import daemons
+
+_NEXT_RUN = "`orchestrator run`, `run --watch` or the operator"
+
+
+@click.group()
+def move() -> None:
+    """Pause a gentle move of data, or take it back."""
+
+
+@move.command()
+@options.target_options
+@ending.report_user_errors
+def pause(target: options.Target) -> NoReturn:
+    """Send no further PGs, except those that lack copies. Those under way arrive."""
+    _wish(target, "pause", "the move is paused until `orchestrator move resume`")
+
+
+@move.command()
+@options.target_options
+@ending.report_user_errors
+def resume(target: options.Target) -> NoReturn:
+    """Go forward again after `pause` or `undo`."""
+    _wish(target, "resume", f"{_NEXT_RUN} goes on with the move")
+
+
+@move.command()
+@options.target_options
+@ending.report_user_errors
+def undo(target: options.Target) -> NoReturn:
+    """Send the data back at the same pace. New OSDs stay empty, and drains wait."""
+    _wish(target, "undo", f"{_NEXT_RUN} sends the data back")
+
+
+def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
+    from orchestrator.cli.common import reading, stations
+    from orchestrator.model.plan import Action, Change
+    from orchestrator.model.subjects import Noun, Subject
+    from orchestrator.planning.moves import gentle
+    from orchestrator.workstation.procedures import mon_errands
+
+    station = stations.build_workstation(target, reading.quiet_progress_view())
+    given = {"object_roles": ["move"], "move_action": wish, "facts_hosts": []}
+    if target.inventories and mon_errands.has_braked(station, "objects.yml", given):
+        ending.stop(ending.CONVERGED, last_words)
+    cluster, plan = daemons.look(station).cluster, station.plan()[0]
+    if not (cluster and plan.admin_host) or cluster.intents is None:
+        raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
+    if not cluster.move:
+        ending.print_to_stderr("no gentle move is under way, so nothing was changed")
+        sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
+    change = Change(action=Action.SET, subject=Subject(Noun.PART, "move of data"), reason=wish)
+    mon_errands.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
+    ending.stop(ending.CONVERGED, last_words)

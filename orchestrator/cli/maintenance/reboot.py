@@ -1,0 +1,61 @@
+"""`orchestrator host reboot`: checks the arguments, asks, and calls the procedure."""
+
+import signal
+import sys
+import time
+from pathlib import Path
+
+import click
+import yaml
+
+from orchestrator.cli.common import ending, options, reading, stations
+from orchestrator.cli.daily import daemons
+from orchestrator.cli.maintenance import retirement
+from orchestrator.console import signals
+from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
+from orchestrator.reconcile.converge import Patience
+from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, Wishes
+
+
+def build(target: options.Target, wishes: Wishes, timeout: float) -> Reboot:
+    for path in filter(None, (wishes.before, wishes.after)):
+        _require_playbook(path)
+    station = stations.build_workstation(target, reading.quiet_progress_view())
+    if daemons.look(station).platform.places_daemons:
+        raise click.UsageError("use `kubectl drain` for nodes; the disruption budgets guard it")
+    return Reboot(station, wishes, Patience(seconds=timeout, sleep=time.sleep), click.echo)
+
+
+def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
+    try:
+        order = reboot.propose()
+    except NotFoundError as error:
+        raise click.UsageError(str(error)) from None
+    except RefusedError as error:
+        ending.refuse(str(error))
+    if not order:
+        return
+    if check:
+        sys.exit(ending.PENDING)
+    retirement.confirm(yes=yes)
+    try:
+        with signals.temporary_handler((signal.SIGTERM,), _end):
+            reboot.carry_out(order)
+    except KeyboardInterrupt:
+        ending.print_to_stderr(f"interrupted; {GO_ON}")
+        raise
+    click.echo("done")
+
+
+def _end(number: int) -> None:
+    ending.stop(ending.INTERRUPTED + number, f"interrupted; {GO_ON}")
+
+
+def _require_playbook(path: Path) -> None:
+    try:
+        plays = yaml.load(path.read_bytes(), yaml.BaseLoader)  # noqa: S506 - it makes only text
+    except yaml.YAMLError as error:
+        raise click.UsageError(f"{path} is not YAML: {error}") from None
+    marks = {"hosts", "import_playbook", "ansible.builtin.import_playbook"}
+    if not (isinstance(plays, list) and plays and all(marks & {*play} for play in plays)):
+        raise click.UsageError(f"{path} is no playbook; it must begin like `- hosts: all`")

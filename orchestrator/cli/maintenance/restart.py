@@ -1,0 +1,120 @@
+"""`orchestrator restart`: stores a request for each daemon, and sees it carried out."""
+
+from __future__ import annotations
+
+import sys
+import time
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.cli.common import ending, options
+from orchestrator.cli.daily import daemons
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from orchestrator.model.facts import Facts
+    from orchestrator.workstation import on_hosts
+
+_SMALLEST_QUORUM = 2
+
+
+@click.command(epilog=ending.EXIT_CODES)
+@click.argument("names", metavar="[NAME]...", nargs=-1, shell_complete=daemons.complete)
+@options.target_options
+@daemons.type_option
+@click.option("--check", is_flag=True, help="Only show what would be done.")
+@click.option("--cancel", is_flag=True, help="Take back all restarts that are not done yet.")
+@options.output_option
+@options.patience_option
+@options.lock_option
+@ending.report_user_errors
+def restart(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    names: tuple[str, ...],
+    types: tuple[str, ...],
+    *,
+    check: bool,
+    cancel: bool,
+    output: str,
+    patience: float,
+    lock_seconds: float,
+) -> NoReturn:
+    """Restart daemons one at a time, each only while the cluster can do without it.
+
+    NAME is a daemon such as osd.3, or a resource's daemons such as rgw.objects. If the command is
+    interrupted, the next run or the operator goes on.
+    """
+    from orchestrator.cli.common import reading, stations
+    from orchestrator.console import documents
+    from orchestrator.planning import requested_restarts
+    from orchestrator.reconcile.converge import Patience
+    from orchestrator.workstation.procedures import mon_errands
+    from orchestrator.workstation.procedures import restart as restarting
+
+    if bool(names or types) == cancel:
+        raise click.UsageError("name daemons, or a --type; or use --cancel without both")
+    view = reading.progress_view(output)
+    station = stations.build_workstation(target, view)
+    facts, plan = daemons.look(station), station.plan()[0]
+    if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
+        ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
+    chosen = (
+        sorted(requested_restarts.requested(facts))
+        if cancel
+        else _choose(station, facts, names, types)
+    )
+    told = {"cancel" if cancel else "restart": chosen}
+    text = f"{next(iter(told))}: {', '.join(chosen) or 'nothing is requested'}"
+    click.echo(documents.dumps_line("request", told) if output == "json" else text)
+    if check or not chosen:
+        sys.exit(ending.PENDING if chosen else ending.CONVERGED)
+    keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
+    stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
+    mon_errands.require_ok(station, stored)
+    if cancel:
+        sys.exit(ending.CONVERGED)
+    with view.showing():
+        waiting = Patience(seconds=patience, sleep=time.sleep)
+        own_lock = lock_seconds if target.inventories else None
+        result = restarting.follow(station, chosen, waiting, own_lock)
+    if output == "json":
+        click.echo(documents.dumps_line("result", documents.result_document(result)))
+    if result.failed or result.plan.blocked:
+        ending.print_to_stderr(
+            "open requests stay for a day, or until `orchestrator restart --cancel`"
+        )
+        ending.finish(station, result)
+    ending.print_to_stderr(f"{station.cluster.key}: restarted and serving")
+    sys.exit(ending.CONVERGED)
+
+
+def _choose(
+    station: on_hosts.Workstation, facts: Facts, names: Collection[str], types: Collection[str]
+) -> list[str]:
+    from orchestrator.model.daemons import roster, supervisor
+    from orchestrator.planning import requested_restarts
+    from orchestrator.planning.retirement.proposal import RefusedError
+    from orchestrator.workstation.procedures import restart as restarting
+
+    for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
+        command = supervisor.restart_command(addon.unit)
+        raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
+    rows = roster.rows(facts)
+    chosen = [row for row in rows if row.type in types]
+    chosen += (row for name in names for row in daemons.named(rows, name))
+    if not chosen:
+        raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
+    for row in (row for row in chosen if row.host is None):
+        ending.refuse(f"{row.name} is on no host that answers; name the others")
+    try:
+        queue = restarting.admitted(station, facts, {row.name for row in chosen})
+    except RefusedError as error:
+        ending.refuse(str(error))
+    for row in chosen:
+        needed = _SMALLEST_QUORUM if row.type in {"mon", "osd"} else 1
+        has_replicas = facts.platform.places_daemons and row.type == "rgw"
+        if row.serves and not has_replicas and len(requested_restarts.peers(row, rows)) < needed:
+            ending.print_to_stderr(f"Warning: the clients of {row.name} have no service meanwhile")
+    return queue

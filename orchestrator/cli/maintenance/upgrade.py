@@ -1,0 +1,116 @@
+"""`orchestrator upgrade`: shows, pauses and resumes an upgrade of Ceph."""
+
+from __future__ import annotations
+
+import sys
+from dataclasses import replace
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.cli.common import ending, options
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
+
+if TYPE_CHECKING:
+    from orchestrator.model.spec import CephCluster
+
+
+@click.group()
+def upgrade() -> None:
+    """Show, pause or resume an upgrade of Ceph.
+
+    To begin an upgrade, change spec.cephVersion.image.
+    """
+
+
+@upgrade.command()
+@options.target_options
+@options.output_format_option("text")
+@ending.report_user_errors
+def status(target: options.Target, output: str) -> NoReturn:
+    """Show how far the upgrade is, and what it waits for."""
+    from orchestrator.cli.common import reading, stations
+    from orchestrator.console import documents, plans, upgrades
+    from orchestrator.planning.upgrades.obstacles import pauses
+
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    plan, seen = station.plan()
+    ending.exit_if_no_facts(station, seen)
+    if plan.upgrade is None:  # only the CephCluster's own obstacles can keep one from beginning
+        plan = replace(plan, blocked=tuple(one for one in plan.blocked if one.object is None))
+    if output == "text":
+        lines = (
+            [*upgrades.progress_lines(plan.upgrade)]
+            if plan.upgrade
+            else ["no upgrade is in progress"]
+        )
+        if all(reason.code != "UpgradePaused" for reason in plan.blocked):
+            facts = station.world.cache.facts.get(station.cluster.key)
+            ahead = pauses(station.cluster.annotations, facts.cluster if facts else None)
+            lines += [
+                f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
+                for before, remedy in ahead
+            ]
+        lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
+        click.echo("\n".join(lines))
+    else:
+        whole = documents.plan_document(plan)
+        click.echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))
+    sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
+
+
+@upgrade.command()
+@options.target_options
+@click.option(
+    "--before",
+    type=click.Choice([str(kind) for kind in ORDER]),
+    help="Go on until it is the turn of these daemons.",
+)
+@ending.report_user_errors
+def pause(target: options.Target, before: str | None) -> None:
+    """Pause the upgrade until `upgrade resume`. A restart that has begun will be completed.
+
+    The pause is stored in the cluster. It also applies to an upgrade that has not begun yet.
+    """
+    from orchestrator.cli.common import kubernetes
+
+    if kubernetes.is_meant(target):
+        key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
+    else:
+        key = _store_pause(target, paused=True, before=before or "").key
+    click.echo(f"{key}: upgrades pause before the next {before or 'daemon'}")
+
+
+@upgrade.command()
+@options.target_options
+@ending.report_user_errors
+def resume(target: options.Target) -> None:
+    """End a pause. The next `run`, `run --watch` or the operator goes on with the upgrade."""
+    from orchestrator.cli.common import kubernetes
+
+    if kubernetes.is_meant(target):
+        key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
+        click.echo(f"{key}: upgrades are not paused")
+        return
+    cluster = _store_pause(target, paused=False)
+    if cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
+        ending.print_to_stderr(
+            f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that"
+        )
+        sys.exit(ending.BLOCKED)
+    click.echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
+
+
+def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
+    from orchestrator.cli.common import reading, stations
+    from orchestrator.workstation.procedures import mon_errands
+
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    given = {"upgrade_paused": paused, "upgrade_pause_before": before}
+    if not mon_errands.has_braked(station, "upgrade_pause.yml", given):
+        why = (
+            "the pause is stored in the mons, and they do not answer; try again, or use the "
+            f"annotation {PAUSE_ANNOTATION}"
+        )
+        mon_errands.run_after_look(station, "upgrade_pause.yml", given, without_quorum=why)
+    return station.cluster

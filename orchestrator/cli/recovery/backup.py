@@ -1,0 +1,179 @@
+"""`orchestrator backup`: saves what the OSDs cannot give back, and checks such a file."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections import Counter
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.backups import BackupError, age
+from orchestrator.cli.common import ending, options
+from orchestrator.cli.common.folder import is_overruled
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from orchestrator.backups.contents import Backup
+    from orchestrator.model.names import ClusterKey
+    from orchestrator.workstation import on_hosts
+
+
+@click.group(invoke_without_command=True)
+@options.target_options
+@click.option(
+    "-o",
+    "--output",
+    "file",
+    type=click.Path(dir_okay=False, path_type=Path),
+    help="The file to write. It must not exist.",
+)
+@click.option(
+    "-r",
+    "--recipient",
+    "recipients",
+    multiple=True,
+    help="A public key of age or SSH, or a file of such keys; may be given more than once.",
+)
+@ending.report_user_errors
+def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...]) -> None:
+    """Save the keys, options and maps of a cluster in an encrypted file.
+
+    A mon's host, or the operator's pod, encrypts the file with age. Only the private keys of the
+    recipients open it.
+    """
+    if click.get_current_context().invoked_subcommand:
+        if file or recipients or is_overruled():
+            raise click.UsageError("write the options after `verify`")
+        return
+    if file is None or not recipients:
+        raise click.UsageError("name the new file with -o, and who may open it with --recipient")
+    if os.path.lexists(file):
+        raise click.UsageError(f"-o {file} exists, and is never overwritten; choose another name")
+    if not (file.parent.is_dir() and os.access(file.parent, os.W_OK)):
+        raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
+    keys = [key for given in recipients for key in _public_keys(given)]
+    cluster = _saver(target)(file, keys, recorded=True)
+    click.echo(f"{cluster}: saved in {file}; keep it outside the cluster")
+
+
+@backup.command()
+@click.argument("file", type=options.FILE)
+@click.option(
+    "--identity", type=options.FILE, required=True, help="The private key of one recipient."
+)
+@options.target_options
+@ending.report_user_errors
+def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
+    """Say whether a backup opens, is whole, and is still enough for the cluster.
+
+    Without -f and -i, or --kubeconfig, only the file is checked.
+
+    Exit codes: 0 it is good, 1 it cannot be used, 3 the cluster does not answer, 10 the cluster has
+    changed since.
+    """
+    from orchestrator.backups import contents
+    from orchestrator.model.formats.wording import pluralize
+
+    save = _saver(target) if _names_cluster(target) else None
+    try:
+        saved = contents.read(age.decrypt(file, identity))
+        counts = sorted(Counter(item.kind for item in saved.items).items())
+        click.echo(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
+        click.echo(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
+        if save is None:
+            click.echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
+            sys.exit(ending.CONVERGED)
+        present = _read_cluster(save)
+    except BackupError as error:
+        _refuse(file, str(error))
+    if present.fsid != saved.fsid:
+        _refuse(file, f"it is of another cluster; this one is {present.fsid}")
+    since = contents.differences(saved, present)
+    for item, how in since.items():
+        click.echo(f"  {how:<7}  {item.kind} {item.name}")
+    click.echo("the cluster has changed since; make a new backup" if since else "it is up to date")
+    sys.exit(ending.PENDING if since else ending.CONVERGED)
+
+
+def list_what_is_newer(saved: Backup, target: options.Target) -> None:
+    """Say after a recovery what the cluster has kept, although the backup lacks it."""
+    from orchestrator.backups import contents
+    from orchestrator.stores import StoreError
+
+    try:
+        since = contents.differences(saved, _read_cluster(_saver(target)))
+    except (click.ClickException, StoreError) as error:
+        click.echo(f"note: the cluster could not be compared with the backup: {error}")
+        return
+    for item, how in since.items():
+        if how != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
+            click.echo(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
+
+
+def _refuse(file: Path, why: str) -> NoReturn:
+    ending.print_to_stderr(f"Error: {file}: {why}")
+    sys.exit(ending.FAILED)
+
+
+def _names_cluster(target: options.Target) -> bool:
+    return bool(target.manifest or target.inventories or target.kubeconfig or target.namespace)
+
+
+def _public_keys(given: str) -> list[str]:
+    from orchestrator.cli.common import texts
+
+    try:
+        # Path.exists raises an error for an RSA key, which is too long for the name of a file.
+        if os.path.exists(given):  # noqa: PTH110
+            return age.recipients(texts.read_manifest_text(Path(given)), given)
+        return age.recipients(given, "--recipient, which names no file,")
+    except BackupError as error:
+        raise click.UsageError(str(error)) from error
+
+
+def _read_cluster(save: Callable[..., ClusterKey]) -> Backup:
+    """Make a backup for a key that only this process has, so that Ansible never sees a secret."""
+    from orchestrator.ansible import private
+    from orchestrator.backups import contents
+
+    identity, recipient = age.new_key()
+    with private.directory() as folder:
+        save(folder / "backup", [recipient], recorded=False)
+        return contents.read(age.decrypt(folder / "backup", identity))
+
+
+def _saver(target: options.Target) -> Callable[..., ClusterKey]:
+    from orchestrator.cli.common import kubernetes, reading, stations
+
+    if kubernetes.is_meant(target):
+        kubernetes.refuse_options_for_hosts(target)
+        kubernetes.import_operator()
+        from orchestrator.cli.recovery import backup_kubernetes
+
+        return partial(backup_kubernetes.save, target)
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    return partial(_save_from_host, station)
+
+
+def _save_from_host(
+    station: on_hosts.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
+) -> ClusterKey:
+    from orchestrator.workstation.procedures import mon_errands
+
+    extra = {
+        "backup_file": str(file.absolute()),
+        "backup_recipients": list(recipients),
+        "backup_recorded": recorded,
+    }
+    quick = mon_errands.run_on_last_host(station, "backup.yml", extra)
+    if quick and (quick.canceled or file.exists()):
+        mon_errands.require_ok(station, quick)
+    else:
+        text = "the mons do not answer; `orchestrator plan` says why"
+        mon_errands.run_after_look(station, "backup.yml", extra, without_quorum=text)
+    return station.cluster.key

@@ -1,0 +1,73 @@
+"""`orchestrator recover` on hosts: shows the plan, asks, and ends with a usual run."""
+
+import sys
+import time
+from collections.abc import Sequence
+from contextlib import nullcontext
+from dataclasses import dataclass, replace
+from typing import NoReturn
+
+import click
+
+from orchestrator.backups.contents import Backup
+from orchestrator.cli.common import consent, ending, options, reading, stations
+from orchestrator.console import recoveries
+from orchestrator.model.mons.recovery import Recovery
+from orchestrator.planning.recovery.choice import RefusedError
+from orchestrator.stores import files
+from orchestrator.workstation.procedures.recovery_on_hosts import Recover
+
+FRESH_SECONDS = 30.0
+"""After a slower answer, the hosts are asked again whether the plan still holds."""
+
+
+@dataclass(frozen=True)
+class Errand:
+    target: options.Target
+    backup: Backup | None
+    lost: Sequence[str]
+    patience: float
+    lock_seconds: float
+
+    def recover(self, *, check: bool, yes: bool) -> NoReturn:
+        view = reading.progress_view("plain")
+        station = stations.build_workstation(self.target, view, warn=False)
+        if station.cluster.deleting:
+            raise click.UsageError(f"{self.target.manifest}: {reading.TO_BE_DELETED}")
+        recover = Recover(
+            station=station,
+            backup=self.backup,
+            lost=self.lost,
+            patience=self.patience,
+            say=click.echo,
+        )
+        try:
+            plan = self._until_quorum(recover, check=check, yes=yes)
+            station.world.review = consent.hold_steps
+            with view.showing():
+                result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
+            ending.finish(station, recover.end(plan, result))
+        except RefusedError as error:
+            click.echo(recoveries.plan_text(station.cluster.key, Recovery(blocked=(error.reason,))))
+            sys.exit(ending.BLOCKED)
+
+    def _until_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
+        home, key = recover.station.home, recover.station.cluster.key
+        with nullcontext() if check else files.FileLock(home).hold(key):
+            plan = recover.propose()
+            click.echo(recoveries.plan_text(key, plan))
+            if plan.blocked or check:
+                sys.exit(ending.BLOCKED if plan.blocked else ending.PENDING)
+            if not yes:
+                self._ask(recover, plan)
+            owner = replace(files.ensure_lock_owner(home, key), seconds=self.lock_seconds)
+            recover.carry_out(plan, owner)
+        return plan
+
+    def _ask(self, recover: Recover, plan: Recovery) -> None:
+        asked = time.monotonic()
+        consent.require_name(self.target, recover.station.cluster.key.name)
+        if time.monotonic() - asked > FRESH_SECONDS and recover.propose().steps != plan.steps:
+            raise RefusedError(
+                "the hosts have changed since this plan was made; run the command again"
+            )

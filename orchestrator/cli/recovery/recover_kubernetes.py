@@ -1,0 +1,113 @@
+"""`orchestrator recover` in Kubernetes: after a lost namespace, a lost quorum, or lost mons."""
+
+from __future__ import annotations
+
+import json
+import sys
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, NoReturn
+
+import click
+
+from orchestrator.ansible.kubernetes.looking import LookError
+from orchestrator.ansible.kubernetes.recovery import Rescue
+from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
+from orchestrator.cli.common import consent, ending, kubernetes, reading
+from orchestrator.cli.recovery import backup as backups
+from orchestrator.model import operator_settings
+from orchestrator.planning.recovery.choice import RefusedError
+from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.connection import connect
+from orchestrator.workstation import on_nodes
+from orchestrator.workstation.procedures import recovery_waiting
+from orchestrator.workstation.procedures.recovery_on_nodes import Recover
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from orchestrator.backups.contents import Backup
+    from orchestrator.cli.common import options
+
+_GOES_ON = "the same command goes on from here. What it has stopped stays stopped until then"
+
+
+def recover(  # noqa: PLR0913 - one for each option
+    target: options.Target,
+    backup: Backup | None,
+    *,
+    check: bool,
+    yes: bool,
+    lost: Sequence[str],
+    patience: float,
+) -> NoReturn:
+    kubernetes.refuse_options_for_hosts(target)
+    if not target.kubeconfig:
+        raise click.UsageError("the operator's account may not recover; use --kubeconfig")
+    try:
+        cluster = Recover(
+            backup=backup,
+            lost=lost,
+            operator_namespace=target.operator_namespace,
+            say=click.echo,
+            warn=ending.print_to_stderr,
+        ).run(
+            partial(_build_rescue, target, backup),
+            ask=None if yes else partial(consent.require_name, target),
+            check=check,
+        )
+    except RefusedError as error:
+        ending.stop(ending.BLOCKED, f"refused: {error}\nnothing was changed")
+    except LookError as error:
+        ending.stop(ending.FAILED, f"Error: {error}\n{_GOES_ON}")
+    except KeyboardInterrupt:
+        ending.print_to_stderr(f"interrupted; {_GOES_ON}")
+        raise
+    if check:
+        sys.exit(ending.PENDING)
+    if not uid_of(cluster):
+        then = "the operator starts all daemons, and `orchestrator plan` says what is left"
+        click.echo(f"the mons are ready to start. Apply your manifests now; {then}")
+        sys.exit(ending.CONVERGED)
+    key = key_of(cluster)
+    _await_operator(
+        replace(target, manifest=None, namespace=key.namespace, name=key.name), backup, patience
+    )
+
+
+def _await_operator(target: options.Target, backup: Backup | None, patience: float) -> NoReturn:
+    click.echo(
+        "the mons are ready to start. The operator does the rest, also if you interrupt this"
+    )
+    looker = kubernetes.build_workstation(
+        target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
+    )
+    if missing := recovery_waiting.until_served(looker, patience, click.echo):
+        lines = "".join(f"blocked: {text}\n" for text in missing)
+        lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
+        later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""
+        ending.stop(ending.BLOCKED, f"{lines}{later}")
+    if backup:
+        backups.list_what_is_newer(backup, target)
+    ending.stop(
+        ending.CONVERGED, f"{looker.cluster.key}: recovered; all placement groups are active"
+    )
+
+
+def _build_rescue(target: options.Target, backup: Backup | None) -> Rescue:
+    connection = connect(target.kubeconfig)
+    stored = on_nodes.stored_settings(connection, target.operator_namespace)
+    settings = operator_settings.read(stored)
+    cluster = settings.applied(kubernetes.stored_or_given_cluster(target))
+    visit = Visit(lasts=lambda: True, announce=lambda _name: None)
+    if backup and "kubernetes.json" not in backup.files:
+        raise RefusedError("the backup is of another cluster, which is on hosts")
+    return Rescue(
+        api=VisitorApi(connection, key_of(cluster).namespace, visit),
+        kubeconfig=target.kubeconfig,
+        cluster={**cluster, "operator": settings.told},
+        settings=settings,
+        saved=json.loads(backup.files["kubernetes.json"])["items"] if backup else (),
+        backup=backup.as_text if backup else "",
+        passphrases=backup.passphrases if backup else {},
+    )

@@ -1,0 +1,146 @@
+"""Plans the take-over from cephadm. Nothing else is done while its module is on."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.containers import OtherContainer
+from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.handover import whole_cluster
+
+MODULE = Subject(Noun.MGR_MODULE, "cephadm")
+STILL_ON = Reason(
+    code="CephadmIsOn",
+    message="cephadm manages this cluster; use `ceph orch`, or take it over with `orchestrator "
+    "adopt` and `orchestrator run`",
+)
+_OFF = Change(
+    action=Action.DISABLE,
+    subject=MODULE,
+    reason="its state is saved and stays; `orchestrator release` gives it the cluster back",
+)
+
+
+def is_in_charge(facts: Facts) -> bool:
+    """The module alone manages nothing: some clusters from packages have it on without hosts."""
+    is_on = facts.cluster is not None and MODULE.name in facts.cluster.mgr_modules.enabled
+    hosts = facts.hosts.values()
+    return is_on and any(one.unit for host in hosts for one in host.daemons)
+
+
+def host_called(name: str, facts: Facts) -> Host | None:
+    short = name.partition(".")[0].lower()
+    hosts = facts.hosts.values()
+    return next(
+        (one for one in hosts if (one.hostname or one.name).partition(".")[0].lower() == short),
+        None,
+    )
+
+
+def address_of(host: Host) -> str:
+    return host.reached_at or host.address or host.hostname
+
+
+def refusals(facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        yield from (_refusal(text, host) for text in host.containers.obstacles)
+    if not (facts.cluster and is_in_charge(facts)):
+        return
+    state = facts.cluster.cephadm
+    if state is None:
+        yield _refusal("cephadm's state could not be read; try again")
+        return
+    yield from (_refusal(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
+    found = {name: host_called(name, facts) for name in state.hosts}
+    if unfit := [name for name, one in found.items() if not one or not one.runtime.has_containers]:
+        yield _refusal(
+            f"cephadm manages this cluster, and the inventory lacks {join_limited(unfit)} with "
+            "ceph_runtime: podman or docker; `orchestrator adopt` writes one for a take-over"
+        )
+        return
+    for silent in (one for one in found.values() if one and not one.reachable):
+        text = f"a take-over needs all of cephadm's hosts: {silent.error}"
+        yield Reason(code=silent.refusal, host=silent.name, message=text)
+    yield from whole_cluster.missing_daemons(facts, facts.cluster)
+
+
+def _refusal(text: str, host: Host | None = None) -> Reason:
+    return Reason(code="AdoptionRefused", host=host.name if host else None, message=text)
+
+
+def prepend_to(plan: Plan, facts: Facts) -> Plan:
+    hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
+    if not hosts or facts.cluster is None:
+        return plan
+    mgrs = _mgr_targets(facts, facts.cluster)
+    changes = [
+        *[_OFF] * is_in_charge(facts),
+        *(one for host in hosts for one in _changes(host, mgrs)),
+    ]
+    plan = replace(plan, notices=(*plan.notices, *_unmanaged(hosts)))
+    if not changes or plan.admin_host is None:
+        return plan
+    variables = {
+        "cephadm_daemons": {host.hostname: dict(host.containers.services) for host in hosts},
+        "cephadm_mgrs": mgrs,
+        "cephadm_active_mgr": facts.cluster.mgr.address,
+    }
+    step = CephadmStep(
+        changes=tuple(changes),
+        roles={"cephadm": variables},
+        hosts={host.name: {} for host in hosts},
+        fsid=plan.fsid,
+        mons=plan.mons,
+        admin_host=plan.admin_host,
+    )
+    return replace(plan, steps=(step, *plan.steps))
+
+
+def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
+    port = next(
+        (one.value for one in cluster.config if one.name == "mgr/prometheus/server_port"), 9283
+    )
+    found = {address_of(host) for host, _ in facts.daemons(DaemonType.MGR)}
+    return sorted(f"[{one}]:{port}" if ":" in one else f"{one}:{port}" for one in found)
+
+
+def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
+    own = host.containers
+    if own.own_confs:
+        why = "each becomes a link to /etc/ceph/ceph.conf, which gets its options"
+        subject = Subject(Noun.PART, "ceph.conf of the containers")
+        yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
+    if "prometheus" in own.services.values() and not {*mgrs} <= {*(own.scraped_mgrs or ())}:
+        why = "it reads them from files, which name all mgrs; no restart"
+        subject = Subject(Noun.PART, "targets of Prometheus")
+        yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
+
+
+def _unmanaged(hosts: Collection[Host]) -> Iterator[Reason]:
+    names = {
+        host.containers.services[one] or one for host in hosts for one in host.containers.unmanaged
+    }
+    if names:
+        text = "cephadm has made these; they are neither stopped, moved nor upgraded"
+        yield Reason(code="ServicesNotManaged", message=f"{', '.join(sorted(names))}: {text}")
+    for host in hosts:
+        yield from (_down(host, one) for one in host.containers.others if not one.running)
+        yield from (_down(host, one) for one in host.daemons if is_left_stopped(host, one))
+
+
+def is_left_stopped(host: Host, daemon: Daemon) -> bool:
+    """An OSD that was stopped before the take-over may have a bad disk."""
+    is_cephadms = daemon.unit and daemon.name not in host.containers.made_here
+    is_untouched = not (daemon.record or daemon.running)
+    return bool(daemon.type is DaemonType.OSD and is_cephadms and is_untouched)
+
+
+def _down(host: Host, daemon: Daemon | OtherContainer) -> Reason:
+    text = (
+        f"{daemon.name} of cephadm is {daemon.state_text()}, and no run starts it; "
+        f"`{supervisor.restart_command(daemon.unit)}` does"
+    )
+    return Reason(code="UnmanagedDaemonDown", host=host.name, message=text)

@@ -1,0 +1,134 @@
+"""Plans `orchestrator release`, which undoes an adoption. No daemon stops."""
+
+from collections.abc import Iterator, Sequence
+
+from orchestrator.model.adoption import Sections
+from orchestrator.model.facts import Cluster, Facts, Host
+from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.handover import as_found, to_cephadm, whole_cluster
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.options import option_values
+
+NOT_ADOPTED = Reason(
+    code="NotAdopted",
+    message="the cluster has no record of an adoption, so there is no earlier state to restore; "
+    "its daemons keep running if you stop calling `orchestrator run`. To give it to cephadm, first "
+    "move it into containers with ceph_runtime: podman",
+)
+NO_ANSWER = Reason(
+    code="CephUnanswered",
+    message="a release needs the mons' records, and they could not be read",
+    transient=True,
+)
+RECORDS = Change(
+    action=Action.REMOVE,
+    subject=Subject(Noun.PART, "records in the cluster"),
+    reason="config-keys and pool tags; pools, options and data stay",
+)
+CRASH_USER = Change(
+    action=Action.REMOVE,
+    subject=Subject(Noun.USER, as_found.CRASH),
+    reason="the adoption has added it",
+)
+
+
+def plan(usual: Plan, seen: Facts, operations: Sequence[str]) -> Plan:
+    """Return the plan for the command `orchestrator release`.
+
+    `usual` is the plan for `orchestrator run`. It provides the fsid, the mons and the admin host.
+    `operations` names those that are open, and must end first.
+    """
+    facts, cluster = (
+        foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))[0],
+        seen.cluster,
+    )
+    if cluster is None or usual.admin_host is None:
+        return Plan(blocked=usual.blocked or (NO_ANSWER,), fsid=usual.fsid)
+    if refused := tuple(_obstacles(facts, cluster, operations)):
+        return Plan(blocked=refused, fsid=usual.fsid)
+    if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
+        return to_cephadm.plan(usual, facts, cluster, usual.admin_host)
+    hosts = [host for host in facts.hosts.values() if _has_records(host)]
+    found, now = as_found.stored_record(cluster), as_found.build_record(cluster)
+    notices = tuple(_dependent_osds(facts))
+    if not found:
+        return Plan(blocked=(NOT_ADOPTED,)) if hosts else Plan(notices=notices, fsid=usual.fsid)
+    moved = found.get("mons") != now["mons"]
+    added = now["crash_user"] and not found.get("crash_user", True)
+    step = AdoptionStep(
+        changes=(
+            *(_change(host, mons_changed=moved) for host in hosts),
+            *([CRASH_USER] if added else []),
+            RECORDS,
+        ),
+        fsid=usual.fsid,
+        mons=usual.mons,
+        admin_host=usual.admin_host,
+        hosts=tuple(AdoptedHost(host=one.name, options=_returning(one, cluster)) for one in hosts),
+        releases=True,
+        mons_changed=moved,
+        removed_users=(as_found.CRASH,) if added else (),
+    )
+    return Plan(steps=(step,), notices=notices, fsid=usual.fsid)
+
+
+def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
+    if cluster.intents is None or cluster.unanswered or not cluster.auth:
+        yield NO_ANSWER
+    yield from whole_cluster.missing_daemons(facts, cluster)
+    for host in facts.hosts.values():
+        if not host.reachable:
+            text = f"a release needs all hosts: {host.error or 'no answer'}"
+            yield Reason(code=host.refusal, host=host.name, message=text)
+    if unfinished := ", ".join((*_unfinished_work(facts, cluster), *operations)):
+        text = f"work is unfinished: {unfinished}; `orchestrator status` says how to end it"
+        yield Reason(code="ReleaseWaits", message=text)
+
+
+def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
+    yield from (f"an OSD on {host.name}" for host in facts.hosts.values() if host.unfinished)
+    yield from (f"temporary caps of {user}" for user in cluster.owned.users)
+
+
+def _has_records(host: Host) -> bool:
+    daemons, services = (one.record for one in host.daemons), (one.record for one in host.services)
+    return host.adoption.recorded or any(daemons) or any(services)
+
+
+def _returning(host: Host, cluster: Cluster) -> Sections:
+    """Return the options that must move from the config database back to ceph.conf.
+
+    These are the options that the orchestrator moved to the database earlier. An option is
+    left out if its value in the database has changed since then.
+    """
+    stored = {(one.who, one.name): one.value for one in cluster.config}
+    changed = {
+        name
+        for section, options in host.adoption.moved.items()
+        for name, value in options.items()
+        if not option_values.are_equivalent(stored.get((section, name), ""), value)
+    }
+    return {
+        section: {name: value for name, value in options.items() if name not in changed}
+        for section, options in host.adoption.moved.items()
+    }
+
+
+def _change(host: Host, *, mons_changed: bool) -> Change:
+    conf = "is restored, with today's mons" if mons_changed else "is restored"
+    conf = conf if host.adoption.recorded else "stays"
+    reason = f"drop-ins and records are removed; ceph.conf {conf}; nothing restarts"
+    subject = Subject(Noun.PART, "host")
+    return Change(action=Action.RELEASE, subject=subject, host=host.name, reason=reason)
+
+
+def _dependent_osds(facts: Facts) -> Iterator[Reason]:
+    for host in facts.hosts.values():
+        if osds := ", ".join(host.adoption.dependent_osds):
+            text = (
+                f"{osds}: made or given a new key after the adoption; the drop-in and "
+                "/usr/local/libexec/ceph-orchestrator stay, because each start needs them"
+            )
+            yield Reason(code="DropInStays", host=host.name, message=text)

@@ -1,0 +1,150 @@
+"""Plans `orchestrator release` for a cluster in containers: cephadm gets it. No daemon stops."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from orchestrator.model.daemons.containers import Runtime
+from orchestrator.model.facts import Cluster, Facts, Host
+from orchestrator.model.formats.wording import join_limited
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning.handover import as_found, from_cephadm
+
+INTENT = "adoption/cephadm"
+_OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")
+_OSDS = "osd.orchestrator"
+_ZONE = ("rgw_realm", "rgw_zonegroup", "rgw_zone")
+
+Daemons = Mapping[str, Mapping[str, str]]
+"""For each host, the service of each container."""
+
+
+def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> Plan:
+    intents = cluster.intents or {}
+    if from_cephadm.is_in_charge(facts) and INTENT not in intents:
+        return Plan(fsid=usual.fsid)
+    if refused := [
+        Reason(code="ReleaseWaits", message=text) for text in _obstacles(facts, cluster)
+    ]:
+        return Plan(blocked=tuple(refused), fsid=usual.fsid)
+    hosts = [
+        host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
+    ]
+    daemons = {host.hostname: dict(_services(host, cluster)) for host in hosts}
+    before = intents.get(INTENT, {}).get("daemons", {})
+    changed, found = _changed_services(before, daemons), as_found.stored_record(cluster)
+    collects = any(one.startswith("crash.") for host in hosts for one in host.containers.made_here)
+    variables = {
+        "cephadm_task": "hand_back",
+        "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
+        "cephadm_daemons": daemons,
+        "cephadm_changed_services": {name: _settings(name, hosts, cluster) for name in changed},
+        "adoption_state": "released",
+        "adoption_mons_changed": found.get("mons") != as_found.build_record(cluster)["mons"],
+        "adoption_removed_users": []
+        if collects or found.get("crash_user", True)
+        else [as_found.CRASH],
+    }
+    step = CephadmStep(
+        changes=tuple(_changes(hosts, changed, daemons)),
+        roles={"cephadm": variables},
+        hosts={host.name: {"cephadm_services": daemons[host.hostname]} for host in hosts},
+        fsid=usual.fsid,
+        mons=usual.mons,
+        admin_host=admin_host,
+    )
+    return Plan(steps=(step,), fsid=usual.fsid)
+
+
+def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[str]:
+    hosts = facts.hosts.values()
+    if names := [
+        one.name for host in hosts for one in host.daemons if one.running and not one.unit
+    ]:
+        yield (
+            f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
+            "ceph_runtime: podman, and let `orchestrator run` finish"
+        )
+    if both := [x.name for x in hosts if x.runtime is Runtime.DOCKER and x.containers.has_podman]:
+        yield (
+            f"cephadm would use podman on {join_limited(both)}, and not find Docker's containers; "
+            "remove podman there"
+        )
+    if from_cephadm.MODULE.name not in cluster.mgr_modules.available:
+        yield "the mgrs cannot load the module cephadm; name an image that has it"
+    if "ceph_orchestrator" in cluster.mgr_modules.enabled:
+        yield "`ceph orch` has our back end; remove ceph-orchestrator/orch-backend, and run once"
+
+
+def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
+    filesystems = {
+        f"mds.{mds}": one.name
+        for one in cluster.filesystems or ()
+        for mds in one.mds_states or one.active
+    }
+    names = [f"mds.{one.name}" for one in cluster.filesystems or ()]
+    for name, service in host.containers.services.items():
+        if name.startswith("osd.") and service in {"", "osd"}:
+            yield name, _OSDS
+        elif (
+            name.startswith("mds.")
+            and name in host.containers.made_here
+            and names
+            and service not in names
+        ):
+            yield name, f"mds.{filesystems[name]}" if name in filesystems else names[0]
+        else:
+            yield name, service
+
+
+def _host(host: Host) -> dict[str, Any]:
+    labels = [name for name, value in host.labels.items() if value == "true"]
+    return {
+        "address": from_cephadm.address_of(host),
+        "labels": [*labels, *["_admin"] * host.admin_keyring],
+    }
+
+
+def _changed_services(before: Daemons, now: Daemons) -> list[str]:
+    """With another set of hosts, even an unchanged placement could move daemons."""
+    old, new = (
+        {(host, *pair) for host, own in daemons.items() for pair in own.items()}
+        for daemons in (before, now)
+    )
+    changed = {service for _, _, service in old ^ new}
+    if before.keys() != {host for host in now if now[host]}:
+        changed |= {service for _, _, service in new if service.startswith(_OF_CEPH)}
+    return sorted(name for name in changed if name and not name.startswith("osd"))
+
+
+def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
+    for host in hosts:
+        for name in (name for name, one in host.containers.services.items() if one == service):
+            options = {one.name: one.value for one in cluster.config if one.who == f"client.{name}"}
+            options |= host.conf.sections.get(f"client.{name}", {})
+            port = re.search(
+                r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})", options.get("rgw_frontends", "")
+            )
+            zone = {key: options[key] for key in _ZONE} if options.keys() >= {*_ZONE} else {}
+            if port:
+                return {**zone, "rgw_frontend_port": int(port[1])}
+    return {}
+
+
+def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterator[Change]:
+    why = "it acts once it sees every daemon; a pause from before needs `ceph orch resume`"
+    yield Change(action=Action.ENABLE, subject=from_cephadm.MODULE, reason=why)
+    present = {service for own in daemons.values() for service in own.values()}
+    for name in sorted({*changed, *(one for one in present if one.startswith("osd"))}):
+        why = (
+            f"unmanaged until `ceph orch set-managed {name}`, so that its daemons stay as they are"
+        )
+        action, why = (Action.SET, why) if name in present else (Action.REMOVE, "it has no daemon")
+        yield Change(action=action, subject=Subject(Noun.PART, f"spec {name}"), reason=why)
+    for host in hosts:
+        why = "cephadm's SSH key is authorized; drop-ins and records go; nothing restarts"
+        yield Change(
+            action=Action.RELEASE, subject=Subject(Noun.PART, "host"), host=host.name, reason=why
+        )

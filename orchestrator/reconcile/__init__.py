@@ -1,0 +1,1 @@
+"""The reconcile loop: `converge` repeats `one_pass`, which asks `planner` for the next step."""

@@ -1,0 +1,185 @@
+"""Repeats reconcile passes until nothing is left to do. `orchestrator run` uses this."""
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+
+from orchestrator.model.names import ClusterKey, HostName
+from orchestrator.model.outcome import Failure, Outcome, causes_of
+from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
+from orchestrator.planning import skipped_steps
+from orchestrator.reconcile.one_pass import Result, World, reconcile, release_lock
+
+PAUSE_SECONDS = 2.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Patience:
+    """How long to wait for the end of a temporary problem, such as a mon election.
+
+    We sleep, read the cluster's state again, and repeat. The timeout `seconds` includes the
+    time for reading, because reading may take longer than the sleep.
+    """
+
+    seconds: float
+    sleep: Callable[[float], None]
+    clock: Callable[[], float] = time.monotonic
+
+
+def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
+    """Bring all hosts to the desired state. If a host fails, continue with the other hosts.
+
+    The result has the failures of all hosts. The cluster lock is released at the end, unless
+    a step was cancelled. In that case the lock stays until it expires, because tasks may
+    still be running on the hosts.
+    """
+    with world.at_work():
+        result = _converge_despite_failures(key, world, patience)
+    if not (result.step and result.outcome and result.outcome.canceled):
+        release_lock(key, world)
+    return result
+
+
+def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience) -> Result:
+    world.memory.failed_hosts.clear()
+    world.memory.given_up.clear()
+    failures: tuple[Failure, ...] = ()
+    while True:
+        result = _repeat_passes(key, world, patience)
+        if not (result.failed and result.outcome):
+            break
+        known, failures = failures, (*failures, *result.outcome.failures)
+        if not _skip_failed_hosts(result, world) and not _skip_failed_changes(result, world, known):
+            break
+        last = result.outcome
+    if not failures:
+        return result
+    outcome = result.outcome if result.failed else last
+    return replace(result, outcome=replace(outcome, failures=failures)) if outcome else result
+
+
+def _skip_failed_hosts(result: Result, world: World) -> bool:
+    """Add the hosts with failed tasks to `world.memory.failed_hosts`, so that this run skips them.
+
+    Returns False if no host was added. This happens if the failure is not specific to a
+    host, or if the hosts are already listed.
+    """
+    outcome = result.outcome
+    if result.step is None or outcome is None or outcome.canceled:
+        return False
+    if isinstance(result.step, ConfigStep | ObjectStep):
+        return False  # the fault is in Ceph, not in the host
+    known = {change.host for change in result.step.changes}
+    hosts = {failure.host: failure for failure in outcome.failures}
+    if (
+        not _only_tasks_failed(outcome)
+        or not hosts.keys() <= known
+        or hosts.keys() <= world.memory.failed_hosts.keys()
+    ):
+        return False
+    world.memory.failed_hosts.update(hosts)
+    return True
+
+
+def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequence[Failure]) -> bool:
+    """Add a failed step's changes to `world.memory.given_up`, so that they are not tried again.
+
+    Return whether anything was added.
+
+    Add nothing if all of the step's errors are already in `earlier_failures`. Repeated errors
+    point to a general problem, such as a lost connection, and not to a fault in these changes.
+    """
+    step, outcome = result.step, result.outcome
+    if (
+        step is None
+        or outcome is None
+        or outcome.canceled
+        or set(outcome.failures) <= set(earlier_failures)
+    ):
+        return False
+    if not result.without_effect and (
+        not _only_tasks_failed(outcome) or skipped_steps.changes_mons(step)
+    ):
+        return False
+    tried = (result.plan.first if result.without_effect else None) or step
+    again = "its run succeeded, and it is needed again"
+    found = {
+        key: again if result.without_effect else _error_of(change, outcome.failures)
+        for key, change in zip(skipped_steps.change_keys(tried), tried.changes, strict=True)
+    }
+    if found.keys() <= world.memory.given_up.keys():
+        return False
+    world.memory.given_up.update(found)
+    return True
+
+
+def _error_of(change: Change, failures: Sequence[Failure]) -> str:
+    """Return the errors of this change's object. If no error names it, any may be the cause."""
+    own = [cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage]
+    return "; ".join(dict.fromkeys(own or (failure.message for failure in failures)))
+
+
+def _only_tasks_failed(outcome: Outcome) -> bool:
+    """Return whether all failures come from tasks, and none from Ansible itself."""
+    return all(failure.task for failure in outcome.failures)
+
+
+def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
+    """Repeat reconcile passes until nothing is left to do.
+
+    Stop early if a pass fails, or if there is a problem that waiting does not solve.
+    """
+    waited = 0.0
+    looked_again = False
+    while True:
+        began = patience.clock()
+        result = reconcile(key, world)
+        world.on_result(result)
+        if result.failed:
+            return result
+        if result.step is None and not any(reason.transient for reason in result.plan.blocked):
+            return result
+        if result.step is None:
+            if waited >= patience.seconds:
+                return result
+            world.on_wait(next(reason for reason in result.plan.blocked if reason.transient))
+            patience.sleep(PAUSE_SECONDS)
+            waited += max(PAUSE_SECONDS, patience.clock() - began)
+            world.cache.facts.pop(key, None)
+        elif _is_same_work(result.plan.first, result.step):
+            if looked_again:
+                return _no_progress_failure(result)
+            looked_again = True
+            world.cache.facts.pop(key, None)
+        elif result.plan.converged:
+            return result
+        else:
+            looked_again = False
+            upgrades = any(change.action is Action.UPGRADE for change in result.step.changes)
+            if upgrades or isinstance(result.step, MoveStep):
+                waited = 0.0  # each daemon, and each batch of PGs, gets the whole time
+
+
+def _is_same_work(next_step: Step | None, done: Step) -> bool:
+    return next_step is not None and skipped_steps.change_keys(
+        next_step
+    ) == skipped_steps.change_keys(done)
+
+
+def _no_progress_failure(result: Result) -> Result:
+    """Mark the result as failed, because the same step ran twice and is still needed.
+
+    Both runs reported success. Without this failure, the step would repeat forever.
+    """
+    changes = result.plan.first.changes if result.plan.first else ()
+    failures = tuple(
+        Failure(
+            host=change.host or HostName("cluster"),
+            task="",
+            message=f"the run succeeded, yet {change.action} {change.subject} is still needed: "
+            f"{change.reason}",
+        )
+        for change in changes
+    )
+    outcome = replace(result.outcome, ok=False, failures=failures) if result.outcome else None
+    return replace(result, outcome=outcome, without_effect=True)

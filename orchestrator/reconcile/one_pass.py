@@ -1,0 +1,485 @@
+"""One reconcile pass: gather facts, plan, run the first step, and write the status.
+
+A pass needs nothing from earlier passes except cached facts. If the cache is empty, the pass
+gathers the facts again. The caller decides when the next pass starts.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any, Protocol
+
+from orchestrator import planning, status
+from orchestrator.ansible import locking
+from orchestrator.ansible.arguments import variables
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.results import facts as answers
+from orchestrator.ansible.results.facts import Member
+from orchestrator.kinds import replicated
+from orchestrator.model import certificates
+from orchestrator.model.daemons import overview
+from orchestrator.model.disks import pace, refusal
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.facts import Cluster, Facts, Lock, Restarts, StoredIdentity
+from orchestrator.model.formats.times import timestamp
+from orchestrator.model.mons import mon_outages
+from orchestrator.model.names import ClusterKey, Fsid, HostName
+from orchestrator.model.objects import Children, Objects
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.owner import Owner
+from orchestrator.model.plan import (
+    CleanupStep,
+    CreationStep,
+    MonStep,
+    OsdStep,
+    Plan,
+    Reason,
+    Step,
+)
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning import operations
+from orchestrator.planning.moves import consequences, survived
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.planner import Memory, Release
+from orchestrator.status.condition_times import Condition
+from orchestrator.stores import IdentityStore, SpecSource, StatusSink
+
+
+class Ansible(Protocol):
+    """The Ansible operations that a reconcile pass uses.
+
+    `members` lists the inventory's hosts, `observe` gathers facts, `apply` runs a step, and
+    `release` releases the cluster lock.
+    """
+
+    def members(self) -> tuple[Member, ...]: ...
+
+    def observe(self, restarts: Restarts = ...) -> Outcome: ...
+
+    def apply(self, variables: Variables, *, check: bool = False) -> Outcome: ...
+
+    def release(self, variables: Variables) -> Outcome: ...
+
+
+@dataclass(slots=True, kw_only=True)
+class Cache:
+    """What one pass keeps for the next. Losing it only costs time.
+
+    - `looked`: when facts were last gathered
+    - `refused`: when Ceph began to refuse all OSD restarts
+    - `locks`: the Ansible variables for releasing the cluster lock, while we hold that lock
+    """
+
+    facts: dict[ClusterKey, Facts] = field(default_factory=dict)
+    looked: datetime | None = None
+    restarts: dict[ClusterKey, Restarts] = field(default_factory=dict)
+    refused: dict[ClusterKey, datetime | None] = field(default_factory=dict)
+    locks: dict[ClusterKey, Variables] = field(default_factory=dict)
+
+
+@dataclass(slots=True, kw_only=True)
+class World:
+    """The dependencies of a reconcile pass, such as the stores, Ansible and the clock.
+
+    Unit tests replace them. All that a pass changes is in `memory` and `cache`.
+
+    - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
+      Ansible has prepared, such as pods.
+    - `review`: may hold back steps of each plan, for example until the user has confirmed them
+    - `thorough`: each look reads everything, also what is otherwise read in turns
+    """
+
+    specs: SpecSource
+    children: Callable[[CephCluster], Children] = lambda _cluster: ()
+    has_all_children: bool = False  # the operator has a lane of their own for them
+    statuses: StatusSink
+    identities: IdentityStore
+    ansible: Ansible
+    now: Callable[[], datetime]
+    owner: Owner
+    on_step: Callable[[Plan, Step], None] = lambda _plan, _step: None
+    on_result: Callable[["Result"], None] = lambda _result: None
+    on_wait: Callable[[Reason], None] = lambda _reason: None
+    pause: Callable[[float], None] = lambda _seconds: None
+    at_work: Callable[[], AbstractContextManager[None]] = nullcontext
+    review: Callable[[Plan], Plan] = lambda plan: plan
+    thorough: bool = False
+    memory: Memory = field(default_factory=Memory)
+    cache: Cache = field(default_factory=Cache)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Result:
+    """The result of a reconcile pass. Its `plan` has the work that still remains.
+
+    The flag `without_effect` means that the step succeeded, but the same work is needed again.
+    """
+
+    plan: Plan
+    facts: Facts | None = None
+    step: Step | None = None
+    outcome: Outcome | None = None
+    without_effect: bool = False
+
+    @property
+    def failed(self) -> bool:
+        return self.outcome is not None and not self.outcome.ok
+
+
+GONE = Result(plan=Plan())
+
+FRESH = timedelta(seconds=10)
+ELECTION_LOOKS = 5
+ELECTION_PAUSE_SECONDS = 1.0
+
+
+def reconcile(key: ClusterKey, world: World) -> Result:
+    """Gather facts if none are cached, plan, run the first step, and write the status."""
+    cluster = world.specs.get(key)
+    if cluster is None:
+        return GONE
+    facts, seen = get_or_gather_facts(key, world, cluster)
+    if seen and (seen.canceled or failed_before_any_result(seen)):
+        return _end_failed_pass(cluster, world, seen)
+    facts, plan = compute_plan(cluster, world, facts)
+    plan = planning.locks.block_if_locked(plan, facts)
+    if plan.first is None:
+        return _finish_pass(cluster, world, Result(plan=plan, facts=facts))
+    return _run_first_step(cluster, world, plan, facts)
+
+
+def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
+    """Gather facts and update the status. Nothing is changed on the hosts.
+
+    Returns the outcome of the Ansible run, or None if the facts were cached.
+    """
+    cluster = world.specs.get(key)
+    facts, seen = get_or_gather_facts(key, world, cluster)
+    if cluster and not (seen and (seen.canceled or failed_before_any_result(seen))):
+        facts, plan = compute_plan(cluster, world, facts)
+        plan = planning.locks.block_if_locked(plan, facts)
+        condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
+        _write_status(cluster, world, facts, condition, plan.devices)
+    return seen
+
+
+def compute_plan(
+    cluster: CephCluster, world: World, facts: Facts, *, all_steps: bool = False
+) -> tuple[Facts, Plan]:
+    """Compute the plan, and return `(facts, plan)`. The facts may have been refreshed.
+
+    If OSDs must restart, we ask Ceph which of them may stop. By default we ask only when the
+    restarts are the next step. With `all_steps=True` we always ask, so that the plan shows all
+    steps.
+    """
+    plan = _plan(cluster, world, facts)
+    if asked := plan.package_queries:
+        outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
+        facts = world.cache.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
+        plan = _plan(cluster, world, facts)
+    if plan.asks and (all_steps or not plan.first):
+        facts, plan = _with_stop_answers(cluster, world, facts, plan)
+    if consequences.is_question_due(plan, facts, all_steps=all_steps):
+        told = ask(world, consequences.question(plan))
+        facts = world.cache.facts[cluster.key] = consequences.with_answer(facts, plan.edits, told)
+        plan = _plan(cluster, world, facts)
+        if plan.asks and not plan.first:  # what stood before the restarts is blocked
+            fresh, _ = _with_stop_answers(cluster, world, facts, plan)
+            asked_edits = plan.forecast.asked if plan.forecast else ()
+            facts = consequences.with_answer(fresh, asked_edits, told)
+            plan = _plan(cluster, world, facts)
+    return facts, plan
+
+
+def _with_stop_answers(
+    cluster: CephCluster, world: World, facts: Facts, plan: Plan
+) -> tuple[Facts, Plan]:
+    _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
+    if outcome.canceled or failed_before_any_result(outcome):
+        return facts, plan
+    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
+    return facts, _plan(cluster, world, facts)
+
+
+def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
+    """Look at the cluster with a question about the places of data."""
+    return answers.reported_cluster_state(world.ansible.observe(Restarts(question=question)))
+
+
+def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    if plan.restarts is not None:
+        world.cache.restarts[cluster.key] = plan.restarts
+        if not plan.asks:
+            _record_restart_refusal(cluster.key, world, plan.restarts)
+    return world.review(plan)
+
+
+def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -> Plan:
+    """Compute the plan for facts that are expected after a change, as a preview."""
+    plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    if consequences.is_question_due(plan, facts, all_steps=True):
+        facts = consequences.with_answer(facts, plan.edits, ask(world, consequences.question(plan)))
+        plan = planner.plan(_objects(cluster, world), facts, world.memory)
+    return world.review(plan)
+
+
+def _objects(cluster: CephCluster, world: World) -> Objects:
+    return Objects(cluster=cluster, children=() if cluster.deleting else world.children(cluster))
+
+
+def _record_restart_refusal(key: ClusterKey, world: World, restarts: Restarts) -> None:
+    """Record in `world.cache.refused` when Ceph began to refuse all OSD restarts.
+
+    The time is cleared when Ceph allows a restart, or when no OSD needs a restart.
+    """
+    world.cache.refused[key] = (
+        (world.cache.refused.get(key) or world.now()) if restarts.refused else None
+    )
+
+
+def _pending_restarts(key: ClusterKey, world: World) -> Restarts:
+    """Return the OSDs that must restart, and how long Ceph has been refusing all restarts."""
+    if key not in world.cache.refused:
+        world.cache.refused[key] = refusal.read_refused_since(world.statuses.get(key))
+    since = world.cache.refused[key]
+    seconds = (world.now() - since).total_seconds() if since else 0.0
+    return replace(world.cache.restarts.get(key, Restarts()), refused_seconds=seconds)
+
+
+def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome]]:
+    """Do a dry run: run each step in Ansible's check mode. Nothing is changed or stored.
+
+    Earlier steps are not really applied, so a later step may report only a part of its changes.
+    """
+    cluster = world.specs.get(key)
+    if cluster is None:
+        return
+    facts, plan = compute_plan(
+        cluster, world, get_or_gather_facts(key, world, cluster)[0], all_steps=True
+    )
+    for step in plan.steps:
+        world.on_step(plan, step)
+        found = variables.for_step(step, facts, step.fsid or Fsid(""))
+        outcome = world.ansible.apply(found, check=True)
+        yield plan, step, outcome
+        if outcome.canceled:
+            return
+
+
+def failed_before_any_result(outcome: Outcome) -> bool:
+    """Return whether Ansible itself failed before it got a result from any host.
+
+    "Host unreachable" counts as a result.
+    """
+    return not outcome.ok and not outcome.reports and not outcome.unreachable
+
+
+def get_or_gather_facts(
+    key: ClusterKey, world: World, cluster: CephCluster | None
+) -> tuple[Facts, Outcome | None]:
+    """Return the cluster's facts, and the outcome of the Ansible run that gathered them.
+
+    The outcome is None if the facts were cached.
+
+    During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
+    gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
+    """
+    known = world.cache.facts.get(key)
+    if known is not None:
+        return known, None
+    for _ in range(ELECTION_LOOKS):
+        members, outcome = _gather_facts(world.ansible, _osd_queries(key, world, cluster))
+        facts = answers.build_facts(members, outcome)
+        if outcome.canceled or not planning.electing(facts):
+            break
+        world.pause(ELECTION_PAUSE_SECONDS)
+    return _complete_and_cache_facts(key, world, facts), outcome
+
+
+def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
+    sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
+    return replace(world.cache.restarts.get(key, Restarts()), sizes=sizes, thorough=world.thorough)
+
+
+def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
+    """Gather the facts of the inventory's hosts. The look also lists them, so it comes first."""
+    outcome = ansible.observe(restarts)
+    return ansible.members(), outcome
+
+
+def _complete_and_cache_facts(key: ClusterKey, world: World, facts: Facts) -> Facts:
+    """Complete the facts with stored state, such as the cluster's identity, and cache them.
+
+    If the mons have a quorum, this also records that the cluster with this fsid now exists.
+    """
+    if facts.cluster and facts.cluster.quorum_names:
+        stored = world.identities.remembered(key)
+        if stored is None or stored.fsid == facts.cluster.fsid:
+            world.identities.establish(key, facts.cluster.fsid)
+    previous = world.statuses.get(key)
+    facts = replace(
+        facts,
+        identity=world.identities.remembered(key),
+        owner=world.owner.id,
+        namespace=key.namespace,
+        cephx_status=previous.get("cephx") or {},
+        pace=pace.shown(facts.cluster, previous),
+        restarts=_pending_restarts(key, world),
+        outages=mon_outages.measure_outages(facts.cluster, previous.get("mon") or {}, world.now()),
+    )
+    world.cache.facts[key] = facts
+    world.cache.looked = world.now()
+    return facts
+
+
+def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts) -> Result:
+    step = plan.steps[0]
+    world.on_step(plan, step)
+    condition = status.running_step_condition(step, deleting=cluster.deleting)
+    _write_status(cluster, world, facts, condition, plan.devices)
+    if isinstance(step, CleanupStep) and step.destroy and step.fsid:
+        world.memory.wiped = StoredIdentity(fsid=step.fsid, established=True)
+    found = _first_step_variables(cluster.key, world, plan, facts)
+    outcome = world.ansible.apply(found)
+    _record_lock_state(cluster.key, world, found, outcome)
+    if outcome.holder:
+        if facts.identity is None and not outcome.canceled:
+            world.identities.forget(cluster.key)  # this cluster was not created
+        return _end_pass_locked_out(cluster, world, plan, found, outcome.holder)
+    if not outcome.ok:
+        return _end_failed_pass(cluster, world, outcome, step)
+    if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
+        world.cache.refused[cluster.key] = None  # the waiting time starts again for each OSD
+    facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
+    after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
+    result = Result(plan=after, facts=facts, step=step, outcome=outcome)
+    return _finish_pass(cluster, world, result)
+
+
+def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
+    step = plan.steps[0]
+    begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
+    fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
+    found = variables.for_step(step, facts, fsid or Fsid(""))
+    if world.thorough:  # the playbook ends with a look
+        found = replace(found, extra={**found.extra, "facts_thorough": True})
+    return locking.add_lock_variables(
+        found,
+        facts,
+        world.owner,
+        last=len(plan.steps) == 1 and not step.only_restarts,  # an upgrade has further parts
+        kept=_is_lock_still_held(world, locking.hosts_to_lock(found, facts), facts),
+    )
+
+
+def _is_lock_still_held(world: World, hosts: Sequence[HostName], facts: Facts) -> bool:
+    """Return whether we still hold the cluster lock on `hosts` and need not take it again.
+
+    The result is False if the facts are older than `FRESH`, or if less than half of the
+    lock's lifetime remains.
+    """
+    fresh = world.cache.looked is not None and world.now() - world.cache.looked < FRESH
+    return fresh and planning.locks.is_own_lock_valid(facts, hosts, world.owner.seconds / 2)
+
+
+def _record_lock_state(
+    key: ClusterKey, world: World, run_variables: Variables, outcome: Outcome
+) -> None:
+    """Store in `world.cache.locks` whether we still hold the cluster lock after a playbook run.
+
+    Normally the playbook of a plan's last step releases the lock. If we still hold the lock,
+    `release_lock` uses `world.cache.locks` to release it later.
+    """
+    before = world.cache.locks.pop(key, None)
+    done = outcome.ok and run_variables.extra["lock_release_hosts"]
+    if not done and not outcome.holder:
+        world.cache.locks[key] = locking.merge_locked_hosts(run_variables, before)
+
+
+def release_lock(key: ClusterKey, world: World) -> None:
+    """Release the cluster lock if we still hold it, so that other users can take it at once.
+
+    If the release fails, the lock expires by itself.
+    """
+    found = world.cache.locks.pop(key, None)
+    if found is not None:
+        world.ansible.release(locking.unlock_variables(found))
+
+
+def _end_pass_locked_out(
+    cluster: CephCluster, world: World, plan: Plan, run_variables: Variables, holder: Lock
+) -> Result:
+    """End the reconcile pass as blocked, because somebody else holds the cluster lock.
+
+    Locking the cluster means locking several hosts. We may have locked some hosts already. These
+    hosts are unlocked again, to avoid a deadlock with the other holder. The next pass gathers
+    facts again.
+    """
+    if len(run_variables.extra["lock_renewal_hosts"]) > 1:
+        world.ansible.release(locking.unlock_variables(run_variables))
+    world.cache.facts.pop(cluster.key, None)
+    blocked = (planning.locks.locked_reason(holder), *plan.blocked)
+    held = replace(plan, steps=(), later=(), blocked=blocked)
+    return _finish_pass(cluster, world, Result(plan=held))
+
+
+def _end_failed_pass(
+    cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
+) -> Result:
+    """End a reconcile pass in which Ansible failed, and drop the cached facts.
+
+    A failed run may have changed anything, so the next pass gathers facts again.
+    """
+    world.cache.facts.pop(cluster.key, None)
+    plan = Plan(steps=(step,) if step else ())
+    _write_status(
+        cluster, world, None, status.end_of_pass_condition(plan, outcome, deleting=cluster.deleting)
+    )
+    return Result(plan=plan, step=step, outcome=outcome)
+
+
+def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
+    if (cluster.deleting or isinstance(world.memory.errand, Release)) and result.plan.converged:
+        return _forget_cluster(cluster, world, result)
+    condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
+    _write_status(cluster, world, result.facts, condition, result.plan.devices)
+    return result
+
+
+def _forget_cluster(cluster: CephCluster, world: World, result: Result) -> Result:
+    """Delete the stored identity and status after the cluster was removed from all hosts."""
+    world.identities.forget(cluster.key)
+    world.statuses.forget(cluster.key)
+    world.cache.facts.pop(cluster.key, None)
+    return result
+
+
+def _write_status(
+    cluster: CephCluster,
+    world: World,
+    facts: Facts | None,
+    condition: Condition,
+    devices: Sequence[Decision] = (),
+) -> None:
+    if world.memory.errand:
+        return  # the plan says nothing about the rest of the cluster
+    now, since = world.now(), world.cache.refused.get(cluster.key)
+
+    def updated(previous: dict[str, Any]) -> dict[str, Any]:
+        summary = status.build_status(cluster, facts, condition, previous, now)
+        counts = overview.wanted_by_cluster(cluster.spec, facts, devices) if facts else {}
+        if facts and world.has_all_children:
+            wanted = Objects(cluster=cluster, children=world.children(cluster))
+            summary = replicated.into_status(summary, replicated.collect(wanted, facts), now)
+            counts |= overview.wanted_by_resources(wanted)
+        if facts:
+            dashboard = certificates.of_dashboard(cluster.spec)
+            summary = overview.after_look(summary, facts, counts, timestamp(now), dashboard)
+            summary = survived.into_status(summary, facts)
+            by_operator = world.memory.has_budget_loop
+            summary = operations.into_status(summary, cluster.spec, facts, by_operator=by_operator)
+        return refusal.with_refused_since(status.with_devices(summary, devices), since)
+
+    world.statuses.change(cluster.key, updated)

@@ -1,0 +1,539 @@
+"""Builds the `status` field of a CephCluster, in Rook's schema.
+
+The inputs are the spec, the facts, the plan and the outcome of the last Ansible run. Each
+status field is read separately from Ceph's output, with a JMESPath expression. If a part of
+the output has an unexpected format, the other fields can still be read.
+
+The conditions behave as in Rook. The condition `Progressing` is temporary. The condition
+`Ready` stays in the status after it was first set.
+"""
+
+import math
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+import jmespath
+from jmespath.exceptions import JMESPathError
+
+from orchestrator.model.applications import losses
+from orchestrator.model.daemons import key_generations, mgr_report, overview
+from orchestrator.model.derived import grouped
+from orchestrator.model.disks import device_report, full_osds
+from orchestrator.model.disks.decisions import Decision, State
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.times import timestamp
+from orchestrator.model.mons import mon_outages
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import (
+    AbsentStep,
+    AddonStep,
+    AdoptionStep,
+    CephadmStep,
+    ClaimStep,
+    CleanupStep,
+    ConfigStep,
+    CreationStep,
+    HostStep,
+    ImageStep,
+    KeyStep,
+    MgrStep,
+    MonStep,
+    MoveStep,
+    ObjectStep,
+    OsdStep,
+    PackageStep,
+    Plan,
+    Reason,
+    RestartStep,
+    RetirementStep,
+    Step,
+    WipeStep,
+)
+from orchestrator.model.spec import CephCluster
+from orchestrator.status import condition_times
+from orchestrator.status.condition_times import LONGEST_TEXT, Cause, Condition
+
+EXPRESSIONS = {
+    "health": "status.health.status",
+    "checks": "status.health.checks",
+    "bytesTotal": "df.total_bytes || status.pgmap.bytes_total",
+    "bytesUsed": "df.total_used_raw_bytes || status.pgmap.bytes_used",
+    "bytesAvailable": "df.total_avail_bytes || status.pgmap.bytes_avail",
+    "versions": "versions",
+    "mon_version": "keys(versions.mon)[0]",
+}
+"""Maps each status field to the JMESPath expression that finds its value.
+
+The expressions search the section `cluster` in the result of `ceph_host_info`.
+"""
+
+_COMPILED = {name: jmespath.compile(text) for name, text in EXPRESSIONS.items()}
+
+VERSION_KEYS = ("mon", "mgr", "osd", "rgw", "mds", "rbd-mirror", "cephfs-mirror", "overall")
+MOST_CHECKS = 50
+MOST_NAMES = 100
+LONGEST_NAME = 200
+
+MESSAGES: Mapping[type[Step], str] = {
+    AdoptionStep: "Adopting the Ceph cluster",
+    PackageStep: "Installing Ceph's packages",
+    MonStep: "Configuring Ceph Mons",
+    ConfigStep: "Configuring the Ceph cluster",
+    MgrStep: "Configuring Ceph Mgr(s)",
+    ImageStep: "Preparing Ceph's image",
+    CephadmStep: "Changing who manages the cluster",
+    MoveStep: "Moving data gently",
+    RestartStep: "Restarting Ceph daemons",
+    AddonStep: "Configuring the programs beside Ceph",
+    KeyStep: "Rotating cephx keys",
+    OsdStep: "Configuring Ceph OSDs",
+    CreationStep: "Configuring the Ceph cluster",
+    AbsentStep: "Removing Ceph daemons",
+    RetirementStep: "Taking OSDs or hosts out of service",
+    WipeStep: "Wiping the devices of destroyed OSDs",
+    HostStep: "Configuring the services of the hosts",
+    CleanupStep: "Deleting the CephCluster",
+    ClaimStep: "Configuring the volume claims",
+    ObjectStep: "Configuring pools and other objects",
+}
+"""The status message for each type of step. Rook's wording is used where Rook has a message."""
+
+DELETING = "Deleting the CephCluster"
+_OUTAGES = frozenset({"NodeDrained", "NotServing"})
+_ALARMS = {
+    "ClaimDeleted": Cause.VOLUMES_AT_RISK,
+    "UnmanagedDaemonDown": Cause.DAEMONS_LEFT_DOWN,
+}
+"""The notices that UpToDate tells first, because neither a step nor Ceph's health shows them."""
+
+
+def running_step_condition(step: Step, *, deleting: bool = False) -> Condition:
+    """Return the condition to report while a step runs."""
+    return (
+        deleting_condition()
+        if deleting
+        else _progressing_condition(_step_message(step)[:LONGEST_TEXT])
+    )
+
+
+def _step_message(step: Step) -> str:
+    """Return Rook's status message for a running step.
+
+    If the step restarts OSDs, the message lists these OSDs.
+    """
+    hosts = step.hosts if isinstance(step, OsdStep) else ()
+    named = [f'Processing OSD {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
+    return ", ".join(named) or MESSAGES[type(step)]
+
+
+def detecting_version_condition() -> Condition:
+    """Return the condition to report while the Ceph version of an image is detected."""
+    return _progressing_condition("Detecting Ceph version")
+
+
+def deleting_condition(obstacle: str = "") -> Condition:
+    """Return the condition for a cluster that is being deleted.
+
+    The optional text explains what blocks the deletion.
+    """
+    return Condition(
+        type="Deleting",
+        status=True,
+        reason="ClusterDeleting",
+        message=f"{DELETING}: {obstacle}"[:LONGEST_TEXT] if obstacle else DELETING,
+        phase="Deleting",
+        state="Deleting",
+        cause=Cause.DELETING,
+    )
+
+
+def _progressing_condition(message: str, cause: Cause = Cause.CHANGES_PENDING) -> Condition:
+    return Condition(
+        type="Progressing",
+        status=True,
+        reason="ClusterProgressing",
+        message=message,
+        phase="Progressing",
+        state="Creating",
+        cause=cause,
+    )
+
+
+def end_of_pass_condition(
+    plan: Plan, outcome: Outcome | None, *, deleting: bool = False
+) -> Condition:
+    """Return the condition to report at the end of a reconcile pass.
+
+    There are four cases: all work is done, a run failed, work is blocked, or steps remain.
+    Temporary obstacles such as a mon election count as progress, not as an error. While a cluster
+    is being deleted, the condition stays Deleting.
+    """
+    condition = _pass_condition(plan, outcome, deleting=deleting)
+    for code, cause in _ALARMS.items():
+        condition = _with_alarm(condition, plan, code, cause)
+    condition = replace(condition, lost=losses.planned(plan.changes))
+    # If the plan has no step, the condition's message already has all that is blocked.
+    untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
+    outages = [format_reason(reason) for reason in untold if reason.code in _OUTAGES]
+    if not outages:
+        return condition
+    rest = (
+        () if condition.cause is Cause.AS_DESCRIBED else (condition.lacking or condition.message,)
+    )
+    return replace(condition, lacking="; ".join((*outages, *rest))[:LONGEST_TEXT])
+
+
+def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Condition:
+    alarms = [notice.message for notice in plan.notices if notice.code == code]
+    if not alarms:
+        return condition
+    if condition.cause is Cause.AS_DESCRIBED:
+        return replace(condition, cause=cause, lacking="; ".join(alarms)[:LONGEST_TEXT])
+    text = "; ".join((*alarms, condition.lacking or condition.message))
+    return replace(condition, lacking=text[:LONGEST_TEXT])
+
+
+def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
+    failed = bool(outcome and not outcome.ok)
+    failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
+    if deleting:
+        blocked = "; ".join(format_reason(reason) for reason in plan.blocked)
+        return deleting_condition(
+            (failures or "canceled") if failed else "" if plan.steps else blocked
+        )
+    if failed:
+        return _error_condition(failures or "canceled", Cause.RUN_FAILED)
+    if plan.steps:
+        return running_step_condition(plan.steps[0])
+    if plan.blocked:
+        worst_first = sorted(plan.blocked, key=lambda reason: reason.code != "NoQuorum")
+        text = "; ".join(map(format_reason, worst_first))
+        passing = all(reason.transient for reason in plan.blocked)
+        if passing:
+            return _progressing_condition(text[:LONGEST_TEXT], Cause.WAITING)
+        return _error_condition(text, Cause.BLOCKED)
+    refused = "; ".join(_unused_disk_messages(plan.devices))
+    return Condition(
+        type="Ready",
+        status=True,
+        reason="ClusterCreated",
+        message="Cluster created successfully",
+        phase="Ready",
+        state="Created",
+        cause=Cause.DISKS_REFUSED if refused else Cause.AS_DESCRIBED,
+        lacking=refused,
+    )
+
+
+def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
+    """Yield a message for each host where the manifest selects disks, but none is used.
+
+    One used disk is enough to avoid the message. It is normal that some selected disks stay
+    unused, because a device filter can match more disks than the user wanted.
+    """
+    for host, found in grouped(decisions, lambda decision: decision.host).items():
+        missed = [one for one in found if one.missed]
+        if missed and all(one.state is State.SKIPPED for one in found):
+            first = missed[0]
+            others = f", and {len(missed) - 1} more" if len(missed) > 1 else ""
+            yield (
+                f"{host}: no disk that the manifest asks for is used: {first.disk.stable_path}: "
+                f"{first.reason}{others}"
+            )
+
+
+def connecting_condition() -> Condition:
+    """Return the condition to report during the first connection to an external cluster."""
+    return Condition(
+        type="Connecting",
+        status=True,
+        reason="ClusterConnecting",
+        message="Attempting to connect to an external Ceph cluster",
+        phase="Connecting",
+        state="Connecting",
+        cause=Cause.CHANGES_PENDING,
+    )
+
+
+def connected_condition() -> Condition:
+    """Return the condition to report when an external cluster has answered."""
+    return Condition(
+        type="Connected",
+        status=True,
+        reason="ClusterConnected",
+        message="Cluster connected successfully",
+        phase="Connected",
+        state="Connected",
+        cause=Cause.AS_DESCRIBED,
+    )
+
+
+def unreachable_condition(message: str) -> Condition:
+    """Return the condition to report when an external cluster has not answered."""
+    return _error_condition(message, Cause.BLOCKED)
+
+
+def format_reason(reason: Reason) -> str:
+    """Format a Reason as one line. If it concerns a host, the line starts with the host name."""
+    return f"{reason.host}: {reason.message}" if reason.host else reason.message
+
+
+def _error_condition(text: str, cause: Cause) -> Condition:
+    return Condition(
+        type="Progressing",
+        status=False,
+        reason="ClusterProgressing",
+        message=text[:LONGEST_TEXT],
+        phase="Progressing",
+        state="Error",
+        cause=cause,
+    )
+
+
+def for_invalid_manifest(
+    message: str, previous: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
+    """Return the status for an invalid manifest. Fields such as `ceph` keep their old values."""
+    return {
+        **previous,
+        **condition_times.status_fields(
+            _error_condition(message, Cause.MANIFEST_INVALID), previous, now
+        ),
+    }
+
+
+def mark_no_active_run(previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    """Return the status to show while no run is active.
+
+    The stored status may still have a progress message, such as "Configuring Ceph OSDs". Such
+    a message gets the prefix "no run is active".
+    """
+    message = str(previous.get("message", ""))
+    up_to_date = condition_times.find_condition(previous, "UpToDate")
+    cause = up_to_date.get("reason", Cause.CHANGES_PENDING)
+    if previous.get("state") != "Creating" or cause != Cause.CHANGES_PENDING:
+        return dict(previous)
+    text = f"no run is active; `orchestrator run` continues with this: {message}"
+    lacking = str(up_to_date.get("message", message))
+    idle = _error_condition(text, Cause.CHANGES_PENDING)
+    if lacking != message:  # it tells more, such as a daemon that does not serve
+        idle = replace(idle, lacking=lacking)
+    return {**previous, **condition_times.status_fields(idle, previous, now)}
+
+
+def build_status(
+    cluster: CephCluster,
+    facts: Facts | None,
+    condition: Condition,
+    previous: Mapping[str, Any],
+    now: datetime,
+) -> dict[str, Any]:
+    """Build the complete new status from the previous status and the current facts.
+
+    `facts` is None if there are no new facts, for example at the start of a step. Then only
+    the condition changes.
+    """
+    final = cluster.deleting or previous.get("phase") == "Deleting"
+    if final and condition.type != "Deleting":
+        condition = deleting_condition()
+    status: dict[str, Any] = {**previous, **condition_times.status_fields(condition, previous, now)}
+    if condition.type in {"Ready", "Connected"}:
+        status["observedGeneration"] = cluster.generation
+    if facts is None:
+        return status
+    if facts.cluster:
+        status["conditions"] = condition_times.with_redundancy(
+            status["conditions"], facts.cluster, now
+        )
+        status["conditions"] = condition_times.with_losses(
+            status["conditions"], condition.lost, facts.cluster, now
+        )
+    ceph = _ceph_status(facts.cluster, previous.get("ceph") or {}, now)
+    if ceph:
+        status["ceph"] = ceph
+        status["conditions"] = condition_times.with_health(status["conditions"], ceph, now)
+    mgr = mgr_report.report(facts, previous.get("mgr") or {})
+    if mgr:
+        status["mgr"] = mgr
+    if facts.cluster:
+        status["storage"] = {**(previous.get("storage") or {}), **_storage(facts.cluster)}
+        status |= key_generations.cluster_status(facts)
+        status["version"] = _version(cluster, facts.cluster, previous.get("version") or {})
+        status = {name: value for name, value in status.items() if name not in {"mon", "nfs"}}
+        status |= {"nfs": servers} if (servers := _nfs_servers(facts)) else {}
+        status |= (
+            {"mon": note} if (note := mon_outages.build_mon_status(facts.outages, now)) else {}
+        )
+    return status
+
+
+def _nfs_servers(facts: Facts) -> list[dict[str, Any]]:
+    return [
+        {"name": server.id, "serving": host.reachable and server.serves}
+        for host, server in facts.daemons(DaemonType.NFS)
+    ]
+
+
+def after_health_check(
+    cluster: Cluster | None, previous: Mapping[str, Any], now: datetime, why: str = ""
+) -> dict[str, Any]:
+    """Return the status after a periodic health check. It updates health, redundancy and counts.
+
+    If Ceph did not answer, the argument `why` is the error message. The phase, the message and all
+    other fields stay unchanged.
+    """
+    before = previous.get("ceph") or {}
+    ceph = (
+        _failed_check_status(why[:LONGEST_TEXT], before, now)
+        if why
+        else _ceph_status(cluster, before, now)
+    )
+    if not ceph:
+        return dict(previous)
+    known = previous.get("conditions") or ()
+    if cluster:
+        known = condition_times.with_redundancy(known, cluster, now)
+        previous = overview.after_health_check(previous, cluster, timestamp(now))
+        previous = mgr_report.after_health_check(mon_outages.ended(previous, cluster), cluster)
+    return {**previous, "ceph": ceph, "conditions": condition_times.with_health(known, ceph, now)}
+
+
+def with_devices(status: Mapping[str, Any], devices: Sequence[Decision]) -> dict[str, Any]:
+    """Add `storage.devices` to the status. This field says which disks are used, and why.
+
+    If no devices are given, the status is unchanged.
+    """
+    if not devices:
+        return dict(status)
+    storage = status.get("storage") or {}
+    kept = {name: value for name, value in storage.items() if name != "devicesOmitted"}
+    return {**status, "storage": {**kept, **device_report.status_fields(devices)}}
+
+
+def _ceph_status(
+    cluster: Cluster | None, previous: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
+    if cluster is None:
+        return _failed_check_status("no mon in quorum answered", previous, now) if previous else {}
+    raw = {"status": cluster.status, "versions": cluster.versions, "df": cluster.df}
+    found = {name: _search(name, raw) for name in _COMPILED}
+    readable = {
+        "capacity": _capacity(found, previous.get("capacity") or {}, now),
+        "versions": _versions(found["versions"]) or previous.get("versions") or {},
+        "fsid": cluster.fsid,
+    }
+    health = found["health"]
+    if not isinstance(health, str):
+        return {
+            **_failed_check_status(_unreadable_health_message(cluster), previous, now),
+            **readable,
+        }
+    details = _health_details(found["checks"])
+    if "OSD_FULL" in details and (full := full_osds.describe(cluster)):  # Ceph only counts them
+        details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
+    return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
+
+
+def _unreadable_health_message(cluster: Cluster) -> str:
+    why = f" ({'; '.join(cluster.errors)})" if cluster.errors and not cluster.status else ""
+    return f"the output of `ceph status` has no readable health.status{why}"[:LONGEST_TEXT]
+
+
+def _search(name: str, raw: Mapping[str, Any]) -> Any:  # noqa: ANN401 - whatever Ceph printed
+    try:
+        return _COMPILED[name].search(raw)
+    except JMESPathError:
+        return None
+
+
+def _health(health: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    stamp = timestamp(now)
+    before = previous.get("health")
+    entry = {"health": health, "lastChecked": stamp}
+    if before and before != health:
+        return {**entry, "previousHealth": before, "lastChanged": stamp}
+    kept = ("previousHealth", "lastChanged")
+    return {**entry, **{name: previous[name] for name in kept if name in previous}}
+
+
+def _failed_check_status(text: str, previous: Mapping[str, Any], now: datetime) -> dict[str, Any]:
+    """Return `status.ceph` for a failed health check: HEALTH_ERR and the error text, as in Rook.
+
+    Capacity, versions and fsid keep their previous values.
+    """
+    details = {"error": {"severity": "Urgent", "message": text}}
+    return {**previous, **_health("HEALTH_ERR", previous, now), "details": details}
+
+
+def _health_details(checks: object) -> dict[str, dict[str, str]]:
+    return {
+        str(code)[:LONGEST_NAME]: {
+            "severity": str(check.get("severity", ""))[:LONGEST_NAME],
+            "message": str(mapping_at(check, "summary").get("message", ""))[:LONGEST_TEXT],
+        }
+        for code, check in list(mapping_at(checks).items())[:MOST_CHECKS]
+        if isinstance(check, Mapping) and not check.get("muted")
+    }
+
+
+def _capacity(
+    ceph_values: Mapping[str, Any], previous: Mapping[str, Any], now: datetime
+) -> dict[str, Any]:
+    """Return the capacity of the cluster.
+
+    Returns the previous values if Ceph reports no capacity, for example before the OSDs are up.
+    """
+    names = ("bytesTotal", "bytesUsed", "bytesAvailable")
+    values = {
+        name: _bytes(ceph_values[name]) for name in names if _bytes(ceph_values[name]) is not None
+    }
+    if not values.get("bytesTotal"):
+        return dict(previous)
+    return {**values, "lastUpdated": timestamp(now)}
+
+
+def _bytes(value: object) -> int | None:
+    """Convert a JSON value to whole bytes. Returns None unless it is a finite number."""
+    if isinstance(value, bool) or not isinstance(value, int | float) or not math.isfinite(value):
+        return None
+    return int(value)
+
+
+def _versions(raw: object) -> dict[str, dict[str, int]]:
+    """Return how many daemons run each Ceph version, grouped by daemon type.
+
+    Ceph 16 also lists types that have no daemons. These types are left out, as in Rook.
+    """
+    counted = ((name, _count_by_version(mapping_at(raw, name))) for name in VERSION_KEYS)
+    return {name: found for name, found in counted if found}
+
+
+def _count_by_version(raw_counts: Mapping[str, object]) -> dict[str, int]:
+    """Return the number of daemons for each version.
+
+    The result has at most MOST_NAMES versions, in case Ceph's output is malformed.
+    """
+    counts = {
+        str(key)[:LONGEST_NAME]: value for key, value in list(raw_counts.items())[:MOST_NAMES]
+    }
+    return {key: value for key, value in counts.items() if type(value) is int}
+
+
+def _storage(cluster: Cluster) -> dict[str, Any]:
+    classes = sorted({osd.device_class for osd in cluster.osds if osd.device_class})
+    return {
+        "deviceClasses": [{"name": name[:LONGEST_NAME]} for name in classes[:MOST_NAMES]],
+        "osd": {"storeType": {"bluestore": len(cluster.osds)} if cluster.osds else {}},
+    }
+
+
+def _version(spec: CephCluster, cluster: Cluster, previous: Mapping[str, Any]) -> dict[str, Any]:
+    text = str(_search("mon_version", {"versions": cluster.versions}) or "")
+    found = re.search(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?", text)
+    version = f"{found[1]}-{found[2] or 0}" if found else previous.get("version", "")
+    image = spec.spec.ceph_version.image
+    return {**({"image": image} if image else {}), "version": version}

@@ -1,0 +1,1 @@
+"""Manages a cluster from the command line: `on_hosts` over SSH, `on_nodes` in Kubernetes."""

@@ -1,0 +1,362 @@
+"""Builds the Workstation, which manages a cluster on bare hosts from the command line.
+
+The module `operator` builds the components for Kubernetes.
+"""
+
+import signal
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from orchestrator import planning, status
+from orchestrator.addons import orch_backend
+from orchestrator.ansible.arguments import variables
+from orchestrator.ansible.launch import Launch
+from orchestrator.ansible.passwords import NONE, Passwords
+from orchestrator.ansible.processes import Processes
+from orchestrator.ansible.run import Runner
+from orchestrator.console import signals
+from orchestrator.console.progress import ProgressView
+from orchestrator.kinds import leaving
+from orchestrator.model.applications.access import (
+    Access,
+    Credentials,
+    Granting,
+    check_user_exists,
+    with_key_needs,
+)
+from orchestrator.model.daemons.placements import HostVerdict
+from orchestrator.model.disks import device_report
+from orchestrator.model.disks.device_report import Listing
+from orchestrator.model.facts import Facts
+from orchestrator.model.formats.times import timestamp
+from orchestrator.model.manifest import Manifest
+from orchestrator.model.mons import endpoints
+from orchestrator.model.names import ClusterKey, Fsid, HostName
+from orchestrator.model.objects import Child, Children, Objects
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import MoveStep, Plan, Reason, Step
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning.recovery import whose
+from orchestrator.reconcile import one_pass
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.report.record import RunRecord, document
+from orchestrator.report.recorder import Recorder
+from orchestrator.stores import files, optional_writes
+
+
+@dataclass(slots=True)
+class Interruption:
+    """Remembers that Ctrl-C or SIGTERM arrived, so that the run can stop cleanly."""
+
+    event: threading.Event = field(default_factory=threading.Event)
+    number: int = 0
+
+    def noticed(self) -> AbstractContextManager[None]:
+        return signals.temporary_handler((signal.SIGINT, signal.SIGTERM), self._record_signal)
+
+    def _record_signal(self, number: int) -> None:
+        self.number = number
+        self.event.set()
+
+    def sleep(self, seconds: float) -> None:
+        """Sleep for the given seconds, but return early if Ctrl-C or SIGTERM arrives."""
+        self.event.wait(seconds)
+
+
+Secrets = Callable[[HostName, Mapping[str, Any]], tuple[Outcome, Mapping[str, Any]]]
+"""A function that reads the Ceph credentials of an application. It does this on the given host."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Workstation:
+    """Runs commands such as `run` and `plan` for one cluster, from an admin's machine.
+
+    The cluster is described by one manifest and its Ansible inventory.
+    """
+
+    cluster: CephCluster
+    home: files.Home
+    world: one_pass.World
+    interruption: Interruption
+    recorder: Recorder
+    secrets: Secrets | None = None
+
+    def run(self, *, patience_seconds: float, lock_seconds: float) -> one_pass.Result:
+        """Change the cluster to match the manifest. Only one run at a time may do this."""
+        patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
+        with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
+            self._clear_deleting_status()
+            files.store_generation(self.home, self.cluster)
+            owner = files.ensure_lock_owner(self.home, self.cluster.key)
+            self.world.owner = replace(owner, seconds=lock_seconds)
+            self._tolerate_write_errors()
+            self.recorder.begin(self.cluster)
+            result = self.recorder.end(converge(self.cluster.key, self.world, patience))
+            return self._tell_orch_backend(result)
+
+    def _tell_orch_backend(self, result: one_pass.Result) -> one_pass.Result:
+        facts, plan = result.facts, result.plan
+        if (
+            not (facts and plan.admin_host and orch_backend.is_on(facts))
+            or self.interruption.number
+        ):
+            return result
+        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        devices = device_report.drop_redundant_volumes(
+            planning.survey(self.cluster.spec, facts)[0].devices
+        )
+        records = orch_backend.snapshot(
+            objects, whose.members(facts), devices, timestamp(self.world.now())
+        )
+        outcome = self._run_on_admin_host(plan, "snapshot.yml", snapshot_records=records)
+        notes = (
+            Reason(code="OrchOutdated", message=f"`ceph orch` was not told of this run: {why}")
+            for why in outcome.failures
+        )
+        return replace(result, plan=replace(plan, notices=(*plan.notices, *notes)))
+
+    def _tolerate_write_errors(self) -> None:
+        """Let the run continue if the state files on the workstation cannot be written.
+
+        Otherwise a full disk could stop the run and leave the hosts half changed.
+        The state files hold the cluster's status. They also record whether the mons have ever
+        reached a quorum.
+        """
+        world, tell = self.world, self.recorder.trouble
+        if not isinstance(world.statuses, optional_writes.Statuses):  # --wait runs many times
+            world.statuses = optional_writes.Statuses(world.statuses, tell)
+            world.identities = optional_writes.Identities(world.identities, tell)
+
+    def plan(self) -> tuple[Plan, Outcome | None]:
+        """Return the plan that `run` would apply now, and the outcome of gathering facts.
+
+        Nothing is changed on the hosts.
+        """
+        with self.interruption.noticed():
+            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = one_pass.compute_plan(self.cluster, self.world, facts, all_steps=True)
+        if not wanted.steps:
+            return planning.locks.block_if_locked(wanted, facts), seen
+        notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)
+        return replace(wanted, notices=notices), seen
+
+    def request(self, step: Step, *, check: bool = False) -> Outcome:
+        """Run a step that stores a user's request, for example to drain an OSD.
+
+        Call `plan()` first, because this method uses the facts that `plan()` caches. The cached
+        facts are discarded afterwards, because they may have become outdated while the user was
+        asked to confirm.
+
+        This method takes no cluster lock, so it can store or cancel a request during another run.
+        """
+        facts = self.world.cache.facts.pop(self.cluster.key)
+        found = variables.for_step(step, facts, step.fsid or Fsid(""))
+        with self.interruption.noticed():
+            return self._apply_unlocked(found, check=check)
+
+    def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
+        """Like `request`, for requests whose names say all."""
+        self.world.cache.facts.clear()
+        new: dict[str, object] = {name: {} for name in stored}
+        with self.interruption.noticed():
+            return self._run_on_admin_host(
+                plan, "request.yml", requests_stored=new, requests_removed=list(removed)
+            )
+
+    def _run_on_admin_host(self, plan: Plan, playbook: str, **given: object) -> Outcome:
+        host = plan.admin_host or HostName("")
+        extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **given}
+        found = variables.Variables(
+            playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra
+        )
+        return self._apply_unlocked(found, check=False)
+
+    def _apply_unlocked(self, found: variables.Variables, *, check: bool) -> Outcome:
+        return self.world.ansible.apply(found, check=check)
+
+    def deletable(self) -> tuple[Children, Outcome | None]:
+        """Return the deletable resources (such as pools), and the outcome of gathering facts."""
+        with self.interruption.noticed():
+            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+        return leaving.deletable_resources(objects, facts), seen
+
+    def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
+        """Do a dry run: run all steps in Ansible's check mode to show their changes."""
+        with self.interruption.noticed():
+            found = one_pass.dry_run(self.cluster.key, self.world)
+            return tuple((step, outcome) for _, step, outcome in found)
+
+    def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
+        """Explain for each host why it gets daemons, or why it gets none.
+
+        The explanation uses the facts that were gathered for the last plan.
+        """
+        facts, _ = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        return planning.explain(self.cluster.spec, facts, plan)
+
+    def _clear_deleting_status(self) -> None:
+        """Clear the cluster's status if it still says "Deleting" after an interrupted deletion.
+
+        That status would be wrong, because the command `run` now sets up the cluster again.
+        """
+        status = self.world.statuses.get(self.cluster.key)
+        if status.get("phase") == "Deleting" and not self.cluster.deleting:
+            self.world.statuses.put(self.cluster.key, {})
+
+    def devices(self) -> tuple[Listing, Outcome | None]:
+        """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
+        with self.interruption.noticed():
+            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        survey, aside = planning.survey(self.cluster.spec, facts)
+        unmatched = tuple(planning.unmatched(survey))
+        devices = device_report.drop_redundant_volumes(survey.devices)
+        return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
+
+    def credentials(
+        self, child: Child[Any], describe_access: Granting
+    ) -> tuple[Credentials, Outcome | None]:
+        """Read the credentials of a child resource, such as a CephClient.
+
+        Returns the credentials and the outcome of the last Ansible run.
+        """
+        with self.interruption.noticed():
+            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = one_pass.compute_plan(self.cluster, self.world, facts)
+            host = wanted.admin_host
+            if facts.cluster is None or host is None or self.secrets is None:
+                reasons = "; ".join(reason.message for reason in wanted.blocked)
+                problem = f"the cluster does not answer{reasons and ': '}{reasons}"
+                return Credentials(access=Access(problem=problem)), seen
+            objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
+            access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
+            if access.problem or not access.user:
+                return Credentials(access=access), seen
+            seen, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
+        found = Credentials(
+            access=with_key_needs(access, facts.cluster),
+            fsid=facts.cluster.fsid,
+            mon_host=",".join(
+                endpoints.address_vector(*endpoints.parse_ip_and_ports(one.addrs))
+                for one in facts.cluster.mons
+            ),
+            secrets=secrets.get(access.user, {}),
+        )
+        return found, seen
+
+    def refresh(self, *, wait_seconds: float) -> Outcome | None:
+        """Gather facts and update the status until Ceph is HEALTH_OK or the timeout expires.
+
+        Returns the outcome of the last Ansible run.
+        """
+        deadline = time.monotonic() + wait_seconds
+        with self.interruption.noticed():
+            while True:
+                self.world.cache.facts.pop(self.cluster.key, None)
+                seen = one_pass.refresh_status(self.cluster.key, self.world)
+                late = time.monotonic() >= deadline or self.interruption.event.is_set()
+                if late or self.health() == "HEALTH_OK":
+                    return seen
+                self.interruption.sleep(1.0)
+
+    def health(self) -> str:
+        found = self.world.statuses.get(self.cluster.key)
+        return str((found.get("ceph") or {}).get("health", ""))
+
+    def health_checks(self) -> dict[str, str]:
+        """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
+        ceph = self.world.statuses.get(self.cluster.key).get("ceph") or {}
+        checks = ceph.get("details") or {}
+        return {code: str(check.get("message", "")) for code, check in checks.items()}
+
+
+def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
+    """Return the last stored status of the cluster.
+
+    A killed run leaves an outdated message behind, such as "Configuring Ceph OSDs". In that
+    case, the status is corrected to say that no run is active.
+    """
+    found = files.StatusFile(home).get(key)
+    if not found or files.FileLock(home).held(key):
+        return found
+    return status.mark_no_active_run(found, datetime.now(UTC))
+
+
+def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
+    manifest: Manifest,
+    inventories: tuple[Path, ...],
+    home: files.Home,
+    view: ProgressView,
+    passwords: Passwords = NONE,
+    *,
+    reads_secrets: bool = True,
+    head_start: Launch | None = None,
+) -> Workstation:
+    """Build the Workstation for one cluster.
+
+    If an earlier run was killed, its leftover processes are terminated first.
+    """
+    Processes(home.of(manifest.cluster.key) / "processes").end_leftovers()
+    cluster = files.with_generation(home, manifest.cluster)
+    interruption = Interruption()
+    facts: dict[ClusterKey, Facts] = {}
+    recorder = create_recorder(cluster, home, view, lambda: facts.get(cluster.key))
+    runner = Runner(
+        inventories=inventories,
+        artifacts=home.runs(cluster.key),
+        on_progress=recorder.on_progress,
+        canceled=interruption.event.is_set,
+        on_trouble=recorder.trouble,
+        passwords=passwords,
+        reads_secrets=reads_secrets,
+        head_start=head_start,
+    )
+
+    def on_step(plan: Plan, step: Step) -> None:
+        if isinstance(step, MoveStep) or plan.upgrade:  # their brakes then need no look
+            files.add_hints(home, cluster.key, mon_host=step.admin_host)
+        recorder.on_step(plan, step)
+
+    world = one_pass.World(
+        specs=files.OneSpec(cluster),
+        children=lambda _cluster: manifest.children,
+        has_all_children=True,
+        statuses=files.StatusFile(home),
+        identities=files.IdentityFile(home),
+        ansible=runner,
+        now=lambda: datetime.now(UTC),
+        owner=files.read_lock_owner(home, cluster.key),
+        on_step=on_step,
+        on_result=view.on_result,
+        on_wait=view.on_wait,
+        pause=interruption.sleep,
+        cache=one_pass.Cache(facts=facts),
+    )
+    return Workstation(
+        cluster=cluster,
+        home=home,
+        world=world,
+        interruption=interruption,
+        recorder=recorder,
+        secrets=runner.credentials,
+    )
+
+
+def create_recorder(
+    cluster: CephCluster,
+    home: files.Home,
+    view: ProgressView,
+    get_facts: Callable[[], Facts | None],
+) -> Recorder:
+    """Create the Recorder that writes last-run.json for `orchestrator report`."""
+
+    def write(record: RunRecord) -> None:
+        files.LastRunFile(home).put(cluster.key, document(record))
+
+    return Recorder(view, write, lambda: datetime.now(UTC), get_facts)

@@ -1,0 +1,344 @@
+"""Reconciles a CephCluster in Kubernetes once, from the command line, without the operator.
+
+A run takes the operator's Lease, so it never works at the same time as the operator. The
+cluster's spec, status and identity are stored in the API server. Only Ansible's artifacts are
+stored on the local machine.
+"""
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from functools import partial
+
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.ansible.kubernetes.visits import Visit
+from orchestrator.console.progress import ProgressView
+from orchestrator.controller.lease import NAME, Lease
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.manager import SETTINGS
+from orchestrator.controller.object_passes import NEXT_PART_SECONDS, ObjectPasses
+from orchestrator.controller.operator import (
+    AnsibleFor,
+    Listeners,
+    ManagedClusters,
+    Settings,
+    client_profiles,
+    event_writer,
+    identity,
+    object_passes,
+)
+from orchestrator.controller.passes import Passes
+from orchestrator.controller.tokens import CanceledError, Token
+from orchestrator.controller.verdict import Ending, Verdict
+from orchestrator.kinds.all_resources import secret_names
+from orchestrator.kinds.states import Phase
+from orchestrator.model import operator_settings
+from orchestrator.model.manifest import parse_object
+from orchestrator.model.names import ClusterKey
+from orchestrator.model.objects import Children
+from orchestrator.model.outcome import Outcome
+from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.spec import CephCluster
+from orchestrator.reconcile.converge import PAUSE_SECONDS
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.stores import BusyError, StoreError, files
+from orchestrator.stores.kubernetes import children
+from orchestrator.stores.kubernetes.clusters import annotate, key_of
+from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
+    CONFIG_MAP,
+    Connection,
+    ForbiddenError,
+    Object,
+    connect,
+)
+from orchestrator.workstation.on_hosts import Interruption, Workstation, create_recorder
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wanted:
+    """Selects the CephCluster in Kubernetes that a command works on.
+
+    - `manifest`: the CephCluster from the user's manifest
+    - `children`: the manifest's other resources, such as CephBlockPools
+    - `key`: the namespace and name of the CephCluster, if there is no manifest
+    - `preview`: if True, use the manifest's spec without writing it to Kubernetes. If False,
+      the manifest's spec must equal the spec in Kubernetes.
+
+    If neither `manifest` nor `key` is given, Kubernetes must have exactly one CephCluster.
+    """
+
+    manifest: CephCluster | None = None
+    children: Children = ()
+    key: ClusterKey | None = None
+    preview: bool = False
+
+    def object(self, connection: Connection, namespace: str) -> Object:
+        """Return the CephCluster from the API server.
+
+        For a preview, its spec is replaced with the spec from the manifest. Raises StoreError or
+        SpecError.
+        """
+        if self.manifest is None:
+            return _find_cluster(connection, self.key, namespace)
+        raw = _find_cluster(connection, self.manifest.key, "")
+        if self.preview:
+            spec = self.manifest.spec.model_dump(mode="json", by_alias=True, exclude_unset=True)
+            return {**raw, "spec": spec}
+        if (
+            parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster.spec
+            != self.manifest.spec
+        ):
+            raise StoreError(
+                f"the manifest and the CephCluster {self.manifest.key} of Kubernetes differ; "
+                "kubectl apply it first, or leave -f out"
+            )
+        return raw
+
+
+def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str) -> Object:
+    """Return the CephCluster with the namespace and name in `key`.
+
+    If `key` is None, exactly one CephCluster must exist, and it is returned. Raises StoreError
+    if the search finds none or several.
+    """
+    if key is not None:
+        found = connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if found is None:
+            raise StoreError(f"there is no CephCluster {key} in Kubernetes; kubectl apply it first")
+        return found
+    known = connection.list(CEPH_CLUSTER, namespace)
+    if len(known) == 1:
+        return known[0]
+    names = ", ".join(sorted(str(key_of(one)) for one in known)) or "none"
+    where = f"namespace {namespace}" if namespace else "Kubernetes"
+    raise StoreError(f"CephClusters in {where}: {names}; name one with --namespace and --name")
+
+
+REQUESTED = "orchestrator.ceph.io/requested"
+"""The CephCluster annotation that says when a user last ran a command such as an OSD drain.
+
+Commands for OSDs and for hosts update it, so that the operator reconciles the cluster.
+"""
+
+RunnerFor = Callable[[Settings, Callable[[], bool], Visit], AnsibleFor]
+"""The type of `operator.runner_for`."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Station(Workstation):
+    """Runs commands such as `run` and `plan` for one CephCluster in Kubernetes."""
+
+    managed: ManagedCluster
+    lease: Lease
+    passes: Passes
+    object_passes: ObjectPasses
+
+    def run(self, *, patience_seconds: float, lock_seconds: float) -> Result:
+        """Change the cluster to match its CephCluster, as the operator does."""
+        del lock_seconds  # the Lease is renewed in fixed intervals
+        passes = replace(self.passes, patience_seconds=patience_seconds)
+        self.world.children = lambda _cluster: ()  # `_reconcile_children` reconciles them later
+        token = self.managed.rights.token
+        with self.interruption.noticed(), _hold_lease(self.lease, token):
+            self.recorder.begin(self.cluster)
+            try:
+                found = passes.run(self.managed, token)
+                unready = (
+                    self._reconcile_children(patience_seconds)
+                    if found.ending is Ending.CONVERGED
+                    else ()
+                )
+            except CanceledError:
+                outcome = Outcome(ok=False, run="", playbook="", canceled=True)
+                return Result(plan=Plan(), outcome=outcome)
+            result = _verdict_to_result(found, self.cluster.key)
+            blocked = (*result.plan.blocked, *unready)
+            return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
+
+    def _reconcile_children(self, patience_seconds: float) -> tuple[Reason, ...]:
+        """Reconcile the child resources, such as CephBlockPools.
+
+        A pass restarts one daemon of each resource, and new pods need time until they serve. So
+        passes repeat. Returns a Reason for each resource that is not ready afterwards.
+        """
+        until = time.monotonic() + patience_seconds
+        while True:
+            advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
+            found = self.object_passes.objects.found(self.cluster)
+            waits = any(resource.phase == Phase.PROGRESSING for resource in found)
+            if self.interruption.event.is_set() or not (
+                advanced or (waits and time.monotonic() < until)
+            ):
+                break
+            self.interruption.sleep(PAUSE_SECONDS)
+        return tuple(
+            Reason(code="ObjectNotReady", message=f"{one.child.key}: {one.message}")
+            for one in found
+            if not one.ready
+        )
+
+    def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
+        """Run a playbook without taking the operator's Lease.
+
+        If the playbook succeeds, update an annotation of the CephCluster. This makes the
+        operator reconcile the cluster. In check mode, the annotation is not updated.
+        """
+        outcome = self.managed.beside.inner.apply(found, check=check)
+        if outcome.ok and not check:
+            annotate(
+                self.passes.connection, self.cluster.key, REQUESTED, self.world.now().isoformat()
+            )
+        return outcome
+
+
+def build_station(
+    settings: Settings,
+    selection: Wanted,
+    view: ProgressView,
+    runner_for: RunnerFor,
+    on_job: Callable[[str], None] = lambda _name: None,
+) -> Station:
+    """Build the Station object, which runs CLI commands for a CephCluster in Kubernetes."""
+    connection = connect(settings.kubeconfig)
+    given = selection.object(connection, settings.namespace)
+    settings = _with_stored_settings(settings, connection)
+    of_operator = operator_settings.read(settings.environment)
+    raw = of_operator.applied(given)
+    cluster = parse_object(raw, source=f"CephCluster {key_of(raw)}").cluster
+    interruption = Interruption()
+    recorder = create_recorder(
+        cluster, settings.home, view, lambda: managed.world.cache.facts.get(cluster.key)
+    )
+    lease = Lease(
+        connection,
+        settings.operator_namespace,
+        identity({}),  # not the pod's name: the command may run in the operator's pod
+        times=settings.times,
+    )
+    was_free, visit = _is_free(lease), Visit(lasts=lambda: not lease.held, announce=on_job)
+    clusters = ManagedClusters(
+        settings=settings,
+        connection=connection,
+        lease=lease,
+        listeners=Listeners(
+            on_step=recorder.on_step, ended=_ignore_outcome, on_progress=recorder.on_progress
+        ),
+        ansible_for=runner_for(settings, lambda: was_free or lease.held, visit),
+    )
+    drivers = client_profiles(settings, connection)
+    managed = clusters.managed(raw)
+    managed.rights.token = managed.beside.rights.token = Token(interruption.event)
+    managed.world.children = partial(
+        children.list_valid_resources, connection, settings=of_operator
+    )
+    if selection.preview:
+        managed.world.specs = files.OneSpec(cluster)
+        managed.world.children = _merged_children_lister(managed.world.children, selection.children)
+    managed.beside.inner.use_secrets(secret_names(managed.world.children(cluster)))
+    managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
+    managed.world.on_result = view.on_result
+    managed.world.on_wait = view.on_wait
+    return Station(
+        cluster=cluster,
+        home=settings.home,
+        world=managed.world,
+        interruption=interruption,
+        recorder=recorder,
+        managed=managed,
+        lease=lease,
+        passes=Passes(connection=connection, tell=event_writer(connection), profiles=drivers),
+        object_passes=replace(object_passes(connection, drivers, settings.environment), view=view),
+    )
+
+
+def _merged_children_lister(
+    list_stored: Callable[[CephCluster], Children], manifest_children: Children
+) -> Callable[[CephCluster], Children]:
+    """Return a function that lists the child resources from both Kubernetes and the manifest.
+
+    If a resource is in both, it gets the manifest's spec and keeps its status, as with
+    `kubectl apply`.
+    """
+
+    def children(cluster: CephCluster) -> Children:
+        found = {child.key: child for child in list_stored(cluster)}
+        for child in manifest_children:
+            stored = found.get(child.key, child)
+            kept = {"context": stored.context, "uid": stored.uid} if stored.context else {}
+            found[child.key] = replace(child, cephx_status=stored.cephx_status, **kept)
+        return tuple(found.values())
+
+    return children
+
+
+def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
+    """Convert the operator's result type (Verdict) to the command line's type (Result).
+
+    A reconcile pass can stop before its real work begins. The Result then has the reason in
+    `plan.blocked`.
+    """
+    if verdict.result is not None:
+        return verdict.result
+    if verdict.ending is Ending.GONE:
+        return Result(plan=Plan())
+    text = verdict.text or f"{key} is {verdict.ending}"
+    return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
+
+
+def _ignore_outcome(key: ClusterKey, outcome: Outcome) -> None:
+    """Do nothing at the end of a run, because the progress view shows how the run ended."""
+    del key, outcome
+
+
+@contextmanager
+def _hold_lease(lease: Lease, token: Token) -> Iterator[None]:
+    """Hold the operator's Lease inside a `with` statement.
+
+    Raises StoreError if another process holds the Lease. If the Lease is lost later, the
+    run is cancelled.
+    """
+    if not lease.confirm():
+        raise BusyError(
+            f"{lease.holder() or 'nobody'} holds the Lease {lease.namespace}/{NAME} and works on "
+            "the CephClusters; stop that operator first, or let it do the work"
+        )
+    ended = threading.Event()
+
+    def renew() -> None:
+        while not ended.wait(lease.times.retry):
+            lease.confirm()
+            if not lease.held:
+                token.cancel("the Lease was lost")
+
+    renewing = threading.Thread(target=renew, name="lease", daemon=True)
+    renewing.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        renewing.join(lease.times.retry + 1)
+        lease.release()
+
+
+def _is_free(lease: Lease) -> bool:
+    try:
+        return not lease.holder()
+    except ForbiddenError:
+        return False
+
+
+def _with_stored_settings(settings: Settings, connection: Connection) -> Settings:
+    """Add the operator's settings, so that a command plans as the operator does."""
+    stored = stored_settings(connection, settings.operator_namespace)
+    return replace(settings, environment={**stored, **settings.environment})
+
+
+def stored_settings(connection: Connection, operator_namespace: str) -> dict[str, str]:
+    try:
+        stored = connection.get(CONFIG_MAP, operator_namespace, SETTINGS) or {}
+    except ForbiddenError:
+        return {}
+    return stored.get("data") or {}

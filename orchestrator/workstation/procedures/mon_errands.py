@@ -1,0 +1,90 @@
+"""Runs a short playbook on the host of one mon in quorum, without the cluster's lock."""
+
+from collections.abc import Mapping
+
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.outcome import Outcome
+from orchestrator.planning.recovery import whose
+from orchestrator.reconcile import one_pass
+from orchestrator.stores import files
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.procedures import BlockedError, FailedError
+
+
+def look(station: Workstation) -> Facts:
+    """Return the facts of the cluster's own hosts. They may come from the cache."""
+    with station.interruption.noticed():
+        facts, seen = one_pass.get_or_gather_facts(
+            station.cluster.key, station.world, station.cluster
+        )
+    require_facts(station, seen)
+    return whose.members(facts)
+
+
+def require_facts(station: Workstation, look: Outcome | None) -> None:
+    """Raise FailedError if the look was cancelled, or if Ansible itself failed."""
+    if look and (look.canceled or one_pass.failed_before_any_result(look)):
+        raise FailedError(look, station.interruption.number)
+
+
+def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None:
+    if outcome.canceled or not outcome.ok:
+        raise FailedError(outcome, station.interruption.number, advice)
+
+
+def run_after_look(
+    station: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
+) -> None:
+    """`without_quorum` is the error for the user if no such mon answers."""
+    facts = look(station)
+    with station.interruption.noticed():
+        outcome = run(station, facts, playbook, extra)
+    if outcome is None:
+        raise BlockedError(f"Error: {without_quorum}")
+    require_ok(station, outcome)
+
+
+def run(
+    station: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
+) -> Outcome | None:
+    """Return None if no such mon answers."""
+    cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
+    hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
+    if cluster is None or not hosts:
+        return None
+    files.add_hints(station.home, station.cluster.key, mon_host=hosts[0])
+    fsid = facts.identity.fsid if facts.identity else cluster.fsid
+    where = {
+        "ceph_targets": "ceph_targets",
+        "ceph_admin_host": str(hosts[0]),
+        "ceph_fsid": str(fsid),
+    }
+    variables = Variables(
+        playbook=playbook, targets=(hosts[0],), hosts={hosts[0]: {}}, extra={**where, **extra}
+    )
+    return station.world.ansible.apply(variables)
+
+
+def run_on_last_host(
+    station: Workstation, playbook: str, extra: Mapping[str, object]
+) -> Outcome | None:
+    """Try the host that answered last, without a look at all hosts. The modules check the fsid."""
+    host = files.hints(station.home, station.cluster.key).get("mon_host")
+    identity = station.world.identities.remembered(station.cluster.key)
+    if not (host and identity):
+        return None
+    where = {"ceph_targets": "all", "ceph_admin_host": host, "ceph_fsid": str(identity.fsid)}
+    variables = Variables(
+        playbook=playbook, targets=(), hosts={}, extra={**where, **extra}, if_listed=(host,)
+    )
+    with station.interruption.noticed():
+        return station.world.ansible.apply(variables)
+
+
+def has_braked(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
+    """Store a brake through the host that answered last. Only a change proves that it is set."""
+    outcome = run_on_last_host(station, playbook, extra)
+    if outcome and outcome.canceled:
+        require_ok(station, outcome)
+    return bool(outcome and outcome.ok and outcome.changed)

@@ -1,0 +1,212 @@
+"""Carries out `orchestrator host reboot`. `planning.retirement.reboots` makes its decisions."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any
+
+from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.model.disks import retirement
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import HostName
+from orchestrator.model.outcome import Outcome
+from orchestrator.planning import locks, requested_restarts
+from orchestrator.planning.gate import Gate
+from orchestrator.planning.retirement import reboots, work
+from orchestrator.planning.retirement.proposal import RefusedError
+from orchestrator.planning.retirement.reboots import Group
+from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.converge import Patience
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.procedures import BlockedError, mon_errands
+
+_PAUSE_SECONDS = 3.0
+_OPEN_DAYS, _REMEMBERED_DAYS = 14, 400
+GO_ON = "no other host was touched since; the same command goes on, and --cancel gives up"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Wishes:
+    """The arguments of the command."""
+
+    names: tuple[HostName, ...]
+    before: Path | None
+    after: Path | None
+    if_needed: bool
+    force: bool
+
+    @property
+    def record(self) -> dict[str, Any]:
+        hooks = [name for name in ("before", "after") if getattr(self, name)]
+        return {"names": sorted(self.names), "hooks": hooks}
+
+
+class Reboot:
+    """Takes one group of hosts after the other through maintenance, playbooks and the reboot."""
+
+    def __init__(
+        self, station: Workstation, wishes: Wishes, patience: Patience, say: Callable[[str], None]
+    ) -> None:
+        self._station, self._wishes, self._patience, self._say = station, wishes, patience, say
+        station.world.memory.errand = planner.Restarts()  # edits of the manifest wait
+
+    @property
+    def _facts(self) -> Facts:
+        return mon_errands.look(self._station)
+
+    def cancel(self) -> None:
+        left = reboots.requests(self._facts)
+        asked = (name for name in left if retirement.host_request(self._facts, name))
+        ended = [name for name in asked if not reboots.foreign_request(self._facts, name)]
+        self._must(self._order(reboots.return_to_service(self._facts, left)))
+        self._store({}, left)
+        self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
+        for name in ended:
+            self._say(f"{name}: its maintenance has ended, and noout is unset")
+
+    def propose(self) -> list[Group]:
+        """Say what would be done, and return the rounds. Raises NotFoundError or RefusedError."""
+        facts, wishes = self._facts, self._wishes
+        only_asking = wishes.if_needed and not wishes.before
+        names = reboots.choose(facts, wishes.names, only_asking=only_asking)
+        for request in reboots.requests(facts).values():
+            for hook in {*request.get("hooks", ())} - {*wishes.record["hooks"]}:
+                raise RefusedError(
+                    f"this reboot began with --{hook}; give it again, or use --cancel"
+                )
+        if not (order := reboots.groups(facts, names)):
+            self._say("no host asks for a reboot")
+            return order
+        self._say("\n".join(reboots.lines(facts, order)))
+        refusals = () if reboots.has_begun(facts, order[0][0]) else self._refusals(order[0])
+        if why := next(filter(None, refusals), ""):
+            self._say(f"the first round must wait: {why}")
+        return order
+
+    def carry_out(self, order: Sequence[Group]) -> None:
+        if not reboots.requests(self._facts):
+            self._store({name: self._wishes.record for group in order for name in group})
+        for group in order:
+            self._take_through(group)
+
+    def _take_through(self, group: Group) -> None:
+        began, wishes, names = self._patience.clock(), self._wishes, ", ".join(group)
+        if is_resumed := reboots.has_begun(self._facts, group[0]):
+            down = {name: reboots.requests(self._facts)[name] for name in group}
+        else:
+            down = self._bring_down(group)
+        self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
+        if wishes.after:
+            self._play(wishes.after, group)
+            self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
+        self._wait("the cluster has not settled", lambda: reboots.unrest(self._facts))
+        self._must(self._order(reboots.return_to_service(self._facts, group)))
+        if down and not is_resumed:
+            self._write(
+                {reboots.LAST: {"seconds": round(self._patience.clock() - began)}}, _REMEMBERED_DAYS
+            )
+        self._store({}, group)
+        self._say(f"{names}: {'back and serving' if down else 'needs no reboot'}")
+
+    def _bring_down(self, group: Group) -> dict[HostName, Mapping[str, Any]]:
+        wishes, why = self._wishes, f"{', '.join(group)} may not stop"
+        self._wait(why, lambda: self._obstacles(group))
+        served = {name: reboots.serving(self._facts, (name,)) for name in group}
+        if active := reboots.in_charge(self._facts, group):
+            self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
+            self._must(self._order(reboots.hand_over(self._facts, group)))
+        if wishes.before:
+            self._wait(why, lambda: reboots.unrest(self._facts))
+            self._play(wishes.before, group)
+        if active or wishes.before:
+            self._wait(why, lambda: self._obstacles(group))
+        hosts = (self._facts.hosts[name] for name in group)
+        down: dict[HostName, Mapping[str, Any]] = {
+            host.name: {
+                **wishes.record,
+                reboots.MARKS: True,
+                "boot": reboots.boot_of(host),
+                "daemons": served[host.name],
+            }
+            for host in hosts
+            if host.wants_reboot or not wishes.if_needed
+        }
+        if down:
+            self._store(down)
+            self._say(f"{', '.join(down)}: rebooting")
+            self._run("reboot.yml", tuple(down))
+        return down
+
+    def _obstacles(self, group: Group) -> Iterator[str]:
+        """The last check begins the maintenance, unless Ceph objects."""
+        facts, force = self._facts, self._wishes.force
+        yield from reboots.unrest(facts)
+        yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
+        if not reboots.requests(facts).keys() >= {*group}:
+            raise BlockedError("somebody has given this reboot up, or has done it")
+        for host in (facts.hosts[name] for name in group):
+            if not host.reachable:
+                yield f"{host.name} does not answer"
+            for why in reboots.other_versions(host):
+                raise BlockedError(f"stopped: {why}")
+            yield reboots.foreign_request(facts, host.name)
+        yield from self._refusals(group)
+        outcome = self._order(reboots.maintenance(facts, group, force=force))
+        if outcome and not outcome.ok:
+            yield "; ".join(failure.message for failure in outcome.failures) or "no answer"
+
+    def _refusals(self, group: Group) -> Iterator[str]:
+        facts = self._facts
+        if not self._wishes.force:
+            gate = Gate(spec=self._station.cluster.spec, facts=facts, own_hosts=group)
+            placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
+            yield from (requested_restarts.refusal(gate, [one]) for one in placed)
+
+    def _wait(self, failure: str, obstacles: Callable[[], Iterator[str]]) -> None:
+        clock = self._patience.clock
+        until, said = clock() + self._patience.seconds, ""
+        self._station.world.cache.facts.clear()
+        while why := next(filter(None, obstacles()), ""):
+            if clock() >= until:
+                raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
+            if why != said:
+                self._say(f"  waiting: {(said := why)}")
+            self._patience.sleep(_PAUSE_SECONDS)
+            self._station.world.cache.facts.clear()
+
+    def _order(self, works: Iterable[RetirementChange]) -> Outcome | None:
+        plan = self._station.plan()[0]
+        if plan.admin_host is None:
+            raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
+        step = next(work.steps(plan, works), None)
+        return self._station.request(step) if step else None
+
+    def _store(self, new: Mapping[HostName, Mapping[str, Any]], done: Collection[str] = ()) -> None:
+        stored = {f"{reboots.PREFIX}{name}": request for name, request in new.items()}
+        self._write(stored, _OPEN_DAYS, [f"{reboots.PREFIX}{name}" for name in done])
+
+    def _write(
+        self, stored: Mapping[str, object], days: int, removed: Collection[str] = ()
+    ) -> None:
+        given = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
+        why = f"the mons have no quorum; {GO_ON}"
+        mon_errands.run_after_look(self._station, "request.yml", given, without_quorum=why)
+
+    def _play(self, playbook: Path, group: Group) -> None:
+        self._say(f"{', '.join(group)}: running {playbook}")
+        self._run(str(playbook.resolve()), group)
+
+    def _run(self, playbook: str, group: Group) -> None:
+        found = Variables(playbook=playbook, targets=group, hosts={x: {} for x in group}, extra={})
+        with self._station.interruption.noticed():
+            outcome = self._station.world.ansible.apply(found)
+        for failure in (x for x in outcome.failures if x.host in group and not x.task):
+            text = f"{playbook} has no task for {failure.host}; write `hosts: all`"
+            unplayed = replace(failure, message=text)
+            mon_errands.require_ok(self._station, replace(outcome, failures=(unplayed,)))
+        self._must(outcome)
+
+    def _must(self, outcome: Outcome | None) -> None:
+        if outcome:
+            mon_errands.require_ok(self._station, outcome, GO_ON)

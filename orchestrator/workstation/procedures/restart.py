@@ -1,0 +1,79 @@
+"""Carries out `orchestrator restart`. `planning.requested_restarts` makes its decisions."""
+
+from collections.abc import Collection
+from contextlib import suppress
+
+from orchestrator.model.daemons import roster
+from orchestrator.model.facts import Facts, Restarts
+from orchestrator.model.names import OsdId
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Plan, Reason
+from orchestrator.planning import requested_restarts
+from orchestrator.planning.gate import Gate
+from orchestrator.planning.retirement.proposal import RefusedError
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.converge import Patience
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.stores import BusyError
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.procedures import mon_errands
+
+_PAUSE_SECONDS = 3.0
+
+
+def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
+    """Return the names in their order. Raise RefusedError for what would stay as a request."""
+    cluster = station.cluster
+    objects = Objects(cluster=cluster, children=station.world.children(cluster))
+    facts = planner.with_turns(objects, facts)
+    queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, facts=facts)
+    if why := requested_restarts.refusal(gate, queue):
+        raise RefusedError(why)
+    if (osd := gate.doubtful_osd(queue[0][1].name)) is not None:
+        _check_placement_groups(station, osd)
+    return [daemon.name for _, daemon in queue]
+
+
+def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
+    cache, key = station.world.cache, station.cluster.key
+    cache.restarts[key] = Restarts(waiting=(osd,))
+    cache.facts.pop(key, None)
+    cluster = mon_errands.look(station).cluster
+    del cache.restarts[key]
+    for answer in (cluster and cluster.ok_to_stop) or ():
+        if not answer.ok:
+            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}")
+
+
+def follow(
+    station: Workstation, names: Collection[str], patience: Patience, lock_seconds: float | None
+) -> Result:
+    """See the stored requests carried out. Without `lock_seconds`, the operator does the work."""
+    station.world.memory.errand = planner.Restarts()
+    if lock_seconds is not None:
+        with suppress(BusyError):  # then that run does it
+            result = station.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)
+            if result.failed or result.plan.blocked:
+                return result
+    return _await(station, names, patience)
+
+
+def _await(station: Workstation, names: Collection[str], patience: Patience) -> Result:
+    """Wait until each has restarted and serves. The time begins again with each one."""
+    fewest, until = len(names) + 1, 0.0
+    while left := _unfinished(mon_errands.look(station), names):
+        waits = Reason(code="RestartWaits", message=f"not back yet: {', '.join(left)}")
+        if len(left) < fewest:
+            fewest, until = len(left), patience.clock() + patience.seconds
+            station.world.on_wait(waits)
+        if patience.clock() >= until:
+            return Result(plan=Plan(blocked=(waits, *station.plan()[0].blocked)))
+        patience.sleep(_PAUSE_SECONDS)
+        station.world.cache.facts.clear()
+    return Result(plan=Plan())
+
+
+def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
+    is_known = facts.cluster and facts.cluster.intents is not None
+    done = {row.name for row in roster.rows(facts) if row.serves and is_known}
+    return sorted(set(names) - (done - requested_restarts.requested(facts)))

@@ -1,0 +1,238 @@
+"""Reconciles one cluster in a loop.
+
+If the cluster's manifest or inventory changes, the current run is cancelled.
+"""
+
+import math
+import random
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from orchestrator.ansible.inventories import InventoryError
+from orchestrator.model.manifest import SpecError
+from orchestrator.model.names import ClusterKey
+from orchestrator.model.spec import CephCluster
+from orchestrator.planning.mons import mon_failover
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.stores import StoreError
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.watching.fingerprints import fingerprint, of_files
+from orchestrator.workstation.watching.pace import Pace
+from orchestrator.workstation.watching.signals import Signals
+from orchestrator.workstation.watching.systemd import Notifier
+
+LOOK_SECONDS = 1.0
+"""The interval at which the watched files are polled.
+
+An editor may still be writing a file. So a change counts only when two polls in a row find
+the same content.
+"""
+
+
+class UnusableError(Exception):
+    """The manifest can't be used as it is. The text says why."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Conclusion:
+    """How a run ended. `text` is printed, and `converged` says whether nothing is left to do."""
+
+    text: str
+    converged: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Ways:
+    """The callbacks that the watch loop gets from the command-line code.
+
+    `files` lists the files of the manifest. They come and go in a folder. `back_up` follows each
+    run, and returns what went wrong.
+    """
+
+    files: Callable[[], tuple[Path, ...]]
+    read: Callable[[], CephCluster]
+    station: Callable[[CephCluster], Workstation]
+    run: Callable[[Workstation], Result]
+    conclude: Callable[[Workstation, Result], Conclusion]
+    tell: Callable[[str], None]
+    back_up: Callable[[Workstation, Result], str] = lambda _station, _result: ""
+    pause: Callable[[float], None] = time.sleep
+    clock: Callable[[], float] = time.monotonic
+    chance: Callable[[], float] = random.random
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _CurrentRun:
+    """The current run: its Workstation, and the CephCluster as it was when the run began."""
+
+    station: Workstation
+    cluster: CephCluster
+
+
+@dataclass(slots=True, kw_only=True)
+class Watch:
+    """The loop of `run --watch`: it makes one cluster match its manifest and inventory.
+
+    The loop runs until a signal ends it.
+    """
+
+    manifest: str
+    inventories: tuple[Path, ...]
+    pace: Pace
+    ways: Ways
+    notifier: Notifier
+    signals: Signals = field(default_factory=Signals)
+    _key: ClusterKey | None = None
+    _failures: int = 0
+    _stuck: bool = False
+    _seen: tuple[str, str] = ("", "")
+    _glimpse: tuple[str, str] = ("", "")
+    _changed: bool = False
+    _complaint: str = ""
+    _work: _CurrentRun | None = None
+
+    def until_ended(self) -> int:
+        """Reconcile in a loop until a signal ends it, and return the signal's number.
+
+        Raises UnusableError if the manifest can't be used at the start.
+        """
+        self._key = self.ways.read().key
+        with self.signals.noticed():
+            self.notifier.ready()
+            while not self.signals.ended:
+                if self.signals.again or self._changed:
+                    self._complaint = ""  # after an edit or SIGHUP, print the same error again
+                self.signals.again = self._changed = False
+                pause = self._reconcile_once()
+                self._wait_for_next_run(pause)
+            self.notifier.stopping()
+        return self.signals.ended
+
+    def _reconcile_once(self) -> float:
+        """Reconcile once, or print why that is not possible.
+
+        Return the number of seconds to wait before the next run.
+        """
+        self._seen = self._glimpse = self._file_fingerprints()
+        began = self.ways.clock()
+        try:
+            cluster = self._read_cluster()
+            station = self.ways.station(cluster)
+            with self._poll_in_background(_CurrentRun(station=station, cluster=cluster)):
+                result = self.ways.run(station)
+                warning = self.ways.back_up(station, result)
+        except UnusableError as error:
+            self._stuck = True
+            self._report_error_once(f"{error}; waiting for a change")
+        except (InventoryError, SpecError, StoreError) as error:
+            self._failures += 1
+            self._report_error_once(f"Error: {error}")
+        else:
+            self._complaint = ""
+            self._handle_result(station, result)
+            if warning:
+                self._report_status(warning)
+            return mon_failover.pause_before_next_run(
+                cluster.spec,
+                result.facts,
+                usual=min(self._usual_pause(), result.plan.again or math.inf),
+                run_seconds=self.ways.clock() - began,
+            )
+        return self._usual_pause()
+
+    def _usual_pause(self) -> float:
+        return self.pace.delay(self._failures, self.ways.chance())
+
+    def _report_error_once(self, text: str) -> None:
+        """Print an error that prevents a run. The same error is not printed twice in a row."""
+        if text != self._complaint:
+            self._report_status(text)
+        self._complaint = text
+
+    def _read_cluster(self) -> CephCluster:
+        self._stuck = False
+        cluster = self.ways.read()
+        if cluster.key != self._key:
+            raise UnusableError(
+                f"Error: {self.manifest} is about {cluster.key} now, and this watches {self._key}"
+            )
+        return cluster
+
+    def _handle_result(self, station: Workstation, result: Result) -> None:
+        self.signals.ended = self.signals.ended or station.interruption.number
+        if result.outcome and result.outcome.canceled and not self.signals.ended:
+            return  # `_cancel_outdated_run` has already said so
+        end = self.ways.conclude(station, result)
+        self._failures = 0 if end.converged else self._failures + 1
+        self._report_status(end.text)
+
+    def _wait_for_next_run(self, pause: float) -> None:
+        """Wait until the next run is due, a signal arrives, or a watched file changes."""
+        due = self.ways.clock() + pause
+        while not (self.signals.ended or self.signals.again or self._changed):
+            if self.ways.clock() >= due and not self._stuck:
+                return
+            self._poll_files()
+            self.ways.pause(LOOK_SECONDS)
+
+    @contextmanager
+    def _poll_in_background(self, work: _CurrentRun) -> Iterator[None]:
+        """Poll the watched files in another thread until the `with` statement ends.
+
+        A run may take minutes, and a change of the files must be noticed during that time.
+        """
+        over = threading.Event()
+
+        def look() -> None:
+            while not over.wait(LOOK_SECONDS):
+                self._poll_files()
+
+        self._work = work
+        thread = threading.Thread(target=look, name="watch", daemon=True)
+        thread.start()
+        try:
+            yield
+        finally:
+            over.set()
+            thread.join()
+            self._work = None
+
+    def _poll_files(self) -> None:
+        """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
+        self.notifier.alive()
+        now = self._file_fingerprints()
+        settled, self._glimpse = now == self._glimpse, now
+        if settled and now != self._seen:
+            self._cancel_outdated_run(inventory=now[1] != self._seen[1])
+            self._seen = now
+            self._changed = True
+        if self._work and self.signals.ended:
+            self._work.station.interruption.event.set()
+
+    def _cancel_outdated_run(self, *, inventory: bool) -> None:
+        """Cancel the current run if the inventory or the manifest's CephCluster has changed.
+
+        If the manifest is broken, the run goes on.
+        """
+        work = self._work
+        if work is None:
+            return
+        try:
+            wanted = self.ways.read()
+        except UnusableError:
+            return
+        if inventory or wanted != work.cluster:
+            what = "inventory" if inventory else "manifest"
+            self._report_status(f"the {what} changed; the run for what it said before is cut off")
+            work.station.interruption.event.set()
+
+    def _file_fingerprints(self) -> tuple[str, str]:
+        return of_files(self.ways.files()), fingerprint(self.inventories)
+
+    def _report_status(self, text: str) -> None:
+        self.notifier.status(text)
+        self.ways.tell(text)

@@ -1,0 +1,119 @@
+"""Test the first plan for an adopted cluster, its options, and undoing the adoption."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.adoption import HostAdoption
+from orchestrator.model.facts import Setting, Unfinished
+from orchestrator.planning import operations
+from orchestrator.planning.handover import release
+from tests.fakes import facts
+from tests.fakes.foreign import ADMIN, MGRS, adopted, on_hosts, running_with, untouched, with_line
+
+NAME = "osd_max_scrubs"
+MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
+
+
+def plan(seen, value=""):
+    options = {"osd": {NAME: value}} if value else {}
+    return planning.plan(facts.spec(mgr={"count": 2}, cephConfig=options), seen)
+
+
+def stored(value):
+    return adopted(config=(Setting(section="osd", name=NAME, value=value),))
+
+
+def released(seen):
+    return release.plan(plan(seen), seen, operations.unfinished(facts.spec(), seen))
+
+
+def test_hosts_with_daemons_are_recorded_first_and_only_once():
+    client = facts.host("store-d", conf=untouched().hosts["store-a"].conf)
+    first = plan(facts.changed(untouched(), client)).first
+    assert [one.host for one in first.hosts] == ["store-a", "store-b", "store-c"]
+    assert first.record["caps"] == {
+        "client.admin": [{"mon": "allow *", "mds": "allow"}],
+        "mgr.": [MGRS[0].caps],
+    }
+    assert plan(adopted()).converged
+
+
+def test_a_mon_whose_host_was_forgotten_is_not_replaced_at_the_first_contact():
+    found = plan(on_hosts(untouched(), "c", daemons=(), devices=(), addresses=("192.0.2.9/24",)))
+    assert (found.steps, found.blocked[-1].code) == ((), "DaemonsNotFound")
+
+
+@pytest.mark.parametrize("unknown", [{"auth": ()}, {"intents": None}])
+def test_nothing_is_adopted_without_the_answers_for_its_record(unknown):
+    found = plan(untouched(**unknown))
+    assert (found.steps, found.blocked[-1].code) == ((), "CephUnanswered")
+
+
+def test_a_moved_option_that_leaves_the_manifest_is_named_until_the_restart():
+    seen = on_hosts(running_with(adopted(), "a", NAME, "2"), "a", adoption=MOVED)
+    assert ("OverruledInDaemon", "store-a") in [(one.code, one.host) for one in plan(seen).notices]
+
+
+def test_caps_that_change_after_the_adoption_are_repaired():
+    seen = adopted(auth=(replace(ADMIN, caps={"mon": "allow r"}), *MGRS))
+    assert [one.subject for one in plan(seen).changes] == ["user client.admin"]
+
+
+def test_a_line_leaves_the_file_after_the_mons_have_its_value():
+    setting, moving = plan(with_line(adopted(), "abc", "osd", NAME, "2"), "2").steps
+    assert setting.settings == moving.settings
+    assert [one.options for one in moving.hosts] == [{"osd": {NAME: "2"}}] * 3
+
+
+def test_a_cluster_that_was_not_adopted_keeps_its_lines():
+    assert len(plan(with_line(facts.healthy(), "abc", "osd", NAME, "2"), "2").steps) == 1
+
+
+def test_a_line_with_another_value_stays_and_blocks():
+    found = plan(with_line(stored("4"), "abc", "osd", NAME, "2"), "4")
+    assert (found.steps, [one.code for one in found.blocked]) == ((), ["OverruledByFile"])
+
+
+def test_a_line_that_was_removed_by_hand_blocks_until_the_daemon_restarts():
+    (reason,) = plan(running_with(stored("4"), "ab", NAME, "2"), "4").blocked
+    assert reason.message.startswith(
+        "osd.0, osd.1: osd_max_scrubs is 2 instead of the manifest's 4"
+    )
+
+
+def test_a_daemon_that_remembers_a_moved_line_is_told_the_new_value():
+    found = plan(on_hosts(running_with(stored("4"), "a", NAME, "2"), "a", adoption=MOVED), "4")
+    assert [one.running for one in found.first.hosts] == [{"osd.0": {NAME: "4"}}]
+    assert found.blocked == ()
+
+
+@pytest.mark.parametrize(("value", "returning"), [("2", {NAME: "2"}), ("4", {})])
+def test_a_moved_option_returns_unless_it_has_changed(value, returning):
+    (step,) = released(on_hosts(stored(value), "a", adoption=MOVED)).steps
+    assert (step.hosts[0].options, step.mons_changed) == ({"osd": returning}, False)
+
+
+def test_a_release_keeps_the_addresses_of_mons_that_have_changed():
+    assert released(adopted(mons=facts.view().mons[:1], quorum_names=("a",))).first.mons_changed
+
+
+def test_an_interrupted_release_continues_and_a_finished_one_does_nothing():
+    half = replace(untouched(), cluster=adopted().cluster)
+    assert [one.subject for one in released(half).changes] == ["records in the cluster"]
+    assert released(untouched()).converged
+
+
+@pytest.mark.parametrize(
+    ("code", "seen"),
+    [
+        ("NotAdopted", replace(facts.healthy(), cluster=untouched().cluster)),
+        ("ReleaseWaits", untouched(intents={"osd/1/x": {"goal": "drain"}})),
+        ("HostUnreachable", facts.changed(adopted(), facts.silent("store-c"))),
+        ("ReleaseWaits", on_hosts(adopted(), "a", unfinished=(Unfinished(by_id="/dev/x"),))),
+    ],
+)
+def test_a_release_is_refused_as_a_whole(code, seen):
+    found = released(seen)
+    assert (found.steps, found.blocked[-1].code) == ((), code)

@@ -1,0 +1,409 @@
+"""Reconcile passes are repeated until nothing is left to do, and the loop always ends."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+
+from orchestrator.model.facts import Lock
+from orchestrator.model.names import ClusterKey
+from orchestrator.model.outcome import Cause, Failure, Outcome
+from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
+from orchestrator.reconcile.converge import Patience, converge
+from orchestrator.reconcile.one_pass import Result
+from tests.fakes.clusters import cluster, room
+from tests.fakes.machines import Disk, daemons
+from tests.fakes.stores import world
+
+KEY = ClusterKey("rook-ceph", "test")
+
+
+class Naps:
+    """A fake sleep that logs each pause and can call a function after it."""
+
+    def __init__(self, seconds=10.0, after=None):
+        self.taken = []
+        self.after = after
+        self.patience = Patience(seconds=seconds, sleep=self._sleep)
+
+    def _sleep(self, seconds):
+        self.taken.append(seconds)
+        if self.after:
+            self.after(len(self.taken))
+
+
+@pytest.fixture
+def machines():
+    return room(3, 1)
+
+
+@pytest.fixture
+def the_world(machines):
+    return world(cluster(mon={"count": 3}, mgr={"count": 2}), machines)
+
+
+def test_a_new_cluster_takes_one_look_and_one_run(the_world, machines):
+    naps = Naps()
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert result.plan.converged
+    assert machines.runs == ["facts.yml", "site.yml"]
+    assert naps.taken == []
+
+
+def test_the_waits_of_an_upgrade_do_not_add_up(the_world, monkeypatch):
+    waiting = Plan(blocked=(Reason(code="UpgradeWaits", message="", transient=True),))
+    step = SimpleNamespace(changes=(Change(action=Action.UPGRADE, subject="osd.0", reason=""),))
+    results = iter([Result(plan=waiting, step=step), Result(plan=waiting)] * 20)
+    done = Result(plan=Plan())
+    monkeypatch.setattr("orchestrator.reconcile.converge.reconcile", lambda *_: next(results, done))
+
+    assert converge(KEY, the_world, Naps().patience) is done
+
+
+def test_a_failure_that_no_host_is_named_for_ends_it(the_world, machines):
+    failure = Failure(host="localhost", task="", message="ERROR! no such playbook")
+    outcome = Outcome(ok=False, run="2", playbook="mon.yml", failures=(failure,))
+    the_world.ansible = SimpleNamespace(
+        members=machines.members,
+        observe=machines.observe,
+        apply=lambda _variables: outcome,
+        release=machines.release,
+    )
+
+    assert converge(KEY, the_world, Naps().patience).failed
+    assert machines.runs == ["facts.yml", "unlock.yml"]
+
+
+def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines):
+    machines.broken = {"store-3"}
+    the_world.specs.cluster = cluster(mon={"count": 1}, mgr={"count": 1})
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
+    assert machines.lock is None
+    assert len(machines.osds) == 2
+    assert [str(one) for one in result.outcome.failures] == [
+        'store-3: task "Prepare": exit code 1: no space left'
+    ]
+    assert result.failed
+    assert [(one.code, one.host) for one in result.plan.blocked] == [("HostFailed", "store-3")]
+
+
+def test_later_steps_go_on_without_a_failed_host(the_world, machines):
+    the_world.specs.cluster = cluster(mon={"count": 1}, mgr={"count": 2})
+    machines.broken = {"store-2"}
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert result.failed
+    assert len(machines.osds) == 2
+    machines.broken = set()
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert len(machines.osds) == 3
+
+
+def test_a_mon_host_that_fails_first_begins_no_second_cluster(the_world, machines):
+    machines.broken = {"store-1"}
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert result.failed
+    assert len(machines.fsids) == 1
+
+
+def test_a_lasting_block_ends_the_run(the_world, machines):
+    machines.machines["store-1"].reachable = False
+    naps = Naps()
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert [one.code for one in result.plan.blocked] == ["ClusterStateUnknown"]
+    assert naps.taken == []
+
+
+def silence(machines, monkeypatch):
+    monkeypatch.setattr(type(machines), "speaker", lambda _self, _names: "")
+
+
+def test_mons_that_are_electing_are_waited_for(the_world, machines, monkeypatch):
+    converge(KEY, the_world, Naps().patience)
+    the_world.cache.facts.clear()
+    silence(machines, monkeypatch)
+    naps = Naps(after=lambda count: monkeypatch.undo() if count == 2 else None)
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert result.plan.converged
+    assert naps.taken == [2.0, 2.0]
+
+
+def test_patience_ends(the_world, machines, monkeypatch):
+    converge(KEY, the_world, Naps().patience)
+    the_world.cache.facts.clear()
+    silence(machines, monkeypatch)
+    naps = Naps(seconds=5)
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert [one.code for one in result.plan.blocked] == ["NoQuorum"]
+    assert naps.taken == [2.0, 2.0, 2.0]
+
+
+def crashing(monkeypatch, states):
+    """Make mgr.b go down again right after each start."""
+    real = daemons.start
+
+    def start(ceph, machine, kind, name, record, **more):
+        real(ceph, machine, kind, name, record, **more)
+        if (kind, name) == ("mgr", "b"):
+            machine.units["mgr.b"].active = next(states)
+
+    monkeypatch.setattr(daemons, "start", start)
+
+
+def test_work_without_effect_ends_after_a_second_try(the_world, machines, monkeypatch):
+    crashing(monkeypatch, iter(["failed", "activating", "failed", "activating"]))
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert result.failed
+    assert machines.runs == ["facts.yml", "site.yml", "mgr.yml", "facts.yml", "mgr.yml"]
+    assert [str(failure) for failure in result.outcome.failures] == [
+        "store-2: the run succeeded, yet start mgr.b is still needed: ceph-mgr@b is failed"
+    ]
+
+
+def with_a_new_disk(the_world, machines, **config):
+    """Build a cluster, then add an option to its manifest and a disk to one host.
+
+    The plan sets the option first.
+    """
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    machines.machines["store-1"].disks.append(Disk("sdz"))
+    changed = {"mon": {"count": 3}, "mgr": {"count": 2}, "cephConfig": {"osd": config}}
+    the_world.specs.cluster = cluster(**changed)
+    the_world.cache.facts.clear()
+    machines.runs.clear()
+
+
+def test_an_option_that_osds_take_back_keeps_no_disk_unused(the_world, machines, monkeypatch):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+    real = type(machines.store).set
+
+    def take_back(store, setting):
+        if setting["name"] != "osd_max_scrubs":
+            real(store, setting)
+
+    monkeypatch.setattr(type(machines.store), "set", take_back)
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert len(machines.osds) == 4
+    assert machines.config["osd", "debug_osd"] == "5"
+    assert machines.runs == [
+        *("facts.yml", "config.yml", "config.yml", "facts.yml", "config.yml", "osd.yml")
+    ]
+    again = "its run succeeded, and it is needed again"
+    text = "the run succeeded, yet set config osd/osd_max_scrubs is still needed: 2 instead of"
+    assert result.failed
+    assert [str(one) for one in result.outcome.failures] == [f"cluster: {text} nothing"]
+    assert [(one.code, one.message) for one in result.plan.blocked] == [
+        (
+            "StepFailed",
+            f"set config osd/osd_max_scrubs was tried in this run: {again}",
+        )
+    ]
+
+
+def failing(monkeypatch, machines, *playbooks, message="EINVAL: unrecognized option", causes=()):
+    real = type(machines).apply
+
+    def apply(self, found, *, check=False):
+        if found.playbook not in playbooks:
+            return real(self, found, check=check)
+        self.runs.append(found.playbook)
+        failure = Failure(
+            host="store-2", task="Keep the cluster's settings", message=message, causes=causes
+        )
+        return Outcome(ok=False, run="9", playbook=found.playbook, failures=(failure,))
+
+    monkeypatch.setattr(type(machines), "apply", apply)
+
+
+def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
+    the_world, machines, monkeypatch
+):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
+    failing(monkeypatch, machines, "config.yml")
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert len(machines.osds) == 4
+    assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
+    assert result.failed
+    assert [str(one) for one in result.outcome.failures] == [
+        'store-2: task "Keep the cluster\'s settings": EINVAL: unrecognized option'
+    ]
+
+
+def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(
+    the_world, machines, monkeypatch
+):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2")
+    machines.modules.clear()
+    failing(monkeypatch, machines, "config.yml", "osd.yml", "mgr.yml", message="no answer")
+
+    result = converge(KEY, the_world, Naps().patience)
+
+    assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml", "unlock.yml"]
+    assert [one.message for one in result.outcome.failures] == ["no answer", "no answer"]
+
+
+THEIRS = {"owner": "root@there", "id": "theirs", "seconds_left": 250.0}
+
+
+def test_the_lock_of_another_is_waited_for(the_world, machines):
+    machines.lock = dict(THEIRS)
+    waited = []
+    the_world.on_wait = lambda reason: waited.append(reason.code)
+
+    def end(naps):
+        machines.lock = None if naps == 2 else machines.lock
+
+    result = converge(KEY, the_world, Naps(after=end).patience)
+
+    assert result.plan.converged
+    assert waited == ["Locked", "Locked"]
+    assert machines.runs[:3] == ["facts.yml"] * 3
+    assert machines.lock is None
+
+
+def test_a_lock_that_does_not_end_is_a_refusal_with_its_owners_name(the_world, machines):
+    machines.lock = dict(THEIRS)
+
+    result = converge(KEY, the_world, Naps(seconds=2.0).patience)
+
+    assert machines.runs == ["facts.yml", "facts.yml"]
+    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert "root@there is working on this cluster" in result.plan.blocked[0].message
+    assert not result.failed
+
+
+def test_slow_looks_count_as_waiting(the_world, machines):
+    machines.lock = dict(THEIRS)
+    clock = iter(range(0, 1000, 30))
+    naps = Naps(seconds=120.0)
+
+    converge(KEY, the_world, replace(naps.patience, clock=lambda: next(clock)))
+
+    assert len(naps.taken) == 4
+
+
+def test_a_lock_taken_between_look_and_run_is_waited_for(the_world, machines):
+    the_world.on_step = lambda _plan, _step: setattr(machines, "lock", dict(THEIRS))
+    naps = Naps(seconds=2.0)
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert not machines.fsids
+    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert the_world.identities.stored is None  # the other's cluster has another fsid
+    the_world.on_step = lambda _plan, _step: None
+    machines.lock = None
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+
+
+def test_a_run_whose_lock_was_taken_over_waits_and_keeps_the_identity(
+    the_world, machines, monkeypatch
+):
+    apply = type(machines).apply
+    other = Lock(**THEIRS)
+
+    def taken_over(self, found):
+        self.cut_after = 2
+        outcome = apply(self, found)
+        self.lock = dict(THEIRS)
+        return replace(outcome, ok=False, canceled=True, holder=other)
+
+    monkeypatch.setattr(type(machines), "apply", taken_over)
+    result = converge(KEY, the_world, Naps(seconds=2.0).patience)
+    monkeypatch.undo()
+
+    assert [one.code for one in result.plan.blocked] == ["Locked"]
+    assert machines.lock == THEIRS
+    assert the_world.identities.stored is not None  # hosts may have its fsid already
+    machines.lock = None
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert len(machines.fsids) == 1
+
+
+def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(the_world, machines, monkeypatch):
+    machines.cut_after = 2
+    apply = type(machines).apply
+    cut = lambda self, found: replace(apply(self, found), canceled=True)  # noqa: E731
+    monkeypatch.setattr(type(machines), "apply", cut)
+
+    assert converge(KEY, the_world, Naps().patience).failed
+    assert machines.lock["id"] == "ours"
+    monkeypatch.undo()
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert machines.lock is None
+
+
+def test_a_failed_run_releases_the_lock(the_world, machines):
+    machines.cut_after = 2
+
+    assert converge(KEY, the_world, Naps().patience).failed
+    assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
+    assert machines.lock is None
+
+
+def test_a_blocked_run_releases_the_lock(the_world, machines, monkeypatch):
+    the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
+    silent = lambda _plan, step: isinstance(step, CreationStep) and silence(machines, monkeypatch)  # noqa: E731
+    the_world.on_step = silent
+
+    result = converge(KEY, the_world, Naps(seconds=2).patience)
+
+    assert [one.code for one in result.plan.blocked] == ["NoQuorum"]
+    assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
+    assert machines.lock is None
+
+
+def test_a_run_interrupted_between_steps_releases_the_lock(the_world, machines, monkeypatch):
+    the_world.specs.cluster = cluster(mon={"count": 3}, dashboard={"enabled": True})
+    silence(machines, monkeypatch)
+    cut = Outcome(ok=False, run="3", playbook="facts.yml", canceled=True)
+    end = lambda _count: monkeypatch.setattr(type(machines), "observe", lambda *_: cut)  # noqa: E731
+    naps = Naps(after=end)
+
+    result = converge(KEY, the_world, naps.patience)
+
+    assert result.outcome == cut
+    assert machines.runs == ["facts.yml", "site.yml", "unlock.yml"]
+    assert machines.lock is None
+
+
+def test_a_mon_that_leads_on_a_host_that_left_moves_as_any_other():
+    machines = room(4, 1)
+    the_world = world(cluster(mon={"count": 3}), machines)
+    converge(KEY, the_world, Naps().patience)
+    machines.machines[machines.leader()].listed = False
+    the_world.cache.facts.clear()
+
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert sorted(machines.members_in_map) == ["b", "c", "d"]
+    assert len(machines.quorum()) == 3
+
+
+def test_each_failed_change_gets_only_its_own_error(the_world, machines, monkeypatch):
+    with_a_new_disk(the_world, machines, osd_max_scrubs="2", debug_osd="5")
+    errors = {"config osd/osd_max_scrubs": "too many", "config osd/debug_osd": "too loud"}
+    causes = tuple(Cause(subject, "", text) for subject, text in errors.items())
+    failing(monkeypatch, machines, "config.yml", causes=causes)
+
+    blocked = converge(KEY, the_world, Naps().patience).plan.blocked
+
+    assert {reason.subject: reason.message.split(": ")[1] for reason in blocked} == errors

@@ -1,0 +1,46 @@
+"""The whole plan follows from objects, facts and memory alone."""
+
+from copy import deepcopy
+
+import pytest
+
+from orchestrator.model.objects import Objects
+from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import CreationStep
+from orchestrator.planning.skipped_steps import change_keys
+from orchestrator.reconcile import planner
+from orchestrator.reconcile.one_pass import get_or_gather_facts
+from tests.fakes.clusters import cluster, room
+from tests.fakes.stores import world
+
+OBJECTS = Objects(cluster=cluster(mon={"count": 3}), children=())
+
+
+@pytest.fixture
+def facts():
+    wanted = OBJECTS.cluster
+    return get_or_gather_facts(wanted.key, world(wanted, room(3)), wanted)[0]
+
+
+def test_a_failed_host_is_skipped_and_the_arguments_stay_as_they_were(facts):
+    host = next(iter(facts.hosts))
+    memory = planner.Memory(failed_hosts={host: Failure(host=host, task="Copy", message="full")})
+    before = deepcopy(memory)
+
+    plan = planner.plan(OBJECTS, facts, memory)
+
+    assert [reason.host for reason in plan.blocked] == [host]
+    assert memory == before
+    assert facts.hosts[host].reachable
+    assert planner.plan(OBJECTS, facts, memory) == plan
+
+
+def test_a_step_that_was_given_up_is_reported_and_not_planned_again(facts):
+    creation = planner.plan(OBJECTS, facts, planner.Memory()).first
+    memory = planner.Memory(given_up=dict.fromkeys(change_keys(creation), "it failed"))
+
+    plan = planner.plan(OBJECTS, facts, memory)
+
+    assert isinstance(creation, CreationStep)
+    assert creation not in plan.steps
+    assert {reason.code for reason in plan.blocked} == {"StepFailed"}
