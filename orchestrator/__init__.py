@@ -7,4 +7,6 @@ Two programs start the work: `workstation`, behind the commands of `cli`, and th
 2. plan: the cluster in `planning`, its resources in `kinds`, programs beside Ceph in `addons`
 3. run: the first step, with `ansible`
 4. report: `status`, which `console` prints and `report` makes a page of
+"""
+
 __version__ = "0.2.0"
