@@ -44,76 +44,78 @@ nav:
   - Home: index.md
   - Start:
       - Audit any cluster: audit.md
-      - A first cluster on hosts: first-cluster.md
-      - Begin on your own hosts: init.md
-      - A first cluster on Kubernetes: first-cluster-kubernetes.md
+      - Which tool to choose: choosing.md
+      - Demo on hosts: first-cluster.md
       - Store your first object: first-object.md
-      - Supported versions: versions.md
-      - Which tool to take: choosing.md
-      - From ceph-ansible: from-ceph-ansible.md
+      - Demo on Kubernetes: first-cluster-kubernetes.md
+      - Install on hosts: init.md
+      - Install on Kubernetes: kubernetes.md
+  - Migrate:
       - From cephadm: from-cephadm.md
+      - From ceph-ansible: from-ceph-ansible.md
       - From Rook: from-rook.md
-  - Cluster:
-      - Files and folders: files.md
-      - Connecting to hosts: connecting.md
+      - Existing clusters and resources: adoption.md
+  - Configure:
+      - Inventory and SSH: connecting.md
       - Packages: packages.md
       - Containers: containers.md
-      - Disks: storage.md
-      - Placement: placement.md
+      - OSDs and disks: storage.md
+      - OSDs on PVCs, and encryption: claims.md
+      - Placement and CRUSH: placement.md
       - Networks: networks.md
-      - Options and mgr modules: configuration.md
-      - Logs and resources: services.md
+      - Ceph options and secrets: configuration.md
+      - Resource limits and logs: services.md
       - Stretch clusters: stretch.md
-  - Storage for applications:
-      - Block pools: block-pools.md
-      - Safety of pools: pools.md
-      - Filesystems: filesystems.md
-      - NFS: nfs.md
-      - Volumes in Kubernetes: volumes.md
-      - Object stores: object-stores.md
-      - Settings of gateways: gateways.md
-      - One address for S3 and NFS: virtual-addresses.md
-      - Buckets on request: buckets.md
-      - Bucket notifications: notifications.md
-      - Users and credentials: applications.md
-      - Mirroring: mirroring.md
-      - Several sites: sites.md
-  - Operations:
-      - Daily operations: operations.md
-      - Daemons and logs: daemons.md
-      - Monitoring: monitoring.md
-      - Watching as a service: watch.md
-      - Edits and changes by hand: laws.md
-      - Replace disks and hosts: disks-and-hosts.md
-      - Moving data: moving-data.md
-      - What if a part fails: what-if.md
-      - Reboot hosts: reboots.md
-      - Operations that overlap: overlapping-operations.md
-      - Upgrades: upgrades.md
-      - Rotating keys: keys.md
-      - Adoption: adoption.md
-      - When things go badly wrong: recovery.md
-      - Failures and backups: reliability.md
-      - Backups of keys and options: backups.md
-      - Recovery in Kubernetes: recovery-kubernetes.md
-      - Security: security.md
-      - Troubleshooting: troubleshooting.md
-  - Kubernetes:
-      - Deploy the operator: kubernetes.md
-      - What the operator does: operator.md
       - Argo CD and Flux: gitops.md
-      - Its objects: kubernetes-objects.md
-      - Volume claims and encryption: claims.md
+  - Provide storage:
+      - Pools and RBD: block-pools.md
+      - CephFS: filesystems.md
+      - NFS: nfs.md
+      - Object storage (RGW): object-stores.md
+      - RGW with HTTPS, Vault, Keystone: gateways.md
+      - Buckets (OBC): buckets.md
+      - Bucket notifications: notifications.md
+      - PVCs for pods (CSI): volumes.md
+      - cephx users: applications.md
+      - Virtual IP: virtual-addresses.md
+      - Mirroring: mirroring.md
+      - Multisite: sites.md
       - COSI and NVMe-oF: cosi-and-nvmeof.md
+  - Operate:
+      - Check and change a cluster: operations.md
+      - Daemons, logs and restarts: daemons.md
+      - Run as a service: watch.md
+      - Replace or remove them: disks-and-hosts.md
+      - Maintenance and reboots: reboots.md
+      - Rebalancing and backfill: moving-data.md
+      - What if a host fails: what-if.md
+      - Upgrade Ceph: upgrades.md
+      - Rotate keys: keys.md
+      - Monitoring: monitoring.md
+  - Recover:
+      - By symptom: reliability.md
+      - Backup: backups.md
+      - Disaster recovery on hosts: recovery.md
+      - Disaster recovery in Kubernetes: recovery-kubernetes.md
+      - Message codes: troubleshooting.md
+  - Concepts:
+      - Architecture: architecture.md
+      - Drift and rollback: laws.md
+      - Pool safety: pools.md
+      - Overlapping operations: overlapping-operations.md
+      - The operator: operator.md
+      - Security: security.md
   - Reference:
-      - Every command: commands.md
-      - The checks of the audit: audit-checks.md
+      - Commands: commands.md
       - CephCluster: manifest.md
       - Other kinds: kinds/
-      - The Ansible collection: collection.md
-      - Molecule: molecule.md
+      - Manifest files: files.md
+      - Kubernetes objects: kubernetes-objects.md
+      - Audit checks: audit-checks.md
+      - Ansible collection: collection.md
+      - Supported versions: versions.md
       - What is tested: tested.md
-      - Measured figures: speed.md
-  - Internals:
-      - How it works: architecture.md
+  - Develop:
+      - Molecule: molecule.md
+      - Performance: speed.md
       - Decisions: decisions/index.md
