@@ -45,6 +45,7 @@ nav:
   - Start:
       - Audit any cluster: audit.md
       - Which tool to choose: choosing.md
+      - Requirements: requirements.md
       - Demo on hosts: first-cluster.md
       - Store your first object: first-object.md
       - Demo on Kubernetes: first-cluster-kubernetes.md
@@ -65,7 +66,9 @@ nav:
       - Networks: networks.md
       - Ceph options and secrets: configuration.md
       - Resource limits and logs: services.md
+      - Dashboard: dashboard.md
       - Stretch clusters: stretch.md
+      - External cluster: external-cluster.md
       - Argo CD and Flux: gitops.md
   - Provide storage:
       - Pools and RBD: block-pools.md
@@ -85,13 +88,16 @@ nav:
       - Check and change a cluster: operations.md
       - Daemons, logs and restarts: daemons.md
       - Run as a service: watch.md
+      - Add hosts and disks: adding-hosts.md
       - Replace or remove them: disks-and-hosts.md
       - Maintenance and reboots: reboots.md
       - Rebalancing and backfill: moving-data.md
       - What if a host fails: what-if.md
       - Upgrade Ceph: upgrades.md
+      - Upgrade the orchestrator: updating.md
       - Rotate keys: keys.md
       - Monitoring: monitoring.md
+      - Uninstall: uninstall.md
   - Recover:
       - By symptom: reliability.md
       - Backup: backups.md
@@ -105,12 +111,20 @@ nav:
       - Overlapping operations: overlapping-operations.md
       - The operator: operator.md
       - Security: security.md
+      - Glossary: glossary.md
   - Reference:
       - Commands: commands.md
       - CephCluster: manifest.md
       - Other kinds: kinds/
       - Manifest files: files.md
+      - Annotations: reference/annotations.md
+      - Inventory and environment: reference/inventory.md
+      - Ports: reference/ports.md
+      - Status, conditions, metrics: reference/status.md
+      - Stored state: reference/state.md
       - Kubernetes objects: kubernetes-objects.md
+      - Rules and limits:
+          - Deletion: reference/deletion.md
       - Audit checks: audit-checks.md
       - Ansible collection: collection.md
       - Supported versions: versions.md
