@@ -8,6 +8,8 @@ DaemonName = NewType("DaemonName", str)
 Fsid = NewType("Fsid", str)
 OsdId = NewType("OsdId", int)
 
+NO_FSID = Fsid("")
+
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 

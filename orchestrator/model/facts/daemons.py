@@ -1,0 +1,213 @@
+"""What a host tells about its daemons and services."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.daemons.supervisor import Supervised
+from orchestrator.model.names import NO_FSID, DaemonName, Fsid
+from orchestrator.model.subjects import Subject
+
+
+class Store(StrEnum):
+    """The state of a mon's data store.
+
+    - `REFUSED`: Ceph refuses to open the store until an administrator acts
+    - `BROKEN`: parts of the data are missing or damaged
+    """
+
+    USUAL = ""
+    REFUSED = "refused"
+    BROKEN = "broken"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MonmapEntry:
+    """One mon in the monmap, as read from a mon's data directory.
+
+    `addr` is the mon's IP address. `addrs` has its addresses in Ceph's format.
+    """
+
+    name: str
+    addr: str
+    addrs: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Daemon(Supervised):
+    """The facts about one Ceph daemon on a host: its data, systemd unit and configuration.
+
+    For all daemons:
+
+    - `described`: the settings behind `record`; empty if they were not stored
+    - `stale`: why its pod is outdated, whatever the settings behind `record` are
+    - `pod_settings`: of such a pod, what the CephCluster asks for and what it asked for before
+    - `record`: a hash of the configuration that we applied last; empty if we did not set up the
+      daemon
+    - `drifted`: our configuration files that are missing or were changed
+    - `running_seconds`: how long the process has run; -1 if unknown
+    - `uptime`, `memory_bytes`: of its process on a host. They are shown, and decide nothing.
+    - `made_seconds`: the age of the daemon's Deployment; -1 if unknown
+    - `lost_secrets`: the Secrets that should hold its keyrings, and do not
+    - `left_alone`: the daemon has Rook's `do-not-reconcile` label, so we must not change it
+    - `version`: the Ceph version of the process or the Deployment; empty if unknown
+    - `claim`: the PersistentVolumeClaim with the data of a mon or an OSD
+
+    For MDS, gateways, NFS servers and mirror daemons:
+
+    - `not_serving`: why clients cannot use the daemon although it runs; empty if they can
+    - `stuck`: its start has failed and the process stays, so that only a restart helps
+
+    For mons:
+
+    - `monmap_epoch`: 0 if the mon never had a quorum, -1 if the epoch cannot be read
+    - `monmap_age`: seconds since the last change of the monmap; -1 if unknown
+    - `unreached`: the other mons that this host cannot reach; only set if this mon has no quorum
+    - `problem`: why the mon's data cannot be read
+    - `store`: whether the mon's data is usable, refused by Ceph, or damaged
+
+    For OSDs:
+
+    - `key_digest`: the digest of the OSD's key, for comparison with the key in Ceph
+    - `grown`: one of the OSD's devices has grown since the OSD started
+    - `growth_error`: why the OSD could not expand to the new device size at its last start
+    - `replace_request`, `replace_stage`: the values of Rook's annotations for replacing the OSD
+    """
+
+    type: DaemonType
+    id: str
+    fsid: Fsid
+    data: bool
+    keyring: bool
+    active: str
+    enabled: bool
+    record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
+    drifted: tuple[str, ...] = ()
+    osd_uuid: str = ""
+    mon_state: str = ""
+    monmap_epoch: int = -1
+    monmap: tuple[MonmapEntry, ...] = ()
+    running_seconds: float = -1.0
+    monmap_age: float = -1.0
+    unreached: tuple[str, ...] = ()
+    left_alone: bool = False
+    lost_secrets: tuple[str, ...] = ()
+    version: str = ""
+    stale: str = ""
+    pod_settings: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)
+    made_seconds: float = -1.0
+    key_digest: str = ""
+    grown: bool = False
+    growth_error: str = ""
+    replace_request: str = ""
+    replace_stage: str = ""
+    claim: str = ""
+    problem: str = ""
+    store: Store = Store.USUAL
+    not_serving: str = ""
+    stuck: bool = False
+    unit: str = ""
+    image: str = ""
+    outdated: str = ""
+    uptime: float = field(default=-1.0, compare=False)
+    memory_bytes: int = field(default=0, compare=False)
+
+    @property
+    def name(self) -> DaemonName:
+        return DaemonName(f"{self.type}.{self.id}")
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.type, self.id)
+
+    @property
+    def serves(self) -> bool:
+        """Whether an MDS, gateway, NFS server or mirror daemon has a process that answers."""
+        return self.running and self.running_seconds >= 0 and not self.not_serving
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PutAside:
+    """The data of a removed daemon. Its folder was renamed, not deleted.
+
+    The fsid is read from the folder's new name. It is empty if the name contains no fsid.
+    """
+
+    type: DaemonType
+    id: str
+    fsid: Fsid = NO_FSID
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OtherCluster:
+    """A Ceph cluster that has daemons on this host and is managed by another tool.
+
+    The field `keeper` is the name of that tool, such as cephadm. The fsid is empty if it was not
+    found on the host.
+    """
+
+    fsid: Fsid = NO_FSID
+    keeper: str = ""
+    path: str = ""
+    daemons: tuple[str, ...] = ()
+    running: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OtherMon:
+    """A mon's data that was found on a Kubernetes node and belongs to another Ceph cluster.
+
+    The fsid is empty if it is unknown.
+    """
+
+    id: str
+    path: str
+    fsid: Fsid = NO_FSID
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Service(Supervised):
+    """An auxiliary service on a host, such as `crash` or `logrotate`.
+
+    Fields such as `record` and `drifted` mean the same as in `Daemon`.
+
+    - `notes`: state that an earlier reconcile pass saved, such as the progress of a node drain
+      (see planning.osds.drains)
+    - `stays`: things that existed on the host before we set up the service; we keep them when we
+      remove the service
+    """
+
+    name: str
+    installed: bool = False
+    active: str = ""
+    enabled: bool = False
+    keyring: bool = False
+    lost_secrets: tuple[str, ...] = ()
+    record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
+    drifted: tuple[str, ...] = ()
+    notes: Mapping[str, str] = field(default_factory=dict)
+    stays: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FoundAddon(Supervised):
+    """A program that we run beside Ceph, such as haproxy. Its fields mean the same as in `Daemon`.
+
+    `peers` has the addresses of the hosts that its files name, by host.
+    """
+
+    name: str
+    active: str = ""
+    enabled: bool = False
+    record: str = ""
+    described: Mapping[str, Any] = field(default_factory=dict, hash=False)
+    drifted: tuple[str, ...] = ()
+    peers: Mapping[str, str] = field(default_factory=dict)
+    ports: tuple[int, ...] = ()
+    not_serving: str = ""
+    uptime: float = field(default=-1.0, compare=False)
+    memory_bytes: int = field(default=0, compare=False)
