@@ -3,6 +3,7 @@
 import ipaddress
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import lru_cache
 
 from orchestrator.model.facts import Host
 
@@ -132,6 +133,7 @@ def _parse(text: str) -> Address | None:
     return found.ip if found else None
 
 
+@lru_cache(maxsize=4096)  # each plan parses the same addresses for each daemon
 def _interface(text: str) -> Interface | None:
     try:
         return ipaddress.ip_interface(text)
