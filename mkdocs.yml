@@ -123,7 +123,13 @@ nav:
       - Status, conditions, metrics: reference/status.md
       - Stored state: reference/state.md
       - Kubernetes objects: kubernetes-objects.md
+      - Operator settings and RBAC: reference/operator.md
       - Rules and limits:
+          - Hosts: reference/hosts.md
+          - Placement and networks: reference/placement.md
+          - Daemons and options: reference/daemons.md
+          - OSDs: reference/osds.md
+          - PVCs and KMS: reference/pvcs.md
           - Deletion: reference/deletion.md
       - Audit checks: audit-checks.md
       - Ansible collection: collection.md
