@@ -130,6 +130,10 @@ nav:
           - Daemons and options: reference/daemons.md
           - OSDs: reference/osds.md
           - PVCs and KMS: reference/pvcs.md
+          - Pools, CephFS and NFS: reference/pools-and-files.md
+          - RGW: reference/rgw.md
+          - Mirroring and multisite: reference/replication.md
+          - cephx keys: reference/cephx.md
           - Deletion: reference/deletion.md
       - Audit checks: audit-checks.md
       - Ansible collection: collection.md
