@@ -129,11 +129,14 @@ nav:
           - Placement and networks: reference/placement.md
           - Daemons and options: reference/daemons.md
           - OSDs: reference/osds.md
+          - OSD removal and backfill: reference/osd-removal.md
           - PVCs and KMS: reference/pvcs.md
           - Pools, CephFS and NFS: reference/pools-and-files.md
           - RGW: reference/rgw.md
           - Mirroring and multisite: reference/replication.md
           - cephx keys: reference/cephx.md
+          - Upgrades: reference/upgrades.md
+          - Backup and recovery: reference/recovery.md
           - Deletion: reference/deletion.md
       - Audit checks: audit-checks.md
       - Ansible collection: collection.md

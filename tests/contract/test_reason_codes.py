@@ -74,8 +74,8 @@ def test_the_search_finds_codes_in_every_form() -> None:
     assert everywhere <= of_source()
 
 
-def test_operations_names_every_reason_of_the_condition_up_to_date() -> None:
-    page = (ROOT / "docs" / "operations.md").read_text()
+def test_the_reference_names_every_reason_of_the_condition_up_to_date() -> None:
+    page = (ROOT / "docs" / "reference" / "status.md").read_text()
     (row,) = (line for line in page.splitlines() if line.startswith("| `UpToDate` |"))
     assert {one.strip() for one in row.split("|")[-2].split(",")} == set(Cause)
 
