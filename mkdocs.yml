@@ -136,6 +136,7 @@ nav:
           - Mirroring and multisite: reference/replication.md
           - cephx keys: reference/cephx.md
           - Upgrades: reference/upgrades.md
+          - Migration: reference/migration.md
           - Backup and recovery: reference/recovery.md
           - Deletion: reference/deletion.md
       - Audit checks: audit-checks.md
