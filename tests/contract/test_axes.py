@@ -23,7 +23,11 @@ def test_no_flag_stands_for_the_platform():
 def test_no_rule_asks_whether_a_host_has_pods():
     reading = files_with(r"\._?pods\b(?!\(| import)")
 
-    assert reading == {"model/facts/__init__.py", "model/daemons/supervisor.py"}
+    assert reading == {
+        "model/facts/__init__.py",
+        "model/facts/host.py",
+        "model/daemons/supervisor.py",
+    }
 
 
 def test_no_rule_of_the_plan_asks_which_platform_it_is_on():

@@ -66,7 +66,7 @@ def test_missing_packages_are_named(monkeypatch):
     real = builtins.__import__
 
     def lacking(name, *rest):
-        if name == "orchestrator" and rest[2] == ("operator",):
+        if name == "orchestrator.controller" and rest[2] == ("operator",):
             raise ModuleNotFoundError("no kubernetes", name="kubernetes")
         return real(name, *rest)
 
