@@ -74,6 +74,7 @@ def _findings(seen: Seen) -> Iterator[Finding]:
                 commands=tuple(
                     dict.fromkeys(command for found in own for command in found.commands)
                 ),
+                affected=tuple(dict.fromkeys(name for found in own for name in found.affected)),
             )
 
 

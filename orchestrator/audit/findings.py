@@ -32,9 +32,12 @@ class Seen:
 
 
 class Found(NamedTuple):
+    """`affected` has all names of a loss, of which the evidence may list only the first."""
+
     severity: Severity
     evidence: str
     commands: Sequence[str] = ()
+    affected: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -57,3 +60,4 @@ class Finding:
     severity: Severity
     evidence: tuple[str, ...]
     commands: tuple[str, ...]
+    affected: tuple[str, ...] = ()

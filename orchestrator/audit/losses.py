@@ -1,6 +1,7 @@
 """Checks what the loss of a single OSD, host or rack would do."""
 
 from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
 
 from orchestrator.audit import remedies
 from orchestrator.audit.findings import Found, Seen, Severity
@@ -22,14 +23,22 @@ def lost_data(seen: Seen) -> Iterator[Found]:
     for level, names, verdicts in _first_hit(seen, pools):
         verb = "loses" if any(one.emptied for one in verdicts) else "can lose"
         text = f"{_loss(verdicts, seen)} {verb} data of {_pools(names)}"
-        yield Found(_severity(level, Severity.CRITICAL, seen), text, _for_pools(names, seen))
+        yield Found(
+            _severity(level, Severity.CRITICAL, seen),
+            text,
+            _for_pools(names, seen),
+            _hit(verdicts, names),
+        )
 
 
 def lost_quorum(seen: Seen) -> Iterator[Found]:
     for level, _, verdicts in _first_hit(seen, lambda one: set() if one.has_quorum else {"mons"}):
         text = f"{_parts(verdicts)} leaves {verdicts[0].mons_left} of {verdicts[0].mons} mons"
         yield Found(
-            _severity(level, Severity.WARNING, seen), text, ["ceph mon stat", _export("mon")]
+            _severity(level, Severity.WARNING, seen),
+            text,
+            ["ceph mon stat", _export("mon")],
+            _hit(verdicts),
         )
 
 
@@ -40,7 +49,12 @@ def stopped_pools(seen: Seen) -> Iterator[Found]:
     for level, names, verdicts in _first_hit(seen, pools):
         verb = "stops" if any(one.damage.inactive_pgs for one in verdicts) else "can stop"
         text = f"{_loss(verdicts, seen)} {verb} {_pools(names)}"
-        yield Found(_severity(level, Severity.WARNING, seen), text, _for_pools(names, seen))
+        yield Found(
+            _severity(level, Severity.WARNING, seen),
+            text,
+            _for_pools(names, seen),
+            _hit(verdicts, names),
+        )
 
 
 def stopped_services(seen: Seen) -> Iterator[Found]:
@@ -53,7 +67,12 @@ def stopped_services(seen: Seen) -> Iterator[Found]:
 
     for level, names, verdicts in _first_hit(seen, services):
         text = f"{_parts(verdicts)} leaves nothing to stand in for {join_limited(names)}"
-        yield Found(_severity(level, Severity.WARNING, seen), text, list(map(_export, names)))
+        yield Found(
+            _severity(level, Severity.WARNING, seen),
+            text,
+            list(map(_export, names)),
+            _hit(verdicts, names),
+        )
 
 
 def no_room(seen: Seen) -> Iterator[Found]:
@@ -63,7 +82,7 @@ def no_room(seen: Seen) -> Iterator[Found]:
         osd = verdicts[0].healing.fullest
         fill = f"osd.{osd.id} to {osd.after:.0%}" if osd else "OSDs"
         text = f"to recover from {_loss(verdicts, seen)}, Ceph would have to fill {fill}"
-        yield Found(_severity(level, Severity.WARNING, seen), text, [_TREE])
+        yield Found(_severity(level, Severity.WARNING, seen), text, [_TREE], _hit(verdicts))
 
 
 def no_spare_domain(seen: Seen) -> Iterator[Found]:
@@ -71,7 +90,7 @@ def no_spare_domain(seen: Seen) -> Iterator[Found]:
     for part in (*seen.judge.unlike("host"), *seen.judge.unlike("osd")):
         if short := seen.judge.rules.healing(part.osds, "").short_pgs:
             text = f"without {part}, no place is left for a copy of {_pools(sorted(short))}"
-            yield Found(Severity.HINT, text, [_TREE])
+            yield Found(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
             return
 
 
@@ -84,7 +103,17 @@ def _first_hit(
         hits = [(verdict, set(hit(verdict)) - named) for verdict in verdicts]
         if names := sorted(set[str]().union(*(own for _, own in hits))):
             named.update(names)
-            yield level, names, [verdict for verdict, own in hits if own]
+            found = [verdict for verdict, own in hits if own]
+            are_samples = level == "osd" and len(verdicts) < len(seen.cluster.osds)
+            yield level, names, _with_alike(found, seen) if are_samples else found
+
+
+def _with_alike(verdicts: Sequence[Verdict], seen: Seen) -> list[Verdict]:
+    return [
+        replace(verdict, lost=(part,))
+        for verdict in verdicts
+        for part in seen.judge.alike.get(str(verdict.lost[0]), verdict.lost)
+    ]
 
 
 def _severity(level: str, worst: Severity, seen: Seen) -> Severity:
@@ -92,6 +121,10 @@ def _severity(level: str, worst: Severity, seen: Seen) -> Severity:
     if level in {"osd", "host", *seen.cluster.failure_domains}:
         return worst
     return Severity.WARNING if len(seen.losses[level]) >= remedies.COPIES else Severity.HINT
+
+
+def _hit(verdicts: Sequence[Verdict], names: Sequence[str] = ()) -> list[str]:
+    return [*(str(verdict.lost[0]) for verdict in verdicts), *names]
 
 
 def _parts(verdicts: Sequence[Verdict]) -> str:

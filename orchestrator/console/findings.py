@@ -34,7 +34,8 @@ class Shown:
     @property
     def headline(self) -> str:
         codes = ", ".join(dict.fromkeys(finding.check.name for finding in self.accepted))
-        return f"{_heading(self.cluster)}: {_count(self.findings)}{codes and '; accepted: '}{codes}"
+        accepted = f"; accepted: {codes}" if codes else ""
+        return f"{_heading(self.cluster)}. Audit: {_count(self.findings)}{accepted}"
 
 
 def _heading(cluster: Cluster) -> str:
@@ -111,6 +112,7 @@ def _document(finding: Finding) -> dict[str, Any]:
         "code": finding.check.name,
         "severity": str(finding.severity),
         "evidence": list(finding.evidence),
+        "affected": list(finding.affected),
         "danger": finding.check.danger,
         "remedy": finding.check.remedy,
         "commands": list(finding.commands),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import difflib
 import shlex
 import tempfile
 import time
@@ -96,7 +97,18 @@ def _answers(named: str, ssh_words: str) -> dict[str, Any]:
         or path.suffix in _FILE_ENDINGS
     ):
         return {"report": report_files.read(path)}
+    if "@" not in named and (alike := _files_like(named)):
+        raise click.UsageError(
+            f"there is no file {named}; write {alike[0]}, or USER@{named} if it is a host"
+        )
     return remote.from_host(init.parse_login(named), shlex.split(ssh_words))
+
+
+def _files_like(named: str) -> list[str]:
+    """Find reports with a mistyped ending. A host's name has none, even if a file has its name."""
+    stem, _, ending_given = named.rpartition(".")
+    endings = difflib.get_close_matches(f".{ending_given}", _FILE_ENDINGS) if stem else []
+    return [stem + one for one in endings if Path(stem + one).is_file()]
 
 
 def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:

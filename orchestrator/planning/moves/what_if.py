@@ -6,6 +6,7 @@ somebody has looked at them, and else from the rules of the pools.
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Any, NamedTuple
 
 from orchestrator.model.applications import redundancy
@@ -265,8 +266,14 @@ class Judge:
         """For the rules, the OSDs of one host and class are alike."""
         if level != "osd":
             return self._of_level(level)
-        alike = {(x.host, x.device_class, x.up, x.in_): x for x in reversed(self._cluster.osds)}
-        return [self.parts[f"osd.{osd}"] for osd in sorted(x.id for x in alike.values())]
+        return [parts[0] for parts in self.alike.values()]
+
+    @cached_property
+    def alike(self) -> dict[str, list[Part]]:
+        """The OSDs for which each one of `unlike` stands, by its name."""
+        osds = sorted(self._cluster.osds, key=lambda osd: osd.id)
+        groups = grouped(osds, lambda x: (x.host, x.device_class, x.up, x.in_)).values()
+        return {f"osd.{own[0].id}": [self.parts[f"osd.{x.id}"] for x in own] for own in groups}
 
     def by_rules(self, parts: Sequence[Part], why: str = "") -> Verdict:
         """`why` says why the PGs were not looked at. Without it, healing is not asked for."""

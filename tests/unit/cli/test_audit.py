@@ -74,7 +74,7 @@ def test_a_sound_cluster_has_no_finding():
     done = call(changed())
     assert (done.exit_code, done.stdout.splitlines()[0]) == (
         0,
-        "Ceph 20.2.5, 8 OSDs on 4 hosts, HEALTH_OK: no finding",
+        "Ceph 20.2.5, 8 OSDs on 4 hosts, HEALTH_OK. Audit: no finding",
     )
     assert "not known: the size of each PG" in done.stdout
 
@@ -268,3 +268,18 @@ def test_copies_without_a_place_are_named_as_such():
     report["num_pg_by_state"] = [{"state": "active+undersized", "num": 128}]
     (evidence, *_) = findings(call(report, "-o", "json"))["OneLossStopsPool"]["evidence"]
     assert "(as there is no place for all copies)" in evidence
+
+
+def test_json_has_all_names_of_a_long_list():
+    report = changed(replace(SHAPE, hosts=6), min_size=3)
+    found = findings(call(report, "-o", "json"))["OneLossStopsPool"]
+    assert {*found["affected"]} == {"data", *(f"osd.{number}" for number in range(12))}
+
+
+def test_a_mistyped_file_is_not_tried_as_a_host(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delattr(remote, "from_host")
+    (tmp_path / "report.json").touch()
+    done = CliRunner().invoke(cli, ["audit", "report.jsno"], catch_exceptions=False)
+    assert done.exit_code == 2
+    assert "there is no file report.jsno; write report.json, or USER@" in done.stderr
