@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 from pathlib import Path
 
-from handbook import explain
+from handbook import explain, schema
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model import crd
 from orchestrator.model.crd import validations
@@ -28,6 +28,7 @@ def made() -> dict[str, str]:
         "rbac/tenants.yaml": _rights_in_all_namespaces(),
         "all-namespaces/rbac.yaml": _rights_for_other_clusters(),
         "../examples/kubernetes-1.20/without-rules.yaml": _patch_without_rules(),
+        "../orchestrator/model/crd/manifests.jsonschema": schema.text(),
     }
 
 

@@ -25,6 +25,7 @@ from orchestrator.cli import (
     report,
     run,
     status,
+    validate,
     what_if,
 )
 from orchestrator.cli.common import ending, options, repeats
@@ -44,38 +45,52 @@ def main() -> NoReturn:
     sys.exit(ending.CONVERGED)
 
 
-@click.group(cls=repeats.Group, context_settings={"help_option_names": ["-h", "--help"]})
+_BY_TASK: dict[str, tuple[click.Command, ...]] = {
+    "Find risks in any cluster": (audit.audit, what_if.what_if),
+    "Build and change a cluster": (init.init, validate.validate, plan.plan, run.run, delete.delete),
+    "Take a cluster over": (adopt.adopt, release.release),
+    "Look at it": (
+        status.status,
+        daemons.daemons,
+        devices.devices,
+        logs.logs,
+        report.report,
+        bundle.bundle,
+        monitoring.monitoring,
+    ),
+    "Use it": (credentials.credentials, *tools.COMMANDS),
+    "Maintenance": (host.host, osd.osd, restart.restart, move.move, upgrade.upgrade),
+    "Disaster recovery": (backup.backup, recover.recover),
+    "In the pods of Kubernetes": (operator.operator, discover.discover),
+}
+
+
+class _ByTask(repeats.Group):
+    def format_commands(self, _ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        width = max(map(len, self.commands))
+        for task, commands in _BY_TASK.items():
+            with formatter.section(task):
+                formatter.write_dl(
+                    [(f"{one.name:{width}}", one.short_help or "") for one in commands]
+                )
+
+
+@click.group(
+    cls=_ByTask,
+    commands=[command for commands in _BY_TASK.values() for command in commands],
+    context_settings={"help_option_names": ["-h", "--help"]},
+)
 @click.version_option(__version__, prog_name="orchestrator")
 def cli() -> None:
     """Build and keep a Ceph cluster from one CephCluster manifest."""
 
 
-for command in (
-    run.run,
-    plan.plan,
-    adopt.adopt,
-    release.release,
-    delete.delete,
-    devices.devices,
-    osd.osd,
-    host.host,
-    move.move,
-    audit.audit,
-    what_if.what_if,
-    credentials.credentials,
-    status.status,
-    upgrade.upgrade,
-    backup.backup,
-    recover.recover,
-    daemons.daemons,
-    logs.logs,
-    restart.restart,
-    *tools.COMMANDS,
-    bundle.bundle,
-    monitoring.monitoring,
-    init.init,
-    report.report,
-    operator.operator,
-    discover.discover,
-):
-    cli.add_command(command)
+def _keep_whole_summaries(group: click.Group) -> None:
+    """Give each command its first sentence, which click would cut at the end of the line."""
+    for command in group.commands.values():
+        command.short_help = command.get_short_help_str(limit=sys.maxsize)
+        if isinstance(command, click.Group):
+            _keep_whole_summaries(command)
+
+
+_keep_whole_summaries(cli)

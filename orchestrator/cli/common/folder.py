@@ -6,6 +6,7 @@ import click
 from click.core import ParameterSource
 
 INVENTORY, MANIFESTS = "inventory.yml", "manifests"
+SCHEMA = "manifests.jsonschema"  # with the ending .json, `-f .` would take it for a manifest
 _NAMING = ("manifest", "inventories", "kubeconfig", "namespace")
 
 
@@ -21,3 +22,8 @@ def default(name: str) -> tuple[str, ...]:
 def is_overruled() -> bool:
     source = click.get_current_context().get_parameter_source
     return ParameterSource.COMMANDLINE in map(source, _NAMING)
+
+
+def schema() -> str:
+    """Return the JSON Schema of all kinds, which `make crds` writes."""
+    return (Path(__file__).parents[2] / "model" / "crd" / SCHEMA).read_text("utf-8")

@@ -10,7 +10,7 @@ from typing import NoReturn
 import click
 
 from orchestrator.cli.common import ending, options, passwords
-from orchestrator.cli.common.folder import INVENTORY, MANIFESTS
+from orchestrator.cli.common.folder import INVENTORY, MANIFESTS, SCHEMA, schema
 
 _HOST = re.compile(
     r"(?:([\w.-]{1,64})@)?(\w[\w.-]{0,252}|\[[0-9a-fA-F:]{2,45}\])(?::([0-9]{1,5}))?"
@@ -80,6 +80,8 @@ def init(  # noqa: PLR0913 - one for each option
     if not files:
         ending.print_to_stderr("nothing was written")
         sys.exit(ending.BLOCKED)
+    if not os.path.lexists(folder / SCHEMA):
+        files[SCHEMA] = schema()
     try:
         (folder / MANIFESTS).mkdir(parents=True)
         for path, text in files.items():

@@ -160,3 +160,13 @@ def test_the_entry_point_leaves_with_the_commands_code(monkeypatch):
         cli.main()
 
     assert caught.value.code == 2
+
+
+@pytest.mark.parametrize("group", ["", "osd", "host", "move", "upgrade", "backup"])
+def test_help_cuts_no_line(orchestrator, group):
+    _usage, *lines = orchestrator(*group.split(), "--help").stdout.splitlines()
+    assert [line for line in lines if line.endswith("...")] == []
+
+
+def test_help_groups_the_commands_by_task(orchestrator):
+    assert "\nDisaster recovery:\n  backup " in orchestrator("--help").stdout

@@ -1,0 +1,67 @@
+"""`orchestrator validate`: checks manifests and an inventory, and reaches no host."""
+
+import sys
+import tempfile
+from pathlib import Path
+
+import click
+
+from orchestrator.cli.common import ending, folder, options, passwords
+from orchestrator.cli.common.sources import Sources
+
+
+def _print_schema(context: click.Context, _option: click.Parameter, given: object) -> None:
+    if given and not context.resilient_parsing:
+        click.echo(folder.schema(), nl=False)
+        context.exit()
+
+
+@click.command()
+@options.manifest_option
+@options.name_option
+@options.optional_inventory_option
+@click.option("--kubernetes", is_flag=True, help="The manifests are for the operator.")
+@click.option("--strict", is_flag=True, help="Let warnings fail too, such as an unknown field.")
+@click.option(
+    "--schema",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_print_schema,
+    help="Only print the JSON Schema of all kinds, for an editor.",
+)
+@passwords.password_options
+@ending.report_user_errors
+def validate(  # noqa: PLR0913 - one for each option
+    *,
+    manifest: Sources,
+    name: str,
+    inventories: tuple[Path, ...],
+    kubernetes: bool,
+    strict: bool,
+    asked: passwords.Asked,
+) -> None:
+    """Check manifests and an inventory without reaching any host.
+
+    The files must include the CephCluster. What depends on hosts or on Ceph, only `plan` can tell.
+
+    Exit codes: 0 valid, 2 a mistake.
+    """
+    from orchestrator.cli.common import looks, reading
+    from orchestrator.model.formats.wording import pluralize
+    from orchestrator.model.platform import Platform
+
+    platform = Platform.KUBERNETES if kubernetes else Platform.HOSTS
+    found = reading.manifest(manifest, name, platform=platform)
+    spec = found.cluster.spec
+    if platform.has_one_image and not (spec.ceph_version.image or spec.external.enable):
+        text = "spec.cephVersion.image is empty; remedy: name an image of Ceph"
+        ending.stop(ending.USAGE, f"Error: {manifest}: {text}")
+    checked = [f"CephCluster {found.cluster.key}", pluralize(len(found.children), "resource")]
+    if inventories:
+        with tempfile.TemporaryDirectory() as scratch:
+            hosts = looks.Hosts(inventories, passwords.prompt_for_passwords(asked), Path(scratch))
+            checked.append(pluralize(len(hosts.runner.members()), "host"))
+    if strict and (found.warnings or any(manifest.warnings())):
+        sys.exit(ending.USAGE)
+    click.echo(f"valid: {', '.join(checked)}")
