@@ -10,7 +10,7 @@ from subprocess import CompletedProcess
 
 import pytest
 
-from lab import images, podman
+from lab import guests, images, podman
 from lab.settings import SUITES, Lab
 from tests.e2e import runtime
 from tests.e2e.production.admin import CORE, DEMO, Admin
@@ -77,9 +77,11 @@ def on_debian_12(admin: Admin, user: str, folder: Path, script: str) -> Complete
     return podman.attempt(
         *("run", "--rm", "--pull", "never", "--network", Lab.at(admin.site.folder).id),
         *podman.limits(),
+        *("--cap-add=NET_ADMIN,SYS_PTRACE", "--device=/dev/net/tun"),  # for a kernel of its own
+        *("--mac-address=02:00:00:00:00:12", "--volume", f"{guests.SETUP.parent}:/lab:ro"),
         *("--volume", f"{folder}/ceph.conf:/etc/ceph/ceph.conf:ro"),
         *("--env", f"CEPH_ARGS=--id={user}", images.ensure(SUITES[16])),
-        *("timeout", "120", "sh", "-ec", script),
+        *("timeout", "600", "sh", "-ec", script),
     )
 
 
@@ -125,6 +127,22 @@ def test_debian_12_stores_data_with_the_first_key(admin: Admin, tmp_path: Path):
 
     assert (done.returncode, "version 16.2." in done.stdout) == (0, True), done.stdout + done.stderr
     assert "# key_type: aes\n" in (tmp_path / "ceph.conf").read_text()
+
+
+@pytest.mark.usefixtures("said")
+def test_the_kernel_of_debian_12_maps_an_image_with_the_first_key(admin: Admin, tmp_path: Path):
+    in_kernel = (
+        "uname -r; rbd --id app map --options noudev images/disk; "
+        "dd if=/bin/bash of=/dev/rbd0 bs=1M count=1 oflag=direct; rbd unmap -o noudev /dev/rbd0"
+    )
+    script = (
+        f"rbd create --size 1M images/disk; /lab/old-kernel.sh '{in_kernel}'; "
+        "rbd export --no-progress images/disk /tmp/back; cmp --bytes 1M /tmp/back /bin/bash"
+    )
+
+    done = on_debian_12(admin, "app", tmp_path, script)
+
+    assert (done.returncode, done.stdout[:4]) == (0, "6.1."), done.stdout + done.stderr
 
 
 @pytest.mark.usefixtures("said")
