@@ -555,7 +555,7 @@ cluster:
     - C(grown_osds) lists OSDs that are larger than their CRUSH weight says, both in TiB. It needs
       O(grown_osds), and is null if no mgr answers.
     - C(full_ratios) has the limits at which OSDs count as full. C(required_osd_release) is the
-      oldest release that OSDs may have.
+      oldest release that OSDs may have. C(pg_limit) is the value of C(mon_max_pg_per_osd).
     - C(ok_to_stop) has the answers about O(restarting_osds). C(osds) may be stopped together
       with C(osd). C(answered) is false after a timeout, which is no refusal.
   returned: always
@@ -625,6 +625,7 @@ cluster:
     grown_osds: [{id: 0, weight: 0.4366, size: 0.8732}]
     full_ratios: {nearfull: 0.85, backfillfull: 0.9, full: 0.95}
     required_osd_release: tentacle
+    pg_limit: 250
     mgr:
       available: true
       active: a

@@ -20,7 +20,7 @@ class Budget:
 
     def __init__(self, cluster: Cluster) -> None:
         self._options, self._osds, self._used = _options_osds_and_replicas(cluster)
-        self._most = pg_counts.usual_limit(cluster)
+        self._most = cluster.pg_limit or pg_counts.usual_limit(cluster)
 
     def needed(self, spec: PoolSpec, existing: Pool | None) -> int:
         """Return how many placement group replicas a new or changed pool adds.

@@ -293,6 +293,7 @@ class Cluster:
     - `forecast`, `move`: None unless there was a question, or a gentle move is stored
     - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest Ceph release that OSDs may run
+    - `pg_limit`: what the mons say of `mon_max_pg_per_osd`; None if unknown
     - `dashboard`: None if the dashboard module is off, or if its state is unknown
     - `ok_to_stop`: None if Ceph was not asked which OSDs may be stopped
     - `ciphers`: the key types that the mons accept; empty if Ceph has only one type
@@ -331,6 +332,7 @@ class Cluster:
     filesystems: tuple[Filesystem, ...] | None = None
     full_ratios: Mapping[str, float] = field(default_factory=dict)
     required_osd_release: str = ""
+    pg_limit: int | None = None
     mgr: Mgr = field(default_factory=Mgr)
     mgr_modules: MgrModules = field(default_factory=MgrModules)
     config: tuple[Setting, ...] = ()

@@ -3,8 +3,6 @@
 from orchestrator.model.facts import Cluster
 from orchestrator.planning.upgrades import known_versions, releases
 
-MOST_PGS, MOST_PGS_OF_LATER_RELEASES = 250, 500
-"""Ceph's defaults for `mon_max_pg_per_osd`."""
 LEAST_OSDS = 3
 """The minimum number of OSDs that Ceph assumes when it checks `mon_max_pg_per_osd`."""
 AUTOSCALER_THRESHOLD = 3
@@ -13,7 +11,8 @@ AUTOSCALER_THRESHOLD = 3
 
 def usual_limit(cluster: Cluster) -> int:
     oldest = min(releases.count_daemons_by_version(cluster, "mon"), default=None)
-    return MOST_PGS_OF_LATER_RELEASES if oldest in known_versions.MORE_PGS else MOST_PGS
+    is_raised = oldest in known_versions.MORE_PGS
+    return known_versions.RAISED_PG_LIMIT if is_raised else known_versions.PG_LIMIT
 
 
 def osds_and_replicas(cluster: Cluster) -> tuple[int, int]:

@@ -86,7 +86,10 @@ AUTOSCALER_FLAG = Since(((17, 2, 7), (18, 2, 1)))
 """`noautoscale` is a flag of the OSD map. Earlier, it overwrote the mode of each pool."""
 
 MORE_PGS = Since(((21, 0, 0),))
-"""The default of `mon_max_pg_per_osd` is 500 in place of 250, and the autoscaler's target 200."""
+"""The default of `mon_max_pg_per_osd` is raised, and the autoscaler's target is 200."""
+
+PG_LIMIT, RAISED_PG_LIMIT = 250, 500
+"""The defaults of `mon_max_pg_per_osd`. A plan needs them only if the mons have not told theirs."""
 
 VOLUME_APART = 17
 """The first release with a package for ceph-volume. Earlier, it was in ceph-osd."""

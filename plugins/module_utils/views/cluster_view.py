@@ -42,7 +42,11 @@ if TYPE_CHECKING:
     from ..mon.monmap import MonView
 
 _LOCKS = "config-key dump"
-_ARGUMENTS: Mapping[str, Mapping[str, Any]] = {_LOCKS: {"key": locks.PREFIX}}
+_PG_LIMIT = "config get"
+_ARGUMENTS: Mapping[str, Mapping[str, Any]] = {
+    _LOCKS: {"key": locks.PREFIX},
+    _PG_LIMIT: {"who": "mon", "key": "mon_max_pg_per_osd"},  # `config dump` has no defaults
+}
 _COMMANDS = (
     "status",
     "versions",
@@ -54,6 +58,7 @@ _COMMANDS = (
     "mgr dump",
     "auth ls",
     _LOCKS,
+    _PG_LIMIT,
 )
 SECRETS = "secrets"
 SPARE = "spare osds"
@@ -471,6 +476,7 @@ _SECTIONS: Mapping[str, tuple[tuple[str, ...], Any]] = {
     "osd_usage": ((USAGE,), pass_through),
     "full_ratios": (("osd dump",), full_ratios.ratios),
     "required_osd_release": (("osd dump",), required_release),
+    "pg_limit": ((_PG_LIMIT,), int),
     "crush_hosts": (("osd tree",), crush_hosts),
     "crush_links": (("osd tree",), crush_links),
     "osd_flags": (("osd dump",), osd_flags),

@@ -151,6 +151,26 @@ def test_a_pool_beyond_the_limit_of_placement_groups_is_not_made():
     assert planned({}, room(full)).blocked == ()
 
 
+@pytest.mark.parametrize(
+    ("version", "told", "is_refused"),
+    [
+        ("20.2.4", 500, False),
+        ("21.2.0", 250, True),
+        ("20.2.4", None, True),
+        ("21.2.0", None, False),
+    ],
+)
+def test_the_limit_that_the_mons_tell_counts_before_that_of_their_release(
+    version, told, is_refused
+):
+    full, versions = (
+        replace(IMAGES, name="other", pg_num=400),
+        {"mon": {f"ceph version {version}": 3}},
+    )
+    plan = planned({}, room(full, versions=versions, pg_limit=told))
+    assert [one.code for one in plan.blocked] == ["TooManyPlacementGroups"] * is_refused
+
+
 def test_what_ceph_did_not_tell_is_not_taken_for_nothing():
     assert [one.code for one in planned({}, room(pools=None)).blocked] == ["PoolsUnknown"]
     down = room(osds=())

@@ -131,6 +131,7 @@ ANSWERS: dict[str, Any] = {
     ],
     "auth ls": {"auth_dump": [{"entity": "mgr.a", "key": KEY, "caps": {"mon": "profile mgr"}}]},
     "config-key dump": {},
+    "config get": ceph_client.decode_output(b"500\n"),
     cluster_view.OWNED: None,
     cluster_view.INTENTS: {},
     cluster_view.USAGE: None,
@@ -155,7 +156,7 @@ class Client:
     def command(self, prefix: str, key: str = "", **asked: Any) -> Any:
         if prefix == "osd df":
             return {"nodes": [{"id": 0, "kb": 1024**3, "crush_weight": 0.5}]}
-        if asked:
+        if "ids" in asked:
             return {"safe_to_destroy": [int(one) for one in asked["ids"]]}
         prefix = f"{prefix} {key}".strip() if prefix == "config-key get" else prefix
         self.asked.append(prefix)
@@ -272,6 +273,10 @@ def test_the_required_release_of_osds_is_shown() -> None:
     assert shaped()[0]["required_osd_release"] == "squid"
 
 
+def test_the_mons_tell_their_limit_of_placement_groups() -> None:
+    assert shaped()[0]["pg_limit"] == 500
+
+
 def test_ratios_are_rounded_as_they_were_set() -> None:
     found = shaped()[0]["full_ratios"]
     assert found == {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
@@ -371,6 +376,7 @@ def test_standbys_are_objects_or_names(standbys: Any, expected: list[str]) -> No
     [
         ("status", "not JSON", {"status", "mutes"}),
         ("df", {}, {"df"}),
+        ("config get", "", {"pg_limit"}),
         (
             "osd dump",
             {"osds": [{"osd": 0}]},
@@ -411,7 +417,7 @@ def test_a_timeout_ends_the_questions() -> None:
     assert client.asked == ["status", "versions", "df"]
     assert errors[0] == "df: no answer"
     assert errors[1] == "osd dump: not asked, the cluster is too slow"
-    assert len(errors) == 21
+    assert len(errors) == 22
 
 
 def test_without_a_connection_the_mons_answer_remains(monkeypatch: pytest.MonkeyPatch) -> None:
