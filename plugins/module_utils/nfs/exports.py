@@ -44,6 +44,15 @@ def document(export: Mapping[str, Any]) -> dict[str, Any]:
     }
 
 
+def as_document(listed: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return an entry of `nfs export ls` in a form that `nfs export apply` accepts.
+
+    Older mgrs list a single security type as a text, and would then refuse its first letter.
+    """
+    types = listed.get("sectype")
+    return {**listed, "sectype": [types]} if isinstance(types, str) else listed
+
+
 def differences(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     before, after = _settings(found), _settings(wanted)
     return [

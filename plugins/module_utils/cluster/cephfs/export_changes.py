@@ -234,7 +234,7 @@ class Exports:
             if error.errno != errno.ENOENT or (self._pool and not self._check):
                 raise
             return {}  # the NFS cluster is not prepared yet, or its pool is gone
-        return {export["pseudo"]: export for export in listed or ()}
+        return {export["pseudo"]: exports.as_document(export) for export in listed or ()}
 
     def _apply(self, document: Export) -> None:
         self._send("nfs export apply", document["pseudo"], inbuf=json.dumps(document).encode())

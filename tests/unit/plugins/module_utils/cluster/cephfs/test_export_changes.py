@@ -45,3 +45,14 @@ def test_the_former_export_comes_back_with_its_id(monkeypatch):
 
     assert failures == ["export /files of shares: earmark has already been set by smb"]
     assert [(export["export_id"], export["path"]) for export in mgr.exports] == [(1, "/")]
+
+
+def test_a_security_type_that_ceph_19_2_3_lists_as_text_comes_back_as_a_list(monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda _: None)
+    mgr = RefusingMgr()
+    mgr.exports = [LISTED | {"sectype": "krb5"}]
+    moved = WANTED | {"path": "/smb", "state": "present", "take_over": False}
+
+    list(export_changes.Exports(mgr, "shares", check=False).keep([moved]))
+
+    assert [export["sectype"] for export in mgr.exports] == [["krb5"]]
