@@ -74,9 +74,21 @@ def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
     """Read the account and its root user. The result has keys, so never show it."""
     found = _find(account, ("account", "get", f"--account-id={account['id']}"))
     root = _find(account, ("user", "info", f"--uid={account['root_user']}"))
-    if root and root.get("account_id") != account["id"]:
+    if root and _account_of(account, root) != account["id"]:
         raise HostError(f"the user {account['root_user']} exists, and is not its root user")
     return found, root
+
+
+def _account_of(account: Raw, root: Raw) -> str:
+    """An older admin API leaves the account out. This zone's own copy of the user has it."""
+    if "account_id" not in root:
+        root = user_commands.read_user({**account, "name": account["root_user"]})
+    if "account_id" not in root:
+        raise HostError(
+            f"the gateway does not tell the account of the user {account['root_user']}; wait "
+            "until the user is synced to this zone, or upgrade the gateway's Ceph"
+        )
+    return str(root["account_id"])
 
 
 def _find(account: Raw, words: Words) -> Raw | None:
