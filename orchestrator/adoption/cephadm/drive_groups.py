@@ -17,6 +17,11 @@ _OTHER_DEVICES = {"db_devices": "metadata", "wal_devices": "wal"}
 _USUAL = {"filter_logic": ("AND",), "objectstore": ("bluestore",), "method": ("raw", "lvm")}
 _NOT_ABOUT_DISKS = ("extra_container_args", "extra_entrypoint_args", "custom_configs", "config")
 _TRUE = (True, "true", "True")
+_UNLIKE = {
+    "size": "its sizes are binary in cephadm",
+    "limit": "its limit takes the first disks by their stable paths, and cephadm may take others",
+    "model": "cephadm sees only 16 characters of a SATA disk's model, so more disks may match here",
+}
 
 
 class _NoCounterpartError(Exception):
@@ -45,9 +50,10 @@ def _differences(settings: Fields) -> Iterator[str]:
         yield f"not translated: {', '.join(lost)}"
     if any(_filters(settings.get(key)) for key in _OTHER_DEVICES):
         yield "unlike in cephadm, a disk gets no OSD while its database or log has no device"
-    selections = (settings.get(key) for key in ("data_devices", *_OTHER_DEVICES))
-    if any(isinstance(one, Mapping) and one.get("size") for one in selections):
-        yield "its sizes are binary in cephadm; compare with `orchestrator devices`"
+    selections = [settings.get(key) for key in ("data_devices", *_OTHER_DEVICES)]
+    for name, text in _UNLIKE.items():
+        if any(isinstance(one, Mapping) and one.get(name) for one in selections):
+            yield f"{text}; compare with `orchestrator devices`"
 
 
 def _joined(selections: Sequence[Fields]) -> Fields:

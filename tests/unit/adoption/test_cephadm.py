@@ -149,6 +149,35 @@ def test_an_ingress_keeps_https_and_its_port():
     assert "hunter2" not in str(found)
 
 
+@pytest.mark.parametrize(
+    ("spec", "words"),
+    [
+        ("data_devices: {size: '2T:'}", "binary in cephadm"),
+        ("data_devices: {rotational: 1, limit: 2}", "cephadm may take others"),
+        ("data_devices: {rotational: 1}, db_devices: {model: PRO}", "more disks may match"),
+        ("data_devices: {rotational: 1}, db_devices: {rotational: 0}", "a disk gets no OSD while"),
+    ],
+)
+def test_a_filter_that_can_choose_other_disks_says_so(spec, words):
+    assert words in nodes(spec)[1]
+    assert words not in nodes("data_devices: {rotational: 1}")[1]
+
+
+def test_an_ingress_with_several_addresses_names_that_field():
+    _, found = translated(
+        "service_type: rgw, service_id: s3",
+        "service_type: ingress, backend_service: rgw.s3, virtual_ips_list: [192.0.2.9/24]",
+    )
+    assert "of virtual_ips_list, choose one" in found.notes
+
+
+def test_mgrs_on_eight_hosts_give_a_valid_manifest():
+    hosts = (f"service_type: host, hostname: m{number}" for number in range(8))
+    kinds, found = translated(*hosts, "service_type: mgr, placement: {host_pattern: 'm*'}")
+    assert kinds["CephCluster"]["spec"]["mgr"] == {"count": 5}
+    assert "5 is the most, not 8" in found.notes
+
+
 def test_unmanaged_mons_keep_their_hosts():
     hosts = "[{hostname: a2, name: '', network: ''}]"
     kinds, _ = translated(f"service_type: mon, unmanaged: true, placement: {{hosts: {hosts}}}")
