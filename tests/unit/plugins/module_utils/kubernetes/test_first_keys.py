@@ -1,8 +1,12 @@
 """The first keys of a cluster must have a type that the Ceph in its image can read."""
 
+from itertools import product
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import cephx_keys, keyring
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import versions
+
+from orchestrator.planning.upgrades import known_versions, releases
 
 
 @pytest.mark.parametrize(
@@ -12,6 +16,13 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 def test_older_images_know_only_aes(version, expected):
     detected = {"data": {"image": "ceph", "stdout": f"ceph version {version}"}}
     assert versions.knows_only_aes("ceph", detected) is expected
+
+
+def test_the_module_agrees_with_the_table_of_versions_which_it_cannot_import():
+    for version in product(releases.NAMES, [2], range(16)):
+        told = {"image": "ceph", "stdout": f"ceph version {releases.format_version(version)}"}
+        is_older = version not in known_versions.KEY_TYPES
+        assert versions.knows_only_aes("ceph", {"data": told}) is is_older
 
 
 def test_they_get_two_different_keys_of_that_type():
