@@ -11,6 +11,7 @@ from orchestrator.kinds.buckets.additional_config import (
 )
 from orchestrator.kinds.buckets.bindings import Claim
 from orchestrator.model.applications.store_contents import Bucket
+from orchestrator.planning.upgrades import known_versions, releases
 
 
 def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
@@ -26,9 +27,10 @@ def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
     if bucket.object_lock and versioning == "Suspended":
         yield f"bucket {name} has object lock, so {VERSIONING} cannot be Suspended: write Enabled"
     elif LOCK in config and not bucket.object_lock and versioning != ENABLED:
+        since = ", ".join(map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts))
         yield (
-            f"bucket {name} exists, so {LOCK} needs {VERSIONING}: Enabled, and Ceph 20 or newer: "
-            "add that key, or make another claim"
+            f"bucket {name} exists, so {LOCK} needs {VERSIONING}: Enabled, and Ceph {since} or "
+            "newer: add that key, or make another claim"
         )
 
 

@@ -85,6 +85,9 @@ UNEQUAL_SITES = Since(((19, 2, 7), (20, 2, 2)))
 AUTOSCALER_FLAG = Since(((17, 2, 7), (18, 2, 1)))
 """`noautoscale` is a flag of the OSD map. Earlier, it overwrote the mode of each pool."""
 
+LATE_OBJECT_LOCK = Since(((18, 2, 8), (19, 2, 3)))
+"""A bucket with versioning can get object lock after it was made."""
+
 MORE_PGS = Since(((21, 0, 0),))
 """The default of `mon_max_pg_per_osd` is raised, and the autoscaler's target is 200."""
 

@@ -75,8 +75,8 @@ def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
         if error.code != "InvalidBucketState":
             raise
         raise HostError(
-            f"bucket {bucket} exists, so {_LOCK} needs {_VERSIONING}: Enabled, and Ceph 20 or "
-            f"newer: add that key, or make another claim ({error})"
+            f"bucket {bucket} exists, so {_LOCK} needs {_VERSIONING}: Enabled, and Ceph 18.2.8, "
+            f"19.2.3 or newer: add that key, or make another claim ({error})"
         ) from None
     store.note(f"set the object lock of bucket {bucket}")
 

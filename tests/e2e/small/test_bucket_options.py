@@ -6,6 +6,8 @@ from typing import Any
 
 import pytest
 
+from orchestrator.planning.upgrades.known_versions import LATE_OBJECT_LOCK
+from orchestrator.planning.upgrades.releases import parse_version
 from tests.applications import buckets
 from tests.applications.buckets import Application, claim
 from tests.e2e.site import checked
@@ -154,8 +156,8 @@ def test_versioning_comes_back_and_the_retention_follows_the_claim(cluster):
 
 
 def test_a_bucket_that_exists_gets_object_lock(cluster):
-    if int(cluster.ceph("version")["version"].split()[2].split(".")[0]) < 20:
-        pytest.skip("before Ceph 20, only a new bucket gets object lock")
+    if parse_version(cluster.ceph("version")["version"]) not in LATE_OBJECT_LOCK:
+        pytest.skip("with this Ceph, only a new bucket gets object lock")
     cluster.run(manifests(placed=CLAIMS["placed"] | CLAIMS["versioned"] | LOCK, locked=LOCK))
     for name in ("placed", "locked"):
         assert lock_of(application(cluster, f"default/{name}")) == {"ObjectLockEnabled": "Enabled"}

@@ -66,7 +66,9 @@ def test_the_lock_is_written_only_when_it_is_asked_for(locked, config, changed, 
 def test_a_refused_lock_has_a_remedy():
     old = store()
     old.s3().bucket.side_effect = S3Error("409", 409, "InvalidBucketState")
-    with pytest.raises(HostError, match="needs bucketVersioning: Enabled, and Ceph 20 or newer"):
+    with pytest.raises(
+        HostError, match=r"Versioning: Enabled, and Ceph 18\.2\.8, 19\.2\.3 or newer"
+    ):
         lasting.protect(old, {}, "b", {LOCK: "Enabled"}, [LOCK])
 
 
