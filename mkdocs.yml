@@ -69,6 +69,7 @@ nav:
       - Dashboard: dashboard.md
       - Stretch clusters: stretch.md
       - External cluster: external-cluster.md
+      - Validate manifests: validating.md
       - Argo CD and Flux: gitops.md
   - Provide storage:
       - Pools and RBD: block-pools.md
