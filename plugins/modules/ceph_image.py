@@ -93,7 +93,7 @@ def _install(module: AnsibleModule) -> list[str]:
         if more := images.lacking_packages():
             installation.add(more)
     if layout.engine() == layout.DOCKER and not module.check_mode:
-        systemctl.run("start", "docker.service")
+        systemctl.run("start", ["docker.service"])
     return [f"install {name}" for name in names]
 
 
