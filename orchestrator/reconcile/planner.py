@@ -29,7 +29,7 @@ from orchestrator.planning import (
 from orchestrator.planning.handover import from_cephadm, release
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.moves import consequences, gentle
-from orchestrator.planning.packages import conversions, demands, images
+from orchestrator.planning.packages import conversions, images
 from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
 from orchestrator.planning.recovery import census
 from orchestrator.planning.retirement import in_service
@@ -170,7 +170,7 @@ def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
 def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
     cluster = objects.cluster
     # Without these steps, the rest would fight with cephadm or lack its programs.
-    needed = (CephadmStep, ImageStep) if demands.is_new(facts) else (CephadmStep,)
+    needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
     yield from _failures(memory, *needed)
     if isinstance(memory.errand, Release):
         if facts.cluster and facts.cluster.move:

@@ -7,6 +7,7 @@ needs to know about containers.
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
+from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
@@ -36,6 +37,8 @@ def _ours_near_containers(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
 def _move(host: Host, daemon: Daemon) -> str:
     if host.containers.in_use == bool(daemon.unit):
         return ""
+    if daemon.unit and host.runtime is not Runtime.PACKAGES:
+        return ""  # a take-over has not stored the host's image yet
     return "it restarts from the packages" if daemon.unit else "it restarts as a container"
 
 

@@ -205,6 +205,12 @@ def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
     )
 
 
+def must_come_first(facts: Facts) -> bool:
+    """Until a host with containers uses its image, the roles would expect packages there."""
+    waiting = (host for host in container_hosts(facts) if not host.containers.in_use)
+    return demands.is_new(facts) or any(host.containers.services for host in waiting)
+
+
 def without_packages(facts: Facts) -> ImagePlan:
     """A host that waits for its image must get no first daemon from packages that it has."""
     waiting = (one for one in container_hosts(facts) if not (one.containers.in_use or one.daemons))

@@ -21,6 +21,7 @@ from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import CephadmStep, ImageStep
 from orchestrator.planning import skipped_steps
+from orchestrator.planning.packages import conversions
 from orchestrator.planning.retirement import host_requests
 from orchestrator.reconcile import planner
 from tests.fakes import facts as fake
@@ -98,6 +99,21 @@ def test_after_a_failed_pull_nothing_is_awaited():
     failed = dict.fromkeys(skipped_steps.change_keys(plan(contained(), NEW).first), "no such image")
     found = plan(contained(), NEW, given_up=failed)
     assert [(one.message, one.transient) for one in found.blocked] == [("no such image", False)]
+
+
+def test_a_take_over_ends_where_its_image_cannot_be_used():
+    facts = contained(Containers(image=image(OLD)))
+    failed = dict.fromkeys(skipped_steps.change_keys(plan(facts).first), "no engine")
+    found = plan(facts, given_up=failed)
+    assert (found.steps, [one.message for one in found.blocked]) == ((), ["no engine"])
+
+
+def test_only_the_inventory_sends_a_daemon_out_of_its_container():
+    facts = contained(Containers(image=image(OLD)))
+    assert conversions.waiting_daemons(facts) == []
+    assert "mon.a" in conversions.waiting_daemons(
+        altered(facts, "store-a", runtime=Runtime.PACKAGES)
+    )
 
 
 def test_without_an_image_the_version_stays():
