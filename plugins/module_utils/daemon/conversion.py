@@ -25,7 +25,12 @@ _STOP_SECONDS = 300.0
 
 
 def check(daemon: Daemon) -> None:
-    """Raise HostError if the move would take the daemon's data off its disk."""
+    """Raise HostError if the move would take the data off its disk, or lead to no unit."""
+    needs_package = not daemon.fsid and daemon.type != "nfs"  # we write the units of the others
+    if needs_package and not systemctl.show([daemon.unit])[daemon.unit].loaded:
+        raise HostError(
+            f"{daemon.name} was left as it is: systemd knows no {daemon.unit}; install its package"
+        )
     old, new = layout.of(daemon.type, daemon.id).folder, daemon.place.folder
     above = next(path for path in new.parents if path.exists())
     if (

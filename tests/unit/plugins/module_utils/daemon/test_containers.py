@@ -138,6 +138,13 @@ def test_unfinished_work_of_cephadm_is_named(keys, words):
     assert words in why
 
 
+def test_no_container_stops_for_a_package_that_is_missing(osd, monkeypatch):
+    unknown = {"ceph-osd@1.service": conversion.systemctl.Unit("ceph-osd@1.service")}
+    monkeypatch.setattr(conversion.systemctl, "show", lambda _units: unknown)
+    with pytest.raises(conversion.HostError, match="left as it is: systemd knows no ceph-osd@1"):
+        conversion.check(daemon_description.Daemon("osd", "1", "", "", "", fsid=""))
+
+
 def test_service_and_extra_arguments_outlive_the_way_to_packages_and_back(osd, monkeypatch):
     extra = ["-e TZ=UTC", {"argument": "--label=a b"}]
     meta = {"service_name": "osd.fast", "extra_container_args": extra}
