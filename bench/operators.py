@@ -32,7 +32,7 @@ PATIENCE_SECONDS = 120.0
 PAUSE = 0.02
 HANDS_OFF = {"ceph.rook.io/do-not-reconcile": "true"}
 SPEC = {
-    "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"},
+    "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"},
     "dataDirHostPath": "/var/lib/rook",
     "mon": {"count": 3},
     "mgr": {"count": 2},

@@ -7,8 +7,8 @@ metadata:
   namespace: rook-ceph
 spec:
   cephVersion:
-    # The version that is tested. For S3 with presigned uploads, take v20.2.5 or later.
-    image: quay.io/ceph/ceph:v20.2.4
+    # The demo pulls nothing. Its nodes have Debian's Ceph 20 under this name.
+    image: quay.io/ceph/ceph:v20.2.5
   dataDirHostPath: /var/lib/rook
   mon:
     count: 3

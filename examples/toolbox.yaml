@@ -18,7 +18,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: rook-ceph-tools
-          image: quay.io/ceph/ceph:v20.2.4
+          image: quay.io/ceph/ceph:v20.2.5
           imagePullPolicy: IfNotPresent
           securityContext: {runAsNonRoot: true, runAsUser: 2016, runAsGroup: 2016}
           env:

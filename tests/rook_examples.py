@@ -36,10 +36,11 @@ def clusters() -> dict[str, dict[str, Any]]:
 def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
     """Return the cluster with its missing spec fields taken from one of our own examples.
 
-    These fields are the options that a cluster on one small machine needs.
+    These fields are the options that a cluster on one small machine needs. The image is always the
+    example's, because the lab's nodes have no other.
     """
     own = yaml.safe_load(own_example.read_text())["spec"]
-    return {**cluster, "spec": {**own, **cluster["spec"]}}
+    return {**cluster, "spec": {**own, **cluster["spec"], "cephVersion": own["cephVersion"]}}
 
 
 def on_claims(*, portable: bool) -> dict[str, Any]:

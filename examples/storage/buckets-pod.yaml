@@ -12,6 +12,6 @@ spec:
   terminationGracePeriodSeconds: 1
   containers:
     - name: shell
-      image: quay.io/ceph/ceph:v20.2.4  # any image will do; the nodes have this one
+      image: quay.io/ceph/ceph:v20.2.5  # any image will do; the nodes have this one
       command: [sleep, infinity]
       envFrom: [{configMapRef: {name: bucket}}, {secretRef: {name: bucket}}]

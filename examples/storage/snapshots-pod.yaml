@@ -23,7 +23,7 @@ spec:
   terminationGracePeriodSeconds: 1
   containers:
     - name: shell
-      image: quay.io/ceph/ceph:v20.2.4  # any image will do; the nodes have this one
+      image: quay.io/ceph/ceph:v20.2.5  # any image will do; the nodes have this one
       command: [sleep, infinity]
       volumeMounts: [{name: data, mountPath: /data}]
   volumes: [{name: data, persistentVolumeClaim: {claimName: restored}}]

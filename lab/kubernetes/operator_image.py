@@ -22,7 +22,7 @@ CONTAINERFILE = ROOT / "deploy" / "Containerfile"
 STAND_IN = images.SETUP.with_name("ceph-image.containerfile")
 # The image in examples/cluster-kubernetes.yaml. Nodes have no registry, so they get the lab's image
 # of the same release under this name.
-CEPH = "quay.io/ceph/ceph:v20.2.4"
+CEPH = "quay.io/ceph/ceph:v20.2.5"
 RELEASE = 20
 OLDER_CEPH = "quay.io/ceph/ceph:v18.2.7"
 OLDER_RELEASE = 18

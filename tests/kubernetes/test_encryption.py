@@ -81,7 +81,7 @@ def apply_cluster(site: Site, sets: list[dict[str, Any]], kms: dict[str, Any]) -
     example = yaml.safe_load(demo.EXAMPLE.read_text())["spec"]
     example["cephConfig"]["global"] |= {"osd_pool_default_size": "1"}
     small = {
-        **{name: example[name] for name in ("cephConfig", "healthCheck")},
+        **{name: example[name] for name in ("cephVersion", "cephConfig", "healthCheck")},
         **{name: {"count": 1} for name in ("mon", "mgr")},
         "crashCollector": {"disable": True},
         "skipUpgradeChecks": True,  # each object has one copy, so Ceph would allow no restart

@@ -59,7 +59,7 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
     yield {
         "metadata": {"name": "demo", "namespace": namespace},
         "spec": {
-            "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"},
+            "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"},
             "mon": {"count": 3},
             "mgr": {"count": 2},
             "dashboard": {"enabled": True, "ssl": True},

@@ -29,7 +29,7 @@ def manifest(days: int) -> dict[str, Any]:
     return {
         "metadata": {"name": "demo", "namespace": "default", "uid": ""},
         "spec": {
-            "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"},
+            "cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"},
             "crashCollector": {"daysToRetain": days},
         },
     }

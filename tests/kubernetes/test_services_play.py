@@ -32,7 +32,7 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
     client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     yield {
         "metadata": {"name": "demo", "namespace": namespace, "uid": ""},
-        "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}},
+        "spec": {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"}},
     }
     client.delete("Namespace", namespace)
 

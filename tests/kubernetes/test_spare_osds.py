@@ -40,7 +40,7 @@ def raw(control_plane: ControlPlane, monkeypatch: pytest.MonkeyPatch) -> Iterato
     namespace = f"spare-{uuid.uuid4().hex[:8]}"
     client = kubernetes_api.Api(namespace)
     client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
-    spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.4"}}
+    spec = {"cephVersion": {"image": "quay.io/ceph/ceph:v20.2.5"}}
     yield {"metadata": {"name": "demo", "namespace": namespace}, "spec": spec}
     client.delete("Namespace", namespace)
 

@@ -119,7 +119,8 @@ def upgrade(site: Site, *words: str) -> None:
 def test_the_plan_shows_the_path_before_the_manifest_is_applied(old: Site) -> None:
     newer = json.dumps(small_cluster(operator_image.CEPH))
     text = old.orchestrator("plan", "-f", "-", stdin=newer, code=10)
-    assert f"upgrade from Ceph {OLD} to {NEW}" in text
+    tag = operator_image.CEPH.rpartition(":v")[2]  # a preview does not look into the image
+    assert f"upgrade from Ceph {OLD} to {tag}" in text
     assert re.findall(r"(?:now|later) +(\w+) +0 of", text) == list(ORDER)
     assert upgraded(old) == []
     detected = old.get("configmap/rook-ceph-detect-version")["data"]

@@ -1,12 +1,13 @@
 """Test that hosts and pods get the same refusals and notes from the table of versions."""
 
+import re
 from dataclasses import replace
 
 import pytest
 
 from orchestrator import planning
 from orchestrator.model.daemons.packages import Policy
-from orchestrator.planning.upgrades import known_versions, turns
+from orchestrator.planning.upgrades import known_versions, releases, turns
 from tests.fakes import facts
 
 
@@ -81,3 +82,12 @@ def test_a_backport_counts_only_in_its_own_release():
         (20, 2, 4),
         (21, 2, 0),
     ]
+
+
+def test_the_examples_name_no_version_with_a_known_fault(pytestconfig):
+    texts = (path.read_text() for path in (pytestconfig.rootpath / "examples").rglob("*.yaml"))
+    named = {tag for text in texts for tag in re.findall(r"ceph/ceph:v(\S+)", text)}
+    single = [one for one in vars(known_versions).values() if isinstance(one, known_versions.Fault)]
+    faults = (*single, *known_versions.BAD_VERSIONS, *known_versions.BAD_FOR_GATEWAYS)
+    assert named
+    assert [tag for tag in named for fault in faults if releases.parse_version(tag) in fault] == []
