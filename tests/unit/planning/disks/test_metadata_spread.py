@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator import planning
 from orchestrator.model.facts import LvmOsd
 from orchestrator.planning.disks.survey import Survey
 from tests.fakes import facts
@@ -47,6 +48,16 @@ def test_the_verdicts_show_the_spread():
     found = {one.disk.name: one.reason for one in decisions(storage(), *HDDS, FIRST, SECOND)}
     assert found["nvme0n1"] == "is chosen for the databases of sda, sdc"
     assert found["sdb"].endswith(f"its database is on {SECOND.stable_path}")
+
+
+def test_the_plan_shows_the_spread():
+    seen = facts.changed(facts.healthy(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND)))
+    steps = planning.plan(facts.spec(storage=storage()), seen).steps
+    text = " ".join(change.reason for step in steps for change in step.changes)
+    assert [text.count(f"its database is on {one.stable_path}") for one in (FIRST, SECOND)] == [
+        2,
+        2,
+    ]
 
 
 def test_logs_get_their_disks_before_databases():
