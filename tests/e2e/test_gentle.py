@@ -163,7 +163,9 @@ def served(client, gateway):
 
 def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
     wait_until_clean(site)
-    assert "the loss of any one host" in checked(site.orchestrator("status"))
+    said = " ".join(checked(site.orchestrator("status")).split())
+    assert "the loss of any one OSD" in said
+    assert "the loss of one host can stop rgw" in said
     (gateway,) = host_of(site, "rgw")
     worst = json.loads(ask(site, "what-if -o json").out)
     assert [one["survives"] for one in worst["losses"]] == [True, False]
@@ -179,7 +181,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
         if len(lost) == 1:
-            eventually(lambda: "WARNING: the loss" in site.orchestrator("status").out, 120)
+            eventually(lambda: "one host can end" in site.orchestrator("status").out, 120)
             eventually(lambda: ask(site, "what-if --level osd").code == BLOCKED, 120)
     for host in lost:
         site.lab("start", host)
