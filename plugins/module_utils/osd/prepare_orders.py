@@ -15,7 +15,7 @@ from ..common import program
 from ..common.managed_file import HostError
 from ..common.wording import pluralize
 from ..disk import blank, lvm_list
-from . import ceph_volume_commands, osd_volumes
+from . import ceph_volume_commands, nvme_format, osd_volumes
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -107,6 +107,7 @@ class Orders:
         )
         if mode == "raw":
             self._require_blank(seen)
+            nvme_format.check(seen.device)
             return Plan(mode, 1, order, environment, (seen,))
         osds = list_lvm_osds()
         count, data = self._data_share(entry, seen, osds)
