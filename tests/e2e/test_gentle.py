@@ -161,9 +161,13 @@ def served(client, gateway):
     return set(client(*script, "wait").split())
 
 
+def status_text(site):
+    return " ".join(site.orchestrator("status").out.split())
+
+
 def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
     wait_until_clean(site)
-    said = " ".join(checked(site.orchestrator("status")).split())
+    said = status_text(site)
     assert "the loss of any one OSD" in said
     assert "the loss of one host can stop rgw" in said
     (gateway,) = host_of(site, "rgw")
@@ -181,7 +185,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)
         if len(lost) == 1:
-            eventually(lambda: "one host can end" in site.orchestrator("status").out, 120)
+            eventually(lambda: "can end the mons' quorum" in status_text(site), 120)
             eventually(lambda: ask(site, "what-if --level osd").code == BLOCKED, 120)
     for host in lost:
         site.lab("start", host)
