@@ -14,6 +14,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.keys import members
+from orchestrator.planning.moves.what_if import Judge
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.retirement import reboots, retiring_osd
 from orchestrator.planning.upgrades import autoscaler, releases
@@ -66,7 +67,9 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
             continue
         progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
         if request.goal is HostGoal.MAINTENANCE:
-            progress = "it may be switched off" if host and host.reachable else "it does not answer"
+            progress = (
+                _may_go_off(host.name, seen) if host and host.reachable else "it does not answer"
+            )
         yield Operation(
             kind=request.goal,
             subject=request.host,
@@ -76,6 +79,18 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
             cancel=f"orchestrator host return {request.host}",
             holds_release=not request.done,
         )
+
+
+def _may_go_off(host: str, seen: _Seen) -> str:
+    """Another host may have failed since the maintenance was granted."""
+    judge = Judge(seen.facts, seen.cluster)
+    own = [part for part in judge.unlike("host") if host in part.hosts]
+    verdict = judge.by_rules(own)
+    if not verdict.has_quorum:
+        return "keep it on for now: the quorum needs it"
+    if pools := join_limited(verdict.damage.may_stop):
+        return f"keep it on for now: without it, these pools can stop: {pools}"
+    return "it may be switched off"
 
 
 def _osds(seen: _Seen) -> Iterator[Operation]:

@@ -57,6 +57,11 @@ def check_status(ceph, status):
     working = ceph.works_without(())
     for host in ceph.machines if level == "host" else ():
         assert ceph.works_without({host}) == working, f"status promises to survive {host}"
+    for one in status["overview"].get("operations", ()) if working else ():
+        if one["progress"] == "it may be switched off":
+            assert ceph.works_without({one["subject"]}) == working, (
+                f"status lets {one['subject']} go off"
+            )
     for osd in ceph.data.osds if level else ():
         assert ceph.data.active([osd]) == ceph.data.active(), (
             f"status promises to survive osd.{osd}"

@@ -23,6 +23,8 @@ KNOWN = {
         NODES,
         "cordon:2 edit_mons host_fails:0 host_fails:1 run",
     ),
+    "a host dies beside a maintenance": (THREE, "maintenance:2 host_fails:0 status"),
+    "a disk dies beside a maintenance": (THREE, "maintenance:2 disk_fails:0 status"),
     "a recovery meets an upgrade": (THREE, "upgrade stores_fail"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
