@@ -12,6 +12,7 @@ from rich.text import Text
 from orchestrator.model.daemons import overview
 from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
+from orchestrator.status import CREATED
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}
 _TWO_HOURS = 7200
@@ -34,7 +35,9 @@ def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
         str(status.get("phase", "")),
         Text(health + _as_of(ceph.get("lastChecked", "")), style=HEALTH_STYLES.get(health, "red")),
     )
-    return Group(table, Text(f"\n{status.get('message', '')}\n"), *_details(ceph, status))
+    # Rook's message for a ready cluster is false after an adoption or a recovery.
+    message = str(status.get("message", "")).replace(CREATED, "")
+    return Group(table, Text(message and f"\n{message}\n"), *_details(ceph, status))
 
 
 def _is_silent(ceph: Mapping[str, Any]) -> bool:
@@ -120,7 +123,7 @@ def _operation_text(operation: Mapping[str, str]) -> str:
     state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
     commands = (("go on", operation["resume"]), ("stop", operation["cancel"]))
     hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
-    return "; ".join((state, f"asked by {operation['owner']}", *hints))
+    return "\n".join((f"{state}; asked by {operation['owner']}", *hints))
 
 
 def _version_number(version: str) -> str:
@@ -187,11 +190,13 @@ def _replication_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Leave out what the phase, the health and the message have said already."""
+    """Leave out what the phase, the health, the message and `survives` have said already."""
     message = str(status.get("message", ""))
     for condition in status.get("conditions") or ():
-        if condition.get("type") not in {"Ready", "Progressing", "Healthy"}:
+        is_safe = (condition.get("type"), condition.get("status")) == ("Redundant", "True")
+        if not (is_safe or condition.get("type") in {"Ready", "Progressing", "Healthy"}):
             text = str(condition.get("message", ""))
+            text = text.replace(CREATED, "all is as in the manifests")
             text = text.replace(message, "see above") if message else text
             since = _age_suffix(str(condition.get("lastTransitionTime", "")))
             yield f"{condition.get('type')}={condition.get('status')}", f"{text}{since}"

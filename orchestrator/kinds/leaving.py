@@ -54,7 +54,7 @@ def deletable_resources(wanted: Objects, facts: Facts) -> Children:
 
 
 def add_not_in_manifest_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
-    """Return the plan with a notice for each resource that was removed from the manifest.
+    """Return the plan with one notice for the resources that were removed from the manifest.
 
     This covers only resources that we created and that still exist in Ceph.
     """
@@ -62,14 +62,17 @@ def add_not_in_manifest_notices(plan: Plan, wanted: Objects, facts: Facts) -> Pl
         return plan  # in Kubernetes, users delete resources with kubectl
     named = {kind_and_ceph_name(child) for child in wanted.children}
     left = (child for child in created_resources(facts) if kind_and_ceph_name(child) not in named)
-    return replace(plan, notices=(*plan.notices, *map(_not_in_manifest_notice, left)))
+    labels = list(map(label, left))
+    return replace(plan, notices=(*plan.notices, _left_notice(labels))) if labels else plan
 
 
-def _not_in_manifest_notice(child: Child[Any]) -> Reason:
+def _left_notice(labels: Sequence[str]) -> Reason:
     text = (
-        f"{label(child)} is no longer in the manifest, and stays in Ceph. To delete it, run "
-        f"`orchestrator delete {label(child)}` with the same -f and -i"
+        f"{len(labels)} resources are no longer in the manifest, and stay in Ceph. To delete them"
+        if labels[1:]
+        else f"{labels[0]} is no longer in the manifest, and stays in Ceph. To delete it"
     )
+    text += f", run `orchestrator delete {' '.join(labels)}` with the same -f and -i"
     return Reason(code="NotInManifest", message=text)
 
 

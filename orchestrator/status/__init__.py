@@ -57,6 +57,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import LONGEST_TEXT, Cause, Condition
 
+CREATED = "Cluster created successfully"
 EXPRESSIONS = {
     "health": "status.health.status",
     "checks": "status.health.checks",
@@ -221,7 +222,7 @@ def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> C
         type="Ready",
         status=True,
         reason="ClusterCreated",
-        message="Cluster created successfully",
+        message=CREATED,
         phase="Ready",
         state="Created",
         cause=Cause.DISKS_REFUSED if refused else Cause.AS_DESCRIBED,

@@ -260,7 +260,8 @@ def test_what_others_made_is_changed_only_with_consent(site: Site, manifest: Pat
 
 def test_what_left_the_manifest_stays_and_is_not_deleted_while_it_has_data(site: Site) -> None:
     planned = checked(site.orchestrator("plan"))
-    assert [name for name in NAMES if f"`orchestrator delete {name}`" not in planned] == []
+    offered = planned.partition("`orchestrator delete ")[2].partition("`")[0].split()
+    assert [name for name in NAMES if name not in offered] == []
     needed = site.orchestrator("delete", "CephFilesystem/files", "--yes")
     assert (needed.code, f"is needed by {GROUP}" in needed.out) == (3, True)
 

@@ -15,7 +15,8 @@ def test_a_deletion_leaves_no_user_and_no_process(east: SmallCluster) -> None:
     east.run(DAEMONS)
     names = ("CephRBDMirror/rbd-mirror", "CephFilesystemMirror/cephfs-mirror")
     planned = checked(east.orchestrator("plan"))
-    assert [name for name in names if f"orchestrator delete {name}" not in planned] == []
+    offered = planned.partition("`orchestrator delete ")[2].partition("`")[0].split()
+    assert [name for name in names if name not in offered] == []
     checked(east.orchestrator("delete", *names, "--yes"))
     left = east.ssh("ceph auth ls; cat /etc/ceph/ceph.conf; pgrep --list-name mirror; true")
     assert [name for name in (*USERS, "cephfs-mirror") if name in left] == []

@@ -76,12 +76,12 @@ def test_a_removal_is_listed_until_it_is_done():
 def test_an_open_operation_is_shown_once_with_its_commands():
     asked = retirement.asked(OsdGoal.REMOVE)
 
-    text = " ".join(shown(operations.into_status(look(asked), CLUSTER.spec, asked)))
+    text = "\n".join(shown(operations.into_status(look(asked), CLUSTER.spec, asked)))
 
     assert text.count("remove osd.2") == 1
     assert (
-        "remove osd.2 on store-c: its data moves; asked by osd remove; "
-        "to go on: `orchestrator run`; to stop: `orchestrator osd cancel 2`"
+        "remove osd.2 on store-c: its data moves; asked by osd remove\n"
+        "to go on: `orchestrator run`\nto stop: `orchestrator osd cancel 2`"
     ) in text
 
 

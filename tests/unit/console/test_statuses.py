@@ -97,3 +97,10 @@ def test_a_recent_change_says_how_long_ago(ago, expected):
 
 def test_an_unreadable_time_is_left_out():
     assert _age_suffix("") == ""
+
+
+@pytest.mark.parametrize("is_safe", [True, False])
+def test_good_news_neither_warns_nor_speaks_of_a_creation(is_safe):
+    redundant = {"type": "Redundant", "status": str(is_safe), "message": "can lose data"}
+    words = str(shown({**STATUS, "conditions": [*STATUS["conditions"], redundant]}))
+    assert ("created" in words, "lose" in words) == (False, not is_safe)

@@ -78,3 +78,9 @@ def test_what_needs_others_goes_first():
     kinds = ("CephBlockPool", "CephObjectStore", "CephObjectStoreUser")
     found = [replace(pool, key=replace(key, kind=kind)) for kind in kinds]
     assert [one.key.kind for one in leaving.sort_for_deletion(found)] == list(reversed(kinds))
+
+
+def test_several_that_have_left_are_one_notice_with_one_command():
+    found = room(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
+    (notice,) = leaving.add_not_in_manifest_notices(Plan(), wanted(), found).notices
+    assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message
