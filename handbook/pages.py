@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from handbook import checks, commands, decisions, diagram, kinds, manifest
+from handbook import checks, commands, decisions, diagram, kinds, manifest, roles
 from orchestrator.cli import cli
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
@@ -16,4 +16,5 @@ def made() -> dict[str, str]:
         "images/pass.svg": diagram.drawn(DOCS / "images" / "pass.yaml"),
         "manifest.md": manifest.page(),
         **kinds.pages(),
+        **{f"../roles/{name}": text for name, text in roles.made().items()},
     }

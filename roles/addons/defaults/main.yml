@@ -1,4 +1,6 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # The add-ons of this host, with the options of the module ceph_addon.
 addons_wanted: []
 

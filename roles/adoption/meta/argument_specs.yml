@@ -2,7 +2,9 @@
 argument_specs:
   main:
     short_description: Record the hosts of an adopted cluster, or put them back as they were found
-    description: No daemon stops or restarts.
+    description:
+      - Keeps a copy of C(ceph.conf) before an existing cluster is first changed, moves options from that file to the
+        mons, and puts the hosts back as they were found. No daemon restarts.
     options:
       ceph_fsid:
         description: The cluster's fsid. Hosts of another cluster are refused.

@@ -3,8 +3,8 @@ argument_specs:
   main:
     short_description: Keep the buckets of bucket claims
     description:
-      - Gives each claim a user and a bucket, and tells applications how to reach them.
-      - Only claims in I(buckets_removed) lose something.
+      - Gives each bucket claim a user and a bucket, and writes the variables that an application needs. It never takes
+        a bucket from another user. Only claims in C(buckets_removed) lose something.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

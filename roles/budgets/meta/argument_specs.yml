@@ -3,8 +3,11 @@ argument_specs:
   main:
     short_description: Limit in Kubernetes how many OSDs may be evicted
     description:
-      - Writes the disruption budgets of OSDs, and Rook's ConfigMap about the drained failure domain. Sets the flag
-        noout during the drain.
+      - Writes disruption budgets in Kubernetes, which say how many OSDs may be evicted. Usually one budget covers all
+        OSDs. While a failure domain is drained, each other domain has a budget that allows no eviction, and Ceph's flag
+        C(noout) keeps the drained domain's data where it is. The planner chooses between them by Ceph's state, if
+        C(disruptionManagement.managePodBudgets) is set. Mons in maintenance are taken out of the mons' budget, and
+        leave less of it to the others. On bare hosts this role does nothing.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,6 +1,8 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # What to do. It is take_over or hand_back.
-cephadm_task: take_over
+cephadm_task: "take_over"
 
 # The address and labels of all hosts, by the names that they give themselves.
 cephadm_hosts: {}

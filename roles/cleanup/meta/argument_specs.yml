@@ -3,9 +3,10 @@ argument_specs:
   main:
     short_description: Remove the rest of a Ceph cluster from a host
     description:
-      - Removes the configuration that the roles wrote. With cleanup_data it also clears disks and removes stores and
-        keys.
-      - Remove the cluster's daemons before.
+      - Removes the rest of a cluster from a host. Remove its daemons before. By default the role removes only what the
+        roles wrote into C(ceph.conf). With C(cleanup_data) it also clears the cluster's disks and removes its stores
+        and keys. A disk is cleared only if its label says, right before the write, that it holds an OSD of
+        C(ceph_fsid). Everything that belongs to another cluster stays and is reported.
     options:
       ceph_fsid:
         description: The cluster's fsid. Everything that belongs to another cluster stays.

@@ -1,18 +1,25 @@
 ---
-# Users that the cluster must have: `entity`, and all other options of a user in the module ceph_auth.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# Users that the cluster must have. Each has an `entity`, and any other option of a user in the module
+# `ceph_orchestrator.ceph.ceph_auth`.
 clients_wanted: []
 
-# Types of keys that the mons must accept before the users are made. Empty: they stay as they are.
+# Types of keys that the mons must accept before the users are made, as in the module
+# `ceph_orchestrator.ceph.ceph_auth`. If the list is empty, they stay as they are.
 clients_ciphers: []
 
-# Keyrings that this host must have: `entity`, which is one of the users above, and `path`.
+# Keyrings that the host must have. Each has a `path` and an `entity`, which must be in `clients_wanted` too.
 clients_keyrings: []
 
-# Users that are deleted, such as client.app.
+# Names of users that are deleted, such as `client.app`. Applications with their keys lose access.
 clients_removed: []
 
-# Keyrings that this host loses: `entity` and `path`. Keys of other users in the same file stay.
+# Keyrings that the host loses. Each has a `path` and an `entity`. If the file has keys of other users, it stays with
+# those.
 clients_keyrings_removed: []
 
-# In Kubernetes: Secrets with the keys of the users above. `keys` names the user for each value.
+# In Kubernetes, Secrets from which applications read their key. Their options are those of the module
+# `ceph_orchestrator.ceph.ceph_kubernetes_secret`. For each of the `keys`, they have the name of a user in
+# `clients_wanted`.
 clients_secrets: []

@@ -3,9 +3,8 @@ argument_specs:
   main:
     short_description: Keep the users of applications, and their keyrings
     description:
-      - Makes users that are missing and sets caps that differ. A user keeps its key.
-      - Only users in I(clients_removed) are deleted.
-      - Writes keyrings on the hosts of the play. Users are made once, on the host that may ask the cluster.
+      - Makes users of Ceph for applications, sets their caps, and writes their keyrings where applications read them. A
+        user keeps its key. Only users in C(clients_removed) are deleted.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

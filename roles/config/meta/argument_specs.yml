@@ -3,7 +3,13 @@ argument_specs:
   main:
     short_description: Manage settings in a Ceph cluster's configuration database
     description:
-      - Makes settings that differ and removes unwanted ones. Others stay as they are.
+      - Manages settings in the cluster's configuration database. It makes the settings that differ and removes the
+        unwanted ones. Settings that are not listed stay as they are. Values are compared as Ceph reads them, so C(1Gi)
+        equals C(1073741824). The cluster stores a record of these settings under the key C(ceph-orchestrator/config).
+        With it any workstation can tell them from settings of others. Secrets come from C(ceph_secrets) and are never
+        shown.
+      - The role also mutes health checks, corrects users' caps, sets the ratios at which OSDs count as full, completes
+        an upgrade of OSDs, and changes OSDs' device classes and weights.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

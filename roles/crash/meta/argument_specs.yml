@@ -3,7 +3,11 @@ argument_specs:
   main:
     short_description: Send reports of crashed daemons to the Ceph cluster
     description:
-      - Makes the collector's user and its keyring, and runs or removes Ceph's packaged collector.
+      - >-
+        Sends reports of crashed daemons to the cluster, where C(ceph crash ls) lists them. It makes the user
+        C(client.crash) with Rook's caps, writes its keyring on the host, and runs Ceph's packaged C(ceph-crash).
+        C(crash_state: absent) removes all of this except the user. A keyring that others wrote before stays. With
+        C(crash_as_found: true) a C(ceph-crash) that ran before stays on too.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

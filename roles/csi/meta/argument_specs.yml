@@ -3,7 +3,13 @@ argument_specs:
   main:
     short_description: Give Ceph's CSI drivers in Kubernetes their users and the cluster's mons
     description:
-      - Makes the drivers' users and their Secrets, or removes the Secrets. Writes the ConfigMap that the drivers read.
+      - >-
+        Writes the objects that Ceph's CSI drivers in Kubernetes get from Rook: the users C(client.csi-rbd-provisioner),
+        C(client.csi-rbd-node), C(client.csi-cephfs-provisioner) and C(client.csi-cephfs-node) with Rook's caps, their
+        Secrets C(rook-csi-*), and the ConfigMap C(rook-ceph-csi-config) with the mons. C(csi_users: false) removes the
+        Secrets and makes no users. If Rook has replaced users to change their keys, the newest ones
+        (C(client.csi-rbd-node.2)) are used. C(csi_key_type) sets the type of new keys. The role does not install the
+        drivers. On bare hosts it does nothing.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,6 +1,15 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # The supervisor that runs the daemons.
-daemon_supervisor: systemd
+daemon_supervisor: "systemd"
+
+# In Kubernetes, the CephCluster that the daemons belong to.
+daemon_cluster: {}
+
+# Ports to open besides the usual ones of the daemons' types, such as `9283/tcp`.
+# They are opened only if `ceph_firewall` is `managed`.
+daemon_ports: []
 
 # Settings for ceph.conf by section. Its other lines stay as they are.
 daemon_conf: {}
@@ -8,45 +17,36 @@ daemon_conf: {}
 # Settings that are written only if ceph.conf does not have them.
 daemon_conf_defaults: {}
 
-# The daemons of this host (see meta/argument_specs.yml).
-daemon_instances: []
-
-# Whether they start with their host.
-daemon_enabled: true
-
-# Files that all these daemons need: `path`, `content` and `mode` of each.
-daemon_files: []
-
-# The contents of their `given_files`, by the name and key of a secret.
+# The contents of the daemons' `given_files`, by the name and key of a secret.
 daemon_given: {}
 
-# Seconds to wait until all of them run. The time of commands before a start does not count.
-daemon_start_timeout: 60
+# Files that all these daemons need.
+daemon_files: []
 
-# On hosts: seconds to wait until they answer as what they are. With 0 the role does not wait for that.
+# The daemons of this host, each with type, id, record, data_dir, init, before_start, environment, settings and about,
+# as documented for the module ceph_systemd_daemon.
+daemon_instances: []
+
+# Whether they start with their host. The entry point quorum later turns this on for those that don't.
+daemon_enabled: true
+
+# On hosts, seconds to wait until each MDS, gateway, NFS server and mirror daemon answers as what it is.
+# With 0 the role does not wait for that.
 daemon_serve_timeout: 0
 
-# Daemons to remove, and the fsid of the cluster to which they must belong.
+# Seconds to wait until all of them run.
+# The time does not count while commands before a start still run, such as opening volumes.
+daemon_start_timeout: 60
+
+# The fsid of the cluster to which they must belong. If it is empty, any is accepted.
 daemon_fsid: ""
+
+# The daemons to remove, each with type, id, data_dir and settings, data (keep, aside or delete) and state `absent`, as
+# documented for the module ceph_systemd_daemon.
 daemon_removed: []
 
-# Whether to remove a deleted cluster's data too (entry point cleanup).
-daemon_data_removed: false
-
-# Seconds to wait until removed daemons have stopped.
+# Seconds to wait until they have stopped.
 daemon_stop_timeout: 120
-
-# Other services of the host (entry point services).
-daemon_services: []
-
-# The identity to write: the cluster's keys, and all its mons with name, host and address.
-daemon_mon_key: ""
-daemon_admin_key: ""
-daemon_mons: []
-
-# Keyrings (path, entity, key, state), and programs that the host must have for them.
-daemon_keyrings: []
-daemon_programs: []
 
 # The rotated key of each user.
 daemon_new_keys: {}
@@ -54,14 +54,29 @@ daemon_new_keys: {}
 # Daemons that restart to read their rotated key, such as mgr.a.
 daemon_restarts: []
 
-# In Kubernetes: the Secrets of applications (name, owner, texts, keys, labels, state).
+# The services, as documented for the module ceph_systemd_service.
+daemon_services: []
+
+# Hosts that should have a mgr.
+daemon_mgr_hosts: []
+
+# The key of mon.
+daemon_mon_key: ""
+
+# The key of client.admin.
+daemon_admin_key: ""
+
+# All present and new mons of the cluster, each with name, host and address.
+daemon_mons: []
+
+# The keyrings, as documented for the module ceph_keyring.
+daemon_keyrings: []
+
+# Programs that the host must have.
+daemon_programs: []
+
+# The Secrets, as documented for the module ceph_kubernetes_secret.
 daemon_secrets: []
 
-# In Kubernetes: the CephCluster that the daemons belong to, with its metadata and spec.
-daemon_cluster: {}
-
-# Ports to open besides the usual ones of the daemons' types, with `ceph_firewall: managed`.
-daemon_ports: []
-
-# Hosts that should have a mgr (entry point members).
-daemon_mgr_hosts: []
+# Whether to remove its data too.
+daemon_data_removed: false

@@ -3,7 +3,13 @@ argument_specs:
   main:
     short_description: Run Ceph daemons under their supervisor
     description:
-      - Takes descriptions of a host's daemons that don't depend on the supervisor.
+      - >-
+        Runs a host's daemons under their supervisor, which is systemd or Kubernetes. Only this role depends on the
+        supervisor. The other roles give it descriptions of their daemons: the commands that make their data, commands
+        before each start, settings and files.
+      - Under systemd each daemon uses Ceph's packaged unit with a drop-in, its own lines in C(ceph.conf), and a record
+        in C(/var/lib/ceph-orchestrator). All daemons of a host start at the same time, and the role waits for all of
+        them. A running daemon is restarted only if its environment or C(restart_on) changes.
     options:
       ceph_descriptions:
         description: The settings behind each C(record). They are stored with it, for later plans.

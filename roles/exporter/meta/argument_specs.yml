@@ -3,7 +3,12 @@ argument_specs:
   main:
     short_description: Give Prometheus the performance counters of a host's Ceph daemons
     description:
-      - Makes the exporter's user and its keyring, and runs or removes Ceph's exporter.
+      - >-
+        Gives Prometheus the performance counters of a host's daemons. It makes the user C(client.ceph-exporter) with
+        Rook's caps, writes its keyring, and runs Ceph's C(ceph-exporter). In Kubernetes this is the Deployment
+        C(rook-ceph-exporter-<node>) behind the Service C(rook-ceph-exporter) (port 9926). Bare hosts need a package
+        that has C(ceph-exporter.service). C(exporter_state: absent) removes all of this except the user. The planner
+        uses this role only in Kubernetes.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

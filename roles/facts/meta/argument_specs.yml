@@ -3,7 +3,12 @@ argument_specs:
   main:
     short_description: Gather facts about a host and its cluster
     description:
-      - Runs the module ceph_orchestrator.ceph.ceph_host_info once. It changes nothing.
+      - >-
+        Gathers facts about a host in one read-only task: its disks, its Ceph daemons and changes to their files. On the
+        host of the leading mon it also describes the whole cluster. With C(facts_speaks) the host of a mon that follows
+        the leader does so too. Every playbook ends with this role, so that each run reports the state that it left. The
+        facts are the task's result, which C(ansible-doc ceph_orchestrator.ceph.ceph_host_info) documents. They have no
+        keys, so the task needs no C(no_log).
     options:
       facts_timeout:
         description: Seconds until a host that gives no facts counts as unreachable. 0 means no limit.

@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Keep the filesystems of a Ceph cluster
     description:
-      - Makes filesystems that are missing and changes what differs. Only those in O(filesystems_removed) are deleted.
+      - Makes filesystems that are missing, on pools that are there, and changes what differs. Then it waits until their
+        MDS serve them. It deletes only filesystems that C(filesystems_removed) names, and none that has subvolumes. The
+        role C(mds) runs the MDS, and the role C(pools) makes the pools.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,4 +1,6 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # The image, with its registry.
 image_name: ""
 
@@ -6,4 +8,4 @@ image_name: ""
 image_digest: ""
 
 # What to do. It is pulled, used, packages or pruned, as for the module ceph_image.
-image_state: used
+image_state: "used"

@@ -1,4 +1,6 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # Dictionaries with the records to write, by name.
 intents_stored: []
 

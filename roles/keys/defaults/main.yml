@@ -1,4 +1,6 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # The generation of the new keys.
 keys_generation: 2
 

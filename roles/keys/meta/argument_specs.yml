@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Rotate the keys of daemons and of the admin
     description:
-      - Makes new keys, stores them on the hosts of the play or in Secrets, and then ends the old keys.
+      - Rotates the keys of some daemons, or one key that several hosts share. Ceph accepts the old key until the new
+        one is in use. The play must have all hosts with a keyring of these users. It needs Ceph 18 or later.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts.

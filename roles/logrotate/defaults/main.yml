@@ -1,9 +1,11 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # Whether this role's rules rotate the host's logs.
-logrotate_state: present
+logrotate_state: "present"
 
 # How often each log is rotated.
-logrotate_periodicity: daily
+logrotate_periodicity: "daily"
 
 # A log that reaches this size is rotated sooner.
 logrotate_max_size_mb: 500
@@ -11,5 +13,5 @@ logrotate_max_size_mb: 500
 # A text that is stored with it. Later runs compare it to notice changes.
 logrotate_record: ""
 
-# Its resource limits.
+# Its resource limits, as documented for the module ceph_systemd_service.
 logrotate_resources: {}

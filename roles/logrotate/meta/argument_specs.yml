@@ -3,7 +3,10 @@ argument_specs:
   main:
     short_description: Rotate the logs of a host's Ceph daemons
     description:
-      - Rotates by time and by size. This replaces the rules in Ceph's package, whose file stays as it is.
+      - >-
+        Rotates the logs of a host's Ceph daemons by time and by size. It checks them every 15 minutes. The rules in
+        Ceph's package stay on the host but are ignored. C(logrotate_state: absent) makes them valid again. A logrotate
+        older than 3.21 (EL 9, Ubuntu 22.04) cannot ignore them, so there logs are rotated at least once a day.
     options:
       logrotate_state:
         description: Whether this role's rules rotate the host's logs.

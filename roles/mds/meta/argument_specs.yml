@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Run the MDS of a Ceph cluster
     description:
-      - Makes the users and keyrings of the MDS, sets their options, and runs them.
+      - Makes the users and keyrings of the daemons that serve filesystems (MDS), sets their options, and runs them.
+        Existing users get the right caps and keep their keys. Without a quorum the role fails before it changes
+        anything. The role C(filesystems) makes the filesystems.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

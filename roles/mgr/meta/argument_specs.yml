@@ -3,7 +3,12 @@ argument_specs:
   main:
     short_description: Run the mgrs of a Ceph cluster with their modules
     description:
-      - Makes the mgrs' users and keyrings, turns modules on and off, runs the mgrs and waits for them.
+      - Makes the users and keyrings of the mgrs, turns modules on and off, runs the mgrs, and waits until one is active
+        and the others are standbys. Modules are turned on before the first mgr starts, so that it needs no restart.
+        Existing users get the right caps and keep their keys. Without a quorum the role fails before it changes
+        anything.
+      - The dashboard gets an administrator, and a certificate if it has none. Without a given password the role makes a
+        random one on the host. To read it, run C(ceph config-key get ceph-orchestrator/dashboard).
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,7 +1,11 @@
 ---
-# The daemons of this host: `type`, `id` and, if needed, `record` and `resources` of each.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The daemons of this host.
 mirror_daemons_present: []
 
-# Daemons of this host to remove, and users to remove from the cluster.
+# The daemons of this host to remove.
 mirror_daemons_removed: []
+
+# Users to remove from the cluster, such as `client.rbd-mirror.b`.
 mirror_daemons_removed_users: []

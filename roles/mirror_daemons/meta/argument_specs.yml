@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Run the mirroring daemons of a Ceph cluster
     description:
-      - Makes the users and keyrings of rbd-mirror and cephfs-mirror, and runs or removes these daemons.
+      - Runs the daemons that copy images (rbd-mirror) and snapshots of filesystems (cephfs-mirror) between two
+        clusters, with their users and keyrings. It does not turn mirroring on for a pool or a filesystem.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Mirror pools, their namespaces and filesystems to other clusters
     description:
-      - Turns mirroring on and off, imports the tokens of peers, and keeps schedules of snapshots.
+      - Mirrors pools, their namespaces and filesystems to other clusters. It removes only schedules, directories and
+        peers that an earlier run has named. The tokens of peers come from C(ceph_secrets) and are never shown.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -3,8 +3,14 @@ argument_specs:
   main:
     short_description: Make the identity of a Ceph cluster and run its mons
     description:
-      - Finds out to which cluster the hosts belong, or makes a new identity if all of them are empty.
-      - Makes missing mons, and waits until they are in quorum.
+      - Finds out to which cluster the mon hosts belong, makes missing mons, and waits until they are in quorum.
+      - The role makes a new cluster only if all its mon hosts answer and none of them has data of an existing cluster.
+      - The new identity (fsid and keys) is written to all hosts before the first mon is made. An interrupted run
+        therefore continues with the same identity.
+      - All mons of a new cluster start with the complete monmap, and form their quorum at once.
+      - A mon that joins an existing cluster starts with its present monmap. This map does not list the new mon, so the
+        mon can never start a cluster of its own.
+      - If a host belongs to another cluster, the role fails, names both fsids and the path, and removes nothing.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Tell the Prometheus operator in Kubernetes where a cluster's metrics are
     description:
-      - Writes or removes the ServiceMonitors of mgrs and exporters.
+      - Tells the Prometheus operator in Kubernetes where a cluster's metrics are. Like Rook, it writes the
+        ServiceMonitors C(rook-ceph-mgr) and C(rook-ceph-exporter). The API server must have this kind
+        (C(monitoring.coreos.com/v1)). On bare hosts this role does nothing.
     options:
       ceph_admin_host:
         description: The inventory host that connects to the API server. By default it is that of the first mon.

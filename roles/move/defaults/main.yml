@@ -1,6 +1,8 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # One of hold, advance, pause, undo and resume.
-move_action: advance
+move_action: "advance"
 
 # The share of objects that may be misplaced at a time.
 move_share: 0.05

@@ -1,24 +1,32 @@
 ---
-# The NFS clusters to prepare, as the module ceph_nfs takes them.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The NFS clusters to prepare, as documented for the module ceph_nfs.
 nfs_clusters: []
 
-# Whether to create the pool .nfs if it is missing, and to turn on the mgr module nfs.
+# Whether to create the pool `.nfs` with Ceph's defaults if it is missing.
 nfs_create_pool: false
+
+# Whether to turn on the mgr module `nfs`. Exports need it.
 nfs_enable_module: false
 
-# Exports to write or remove, as the module ceph_nfs_export takes them.
+# Exports to write or remove, as documented for the module ceph_nfs_export.
 nfs_exports: []
 
-# The servers of this host: `id`, `port`, `log_level` and `principal` of each.
+# The servers of this host.
 nfs_servers: []
 
-# Seconds to wait until servers on hosts accept connections.
+# Seconds to wait until servers on hosts accept connections. With 0 the role does not wait.
 nfs_timeout: 120
 
-# Servers of this host to remove. Servers and NFS clusters that Ceph must forget after that.
+# The servers of this host to remove. Each has an `id`.
 nfs_removed: []
+
+# The ids of removed servers of all hosts. They lose their user and leave the grace database.
 nfs_former_servers: []
+
+# The names of deleted NFS clusters. Their records are removed.
 nfs_former_clusters: []
 
-# NFS clusters in which no stopped server will start again. The MDS evicts the sessions that former servers have left.
+# The NFS clusters whose dead sessions the MDS evicts, as documented for the module ceph_nfs.
 nfs_evict_dead_sessions: []

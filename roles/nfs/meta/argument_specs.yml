@@ -3,8 +3,9 @@ argument_specs:
   main:
     short_description: Run NFS servers and keep their exports
     description:
-      - Prepares the pool C(.nfs), writes exports, and runs NFS-Ganesha with its own unit and configuration.
-      - It removes only the servers and exports that are named.
+      - Prepares the pool C(.nfs), writes exports, and runs NFS servers (NFS-Ganesha). Each server gets its own unit and
+        configuration, so an existing C(nfs-ganesha.service) stays as it is. The role C(filesystems) makes the
+        filesystems before. It removes only the servers and exports that are named.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,6 +1,8 @@
 ---
-# Topics, with the options that the module ceph_bucket_notification has for them.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The topics, with the options of `ceph_orchestrator.ceph.ceph_bucket_notification`.
 notifications_topics: []
 
-# Notifications, each for one bucket, with the options that the same module has for them.
+# The notifications, with the options of `ceph_orchestrator.ceph.ceph_bucket_notification`.
 notifications_wanted: []

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the topics of object stores and the notifications of buckets
     description:
-      - Makes what is missing and changes what differs. Only entries with the I(state) C(absent) are removed.
+      - Makes topics in object stores, and tells buckets which events go to them. Other notifications of a bucket stay.
+        Only entries with the state C(absent) are removed.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

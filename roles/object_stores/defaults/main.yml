@@ -1,13 +1,18 @@
 ---
-# Object stores that the cluster must have: `name`, and all options of the module ceph_object_store.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# Object stores that the cluster must have. Each has a `name`, and any option of the module
+# `ceph_orchestrator.ceph.ceph_object_store`.
 object_stores_wanted: []
 
-# Object stores to remove: `name`, `pools` that go with it, and the `id` of their `gateways`.
-object_stores_removed: []
-
-# Options in the mons for gateways: `section`, `name` and `secret` of each.
+# Options in the mons, each with `section`, `name`, and a `secret` of `name` and `key`.
 object_stores_secret_settings: []
 
-# Stores whose gateways run elsewhere, and the names of those that are no longer used.
+# Stores whose gateways run elsewhere, as for `ceph_orchestrator.ceph.ceph_object_store`.
 object_stores_external: []
+
+# External stores whose addresses and keys the cluster forgets.
 object_stores_forgotten: []
+
+# Object stores to remove, with their gateways.
+object_stores_removed: []

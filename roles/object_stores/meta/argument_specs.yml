@@ -3,8 +3,9 @@ argument_specs:
   main:
     short_description: Keep the object stores of a Ceph cluster
     description:
-      - Makes the realm, the zone group and the zone of each object store.
-      - It removes the stores that are named in O(object_stores_removed), if they have no buckets.
+      - Makes the realm, the zone group and the zone of each object store. The role C(pools) makes their pools before,
+        and the role C(rgw) runs the gateways afterwards. It removes only the stores that C(object_stores_removed)
+        names, and refuses those that have buckets.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the users of object stores
     description:
-      - Makes users that are missing and changes what differs. Only users in I(object_users_removed) are deleted.
+      - Makes users that are missing, and changes what differs. Ceph makes their keys, which the role never shows. Only
+        users in C(object_users_removed) are deleted.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,3 +1,5 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # Whether it is on.
 orch_backend_enabled: true

@@ -1,21 +1,21 @@
 ---
-# Devices for OSDs: `path` by any name or link, and `device_class` if Ceph should not choose it. A device that is not
-# blank is refused and never written.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# Devices for OSDs. A device that is not blank is refused and never written.
 osd_devices: []
 
-# In Kubernetes: OSDs on PersistentVolumeClaims. If there are any, the role does not look at the node's disks.
-osd_claimed: []
-# Whether to check the devices before the keys for making OSDs are created. A planner that lists only blank devices
-# does not need this, because each device is checked again before it is written.
+# Whether to check the devices before the keys for making OSDs are created.
+# A planner that lists only blank devices does not need this.
 osd_look_first: true
 
-# A text that is kept with each OSD of the host.
+# A text that is stored with each OSD of the host. Later runs compare it to notice changes.
 osd_record: ""
 
 # Other content that OSDs read only when they start. With a record, a change needs a restart.
 osd_restart_on: ""
 
 # Resource limits and records of OSDs, by device class. The empty name stands for all other classes.
+# Each has `record`, `resources` and `environment`, as documented for the module ceph_systemd_daemon.
 osd_resources: {}
 
 # Device classes in the cluster, by OSD number. They replace the class of the device.
@@ -28,16 +28,23 @@ osd_ignored_uuids: []
 # alone.
 osd_restarts: []
 
-# OSDs of this host whose key was changed in Ceph: `id`, and whether to `restart` it if it runs.
+# OSDs of this host whose key was changed in Ceph. They get the new key.
 osd_rekeyed: []
 
-# The numbers of OSDs on this host that restart without a changed description: they read a change at their start.
+# In Kubernetes, OSDs that exist on PersistentVolumeClaims. The role then does not look at the node's disks.
+# Each has the fields that the module `ceph_osd` returns for an OSD, a `record` and a `claim`. That has the
+# `device_set`, the `volumes` by role, the CRUSH `location`, and the `settings` of the pod.
+osd_claimed: []
+
+# OSDs of this host, by number, that are started again though their description is the same, because they read what
+# changed when they start, such as their key or a larger device.
 osd_renewed: []
 
 # Whether restarts need Ceph's consent to stop all these OSDs of the play together.
 osd_restarts_need_consent: true
 
-# Whether existing OSDs get the class of their device too. This moves data if a CRUSH rule uses classes.
+# Whether existing OSDs get the class of their device too, like new ones.
+# This moves data if a CRUSH rule uses classes.
 osd_class_update: false
 
 # Whether the run fails at its end if a device was refused or could not be prepared.
@@ -46,5 +53,5 @@ osd_refused_is_failure: true
 # Seconds to wait until the OSDs are up. With 0 the role does not wait.
 osd_up_timeout: 180
 
-# OSDs of this host to remove. Their disks are not changed.
+# The OSDs of this host to remove.
 osd_removed: []

@@ -3,8 +3,16 @@ argument_specs:
   main:
     short_description: Make OSDs on blank devices and run all OSDs of a host
     description:
-      - Makes OSDs on the wanted devices that are blank, and refuses all others. Runs all the cluster's OSDs on the
-        host, and waits until they are up.
+      - Makes OSDs on the wanted devices that are blank, runs all the cluster's OSDs on the host, and waits until they
+        are up.
+      - A device that is not blank, or that cannot be read, is refused with the reason and never written. This may be a
+        filesystem, a partition table, a mount or another cluster's label.
+      - Each start finds an OSD's device by the uuid in its label, even if the kernel has renamed the device.
+      - Each start gives an OSD the room by which its disk or volume has grown.
+      - The keys with which OSDs are made exist only while they are needed.
+      - If an earlier run was interrupted, its work is completed or cleaned up first.
+      - Encrypted OSDs, several OSDs on a device, metadata devices and logical volumes need C(ceph-volume lvm). The room
+        for their volumes is checked before anything is written. All other OSDs are made with C(ceph-volume raw).
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

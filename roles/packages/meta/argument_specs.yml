@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Install Ceph's packages
     description:
-      - Installs Ceph's packages at one version with apt or dnf. No daemon restarts.
+      - >-
+        Installs Ceph's packages at one version, from the host's repositories and from C(ceph_package_repository). No
+        daemon restarts. A host with C(ceph_packages: unmanaged) is left alone.
     options:
       ceph_packages:
         description: With V(unmanaged) the role leaves the host alone.

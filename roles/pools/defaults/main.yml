@@ -1,12 +1,14 @@
 ---
-# Pools that the cluster must have: `name`, and all options of the module ceph_pool.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# Pools that the cluster must have. Their options are those of `ceph_orchestrator.ceph.ceph_pool`.
 pools_wanted: []
 
-# Names of pools that are deleted. A pool with images of block devices is refused.
+# Names of pools that are deleted with all their data. One with images of block devices is refused.
 pools_removed: []
 
-# Those of them whose images are deleted first, although clients may use them.
-pools_emptied: []
-
-# Existing CRUSH rules, each with the root that it must take.
+# Existing CRUSH rules, each with the root that it must take. Their pools move there.
 pools_rule_roots: {}
+
+# Names of pools in `pools_removed` whose images are deleted first, although clients may use them.
+pools_emptied: []

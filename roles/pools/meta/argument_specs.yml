@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the pools of a Ceph cluster
     description:
-      - Makes pools that are missing and changes what differs. Only pools in I(pools_removed) are deleted.
+      - Makes pools that are missing, with their CRUSH rule or erasure code profile, and changes what differs. It
+        deletes a pool only if C(pools_removed) names it and it has no images.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Remove old crash reports in Kubernetes
     description:
-      - Writes or removes the CronJob that removes old crash reports.
+      - Writes the CronJob C(rook-ceph-crashcollector-pruner) in Kubernetes, like Rook. Once a day it removes crash
+        reports that are older than the CephCluster's C(crashCollector.daysToRetain). On bare hosts this role does
+        nothing, because the mgr's module C(crash) removes old reports.
     options:
       ceph_admin_host:
         description: The inventory host that connects to the API server. By default it is that of the first mon.

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the namespaces in pools for images of block devices
     description:
-      - Makes namespaces that are missing. Only those in I(rados_namespaces_removed) are deleted.
+      - Makes namespaces in pools. Each separates the images of one tenant from those of others. Only namespaces in
+        C(rados_namespaces_removed) are deleted, and only if they have no images.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

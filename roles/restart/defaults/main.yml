@@ -1,4 +1,6 @@
 ---
+# Made from meta/argument_specs.yml by `make reference`.
+
 # The name of the daemon, such as osd.3.
 restart_daemon: ""
 

@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Take OSDs and hosts out of service
     description:
-      - Asks Ceph, stops OSDs, and changes Ceph's maps, as stored requests ask.
+      - >-
+        Carries out the requests of C(orchestrator osd) and C(orchestrator host): asks Ceph, stops OSDs, and changes
+        Ceph's maps. Its tasks C(wipe) clear the devices of destroyed OSDs. The orchestrator decides when each is due.
     options:
       ceph_fsid: &ceph_fsid
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,15 +1,17 @@
 ---
-# The gateways of this host: `id` and `settings`, and if needed `record` and `resources` of each.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The gateways of this host.
 rgw_daemons: []
 
-# Options in the mons for gateways: `section`, `name` and `value` of each.
+# Options in the mons for gateways. On hosts, ceph.conf has the options instead.
 rgw_settings: []
 
-# Seconds to wait until they serve. With 0 the role does not wait.
+# Seconds to wait until the gateways serve. With 0 the role does not wait.
 rgw_timeout: 120
 
-# Gateways of this host to remove.
+# The gateways of this host to remove, with their users.
 rgw_removed: []
 
-# Options to remove from the mons together with these gateways: `section` and `name` of each.
+# Options in the mons to remove together with these gateways.
 rgw_removed_settings: []

@@ -3,8 +3,9 @@ argument_specs:
   main:
     short_description: Run the gateways of object stores
     description:
-      - Makes the gateways' users and keyrings, runs the gateways and waits until they serve.
-      - It removes the gateways that are named in O(rgw_removed).
+      - Makes the users and keyrings of the gateways that serve object stores (RGW), runs them, and waits until they
+        serve. Existing users get the right caps and keep their keys. The role C(object_stores) makes the stores before.
+        It removes the gateways that C(rgw_removed) names.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

@@ -1,5 +1,11 @@
 ---
-# The CRUSH rule that all pools get.
-stretch_rule: default_stretch_cluster_rule
-stretch_root: default
-stretch_sub_failure_domain: host
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The name of the CRUSH rule for all pools. It is made if it is missing.
+stretch_rule: "default_stretch_cluster_rule"
+
+# The root of a new rule.
+stretch_root: "default"
+
+# A new rule puts the two copies of a site into different buckets of this type.
+stretch_sub_failure_domain: "host"

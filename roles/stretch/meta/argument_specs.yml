@@ -3,7 +3,9 @@ argument_specs:
   main:
     short_description: Turn on the stretch mode of a Ceph cluster
     description:
-      - Ceph then gives every pool the same CRUSH rule and four copies, two in each site.
+      - Turns on Ceph's stretch mode. B(Every pool) then gets the same CRUSH rule and four copies, two in each site. The
+        OSDs must be in exactly two buckets of the type that the mons' locations name. The role never turns stretch mode
+        off.
     options:
       ceph_fsid:
         description: The cluster's fsid. Another cluster is refused.

@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the groups for subvolumes of Ceph's filesystems
     description:
-      - Makes groups that are missing and sets their quota. Only groups in I(subvolume_groups_removed) are deleted.
+      - Makes groups for subvolumes in filesystems that are there, and sets their quota and how they are spread over the
+        MDS. Only groups in C(subvolume_groups_removed) are deleted.
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.

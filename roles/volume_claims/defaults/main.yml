@@ -1,3 +1,5 @@
 ---
-# What to do with claims and their Jobs, in this order.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# What to do, as the module `ceph_kubernetes_volume_claim` documents it.
 volume_claims_orders: []

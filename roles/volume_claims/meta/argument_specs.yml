@@ -3,7 +3,8 @@ argument_specs:
   main:
     short_description: Keep the PersistentVolumeClaims of OSDs and mons
     description:
-      - Creates the claims of device sets, and the Jobs that make OSDs on them. It works only in Kubernetes.
+      - Creates the PersistentVolumeClaims of device sets, and the Jobs that make OSDs on them. It also enlarges and
+        deletes claims. It works only in Kubernetes.
     options:
       ceph_fsid:
         description: The cluster's fsid.

@@ -1,3 +1,5 @@
 ---
-# COSI drivers and NVMe-oF gateways, with the options of the module ceph_kubernetes_workload.
+# Made from meta/argument_specs.yml by `make reference`.
+
+# The drivers and gateways, with the options of `ceph_orchestrator.ceph.ceph_kubernetes_workload`.
 workloads_wanted: []

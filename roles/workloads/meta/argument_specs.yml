@@ -3,8 +3,8 @@ argument_specs:
   main:
     short_description: Run the COSI driver and NVMe-oF gateways in Kubernetes
     description:
-      - Writes or removes their Deployments, Services and ConfigMaps.
-      - The variable C(daemon_cluster) has the CephCluster.
+      - Writes or removes the Kubernetes objects of Ceph's COSI driver and of NVMe-oF gateways. Bare hosts have no
+        equivalent. The variable C(daemon_cluster) has the CephCluster.
     options:
       ceph_descriptions:
         description: The settings behind each C(record). They are stored with it, for later plans.

@@ -3,8 +3,9 @@ argument_specs:
   main:
     short_description: Keep the realms, zone groups and zones of object stores at several sites
     description:
-      - Makes or pulls realms, and makes zone groups and zones. Only what is in I(zones_removed) is deleted.
-      - The entries of the lists have the options of the module M(ceph_orchestrator.ceph.ceph_object_zone).
+      - Makes realms or pulls them from another cluster, and makes their zone groups and zones. The pools must be there.
+        It never changes which zone is the master, and it never shows a key. Only what is in C(zones_removed) is
+        deleted. The entries of the lists have the options of the module M(ceph_orchestrator.ceph.ceph_object_zone).
     options:
       ceph_fsid:
         description: The cluster's fsid. By default it is read from the hosts, or made for a new cluster.
