@@ -154,6 +154,7 @@ class _Draft:
         gateway = store.spec["gateway"]
         if is_secure and "port" in gateway:
             gateway |= _ports(store.name, {"ssl": True, "rgw_frontend_port": gateway.pop("port")})
+            self.notes.append(f"rgw.{store.name}: its gateways speak HTTPS too, no longer HTTP")
         key, wish = ("port", addon_requests.PORT)
         if "securePort" in gateway:
             key, wish = ("securePort", addon_requests.SECURE_PORT)

@@ -53,9 +53,10 @@ def _check_minimum_memory(
 ) -> Iterator[Finding]:
     limit = limits.get("memory", 0)
     if daemon and 0 < quantities.whole(limit) < daemon.least_memory * MIB:
+        unit = ", because m means a thousandth of a byte" * str(limit).endswith("m")
         yield Finding(
             (*path, "limits", "memory"),
-            f"is less than {daemon.singular} needs",
+            f"is less than {daemon.singular} needs{unit}",
             f"use {daemon.enough_memory}Mi or more, or remove the limit",
             limit,
         )

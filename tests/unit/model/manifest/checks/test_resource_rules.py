@@ -77,3 +77,8 @@ def test_a_node_inherits_missing_resources_from_all_osds():
             "which is 4096Mi; remedy: raise the limit, or lower the request"
         )
     ]
+
+
+def test_the_unit_of_docker_is_explained():
+    (text,) = refusals(limited("mgr", "{memory: 1024m}"))
+    assert "because m means a thousandth of a byte" in text
