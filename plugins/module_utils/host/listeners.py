@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..common import layout
+from ..systemd import unit_states
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -85,12 +86,13 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
     """Map each socket to the names of the program and of the Ceph daemon that have it open."""
     wanted = {f"socket:[{inode}]": inode for inode in inodes}
     owners: dict[str, tuple[str, str]] = {}
+    units = {pid: unit for unit, pids in unit_states.in_docker().items() for pid in pids}
     for process in PROC.glob("[0-9]*"):
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()
             links = islice(_links(process / "fd"), _FIRST_FILES if program == "ceph-osd" else None)
             if held := {wanted[link] for link in links if link in wanted}:
-                owners.update(dict.fromkeys(held, (program, _daemon_name(process))))
+                owners.update(dict.fromkeys(held, (program, _daemon_name(process, units))))
         if len(owners) == len(wanted):
             break
     return owners
@@ -102,9 +104,11 @@ def _links(folder: Path) -> Iterator[str]:
             yield str(entry.readlink())
 
 
-def _daemon_name(process: Path) -> str:
+def _daemon_name(process: Path, units: dict[str, str]) -> str:
+    """`units` has the processes that are outside of their unit's cgroup."""
     groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
-    return ".".join(next(filter(None, map(layout.parse_unit_name, groups)), ()))
+    names = [units[process.name]] if process.name in units else groups
+    return ".".join(next(filter(None, map(layout.parse_unit_name, names)), ()))
 
 
 def plain_address(address: str) -> str:

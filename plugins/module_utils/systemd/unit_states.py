@@ -69,24 +69,30 @@ class Unit:
 
     def processes(self) -> list[str]:
         """List the daemon's processes. A container has a cgroup beside that of podman's monitor."""
-        if layout.is_container_unit(self.name) and (first := _of_docker().get(self.name)):
-            return [first, *layout.text_of(Path(f"/proc/{first}/task/{first}/children")).split()]
+        if layout.is_container_unit(self.name) and (own := _in_docker_once().get(self.name)):
+            return own
         group = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
         beside = Path("/sys/fs/cgroup", group).parent.glob("libpod-payload-*/**/cgroup.procs")
         return " ".join(map(layout.text_of, beside)).split() or [self.pid]
 
 
-@functools.cache
-def _of_docker() -> dict[str, str]:
-    """Return the first process of each unit's container. The unit has only Docker's client."""
+def in_docker() -> dict[str, list[str]]:
+    """Return the processes of each unit's container. The unit has only Docker's client."""
     if layout.engine() != layout.DOCKER:
         return {}
     units = {f"/{place.container}": place.unit for place in layout.containers()}
     command = ["docker", "container", "inspect", "--format={{.Name}} {{.State.Pid}}", *units]
     with suppress(OSError, child.ChildGoneError):  # a stopped container is an error too
         rows = map(str.split, child.run_with_timeout(command, _SECONDS)[1].strip().splitlines())
-        return {units[name]: pid for name, pid in rows if pid != "0"}
+        return {units[name]: [pid, *_children(pid)] for name, pid in rows if pid != "0"}
     return {}
+
+
+_in_docker_once = functools.cache(in_docker)
+
+
+def _children(pid: str) -> list[str]:
+    return layout.text_of(Path(f"/proc/{pid}/task/{pid}/children")).split()
 
 
 def enabled_names() -> set[str]:
