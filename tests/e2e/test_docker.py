@@ -77,6 +77,26 @@ def test_it_gets_a_disk_and_a_filesystem_and_daemons_restart(cluster):
     assert "osd.4" in checked(cluster("logs", "osd.4"))
 
 
+def test_a_new_gateway_serves(cluster):
+    with cluster.edited() as documents:
+        pool = {"replicated": {"size": 3}}
+        spec = {"metadataPool": pool, "dataPool": pool, "gateway": {"port": 8090}}
+        name = {"name": "objects", "namespace": "rook-ceph"}
+        store = {**documents[0], "kind": "CephObjectStore", "metadata": name, "spec": spec}
+        documents.extend([store] * (store not in documents))
+    checked(cluster("run"))
+    answers = cluster.cephadm.everywhere("curl --silent localhost:8090 || true")
+    assert "ListAllMyBucketsResult" in "".join(answers)
+
+
+def test_daemons_return_after_a_restart_of_docker(cluster):
+    before = cluster.processes()
+    cluster.site.ssh("ceph-2", "systemctl restart docker")
+    eventually(lambda: before.keys() - cluster.processes().keys() <= {"crash-ceph-2"}, 300, pause=5)
+    assert cluster.processes()["mon-ceph-2"] != before["mon-ceph-2"]
+    checked(cluster("run"))
+
+
 def test_all_comes_back_after_a_power_cut(cluster):
     names, epoch = cluster.processes().keys(), cluster.site.ceph("osd", "stat")["epoch"]
     for host in cluster.cephadm.addresses:

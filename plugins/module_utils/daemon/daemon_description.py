@@ -164,8 +164,11 @@ class Daemon:
         # A container whose daemon SIGTERM has ended has this exit code.
         lines = ["SuccessExitStatus=143", *limits(dict(self.resources))]
         # Without the daemon's folder, unit.stop is gone too.
-        stop = "docker stop" if layout.engine() == layout.DOCKER else "podman stop --ignore"
+        is_docker = layout.engine() == layout.DOCKER
+        stop = "docker stop" if is_docker else "podman stop --ignore"
         lines.append(f"ExecStop=-/usr/bin/{stop} {self.place.container}")
+        if is_docker:  # a restart of Docker ends a daemon without a failure
+            lines.append("Restart=always")
         return [*lines, PATIENCE] if self.before_start else lines
 
     def _packaged_settings(self) -> list[str]:
