@@ -32,8 +32,9 @@ SERVERS = (
 PREPARE = {
     "ceph-1": f"{INSTALL} firewalld && systemctl start firewalld",
     "ceph-2": f"{INSTALL} ufw && ufw allow 22/tcp && ufw --force enable",
-    # The purge takes away a folder of ceph-common.
-    "ceph-3": f"{APT} purge {SERVERS} && install -d -o ceph -g ceph -m 3770 /var/log/ceph && "
+    # Debian's radosgw stops a unit that it lacks. The purge takes away a folder of ceph-common.
+    "ceph-3": "rm /var/lib/dpkg/info/radosgw.prerm && "
+    f"{APT} purge {SERVERS} && install -d -o ceph -g ceph -m 3770 /var/log/ceph && "
     f"{INSTALL} needrestart",
 }
 NEW_CLIENT = {
