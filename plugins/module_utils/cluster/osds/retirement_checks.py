@@ -125,7 +125,7 @@ class Checks:
         return stoppable.check_osds(self._client, sorted(forced)).reason
 
     @property
-    def _maintenances(self) -> list[Request]:
+    def maintenances(self) -> list[Request]:
         return [one for one in self.requests.values() if one.get("goal") == "maintenance"]
 
     def objections_to_stopping(self, request: Request) -> Iterator[str]:
@@ -134,7 +134,7 @@ class Checks:
         The check includes the daemons of all hosts in maintenance, because those hosts may stop
         at any moment. Raise CephError if Ceph does not answer, because that is no refusal.
         """
-        others = self._maintenances
+        others = self.maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
             ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
             why = self._objection_to_stopping(kind, ids) if request.get(field) else ""

@@ -56,10 +56,15 @@ class Order:
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
         if why:
-            raise RefusedError(
-                f"{why}. Wait until the cluster has recovered, add the daemons that it lacks "
+            others = {one.get("host", "") for one in self._checks.maintenances}
+            others -= {request.get("host"), ""}
+            remedy = (
+                f"First end the maintenance of {', '.join(sorted(others))}"
+                if others
+                else "Wait until the cluster has recovered, add the daemons that it lacks "
                 "(for an MDS: activeStandby), or use --force"
             )
+            raise RefusedError(f"{why}. {remedy}")
         ours = bool(self._request.get("noout"))
         self._put({**request, "epoch": self._checks.dump["epoch"], "noout": ours})
         self.set_noout()

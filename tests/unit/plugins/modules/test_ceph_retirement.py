@@ -97,16 +97,17 @@ def test_force_counts_the_copies_itself(order, ceph, maps):
 
 
 def begin_maintenance(run, osd):
-    request = {"goal": "maintenance", "osds": [osd], "force": False}
+    request = {"goal": "maintenance", "host": "b", "osds": [osd], "force": False}
     orders = [{"key": "host/b", "action": "store", "request": request}]
     return run(ceph_retirement, orders=orders).get("msg", "")
 
 
 @pytest.mark.usefixtures("maps")
 def test_a_second_host_of_a_site_is_refused_while_the_first_still_runs(run, ceph):
-    first = json.dumps({"goal": "maintenance", "osds": [0]})
+    first = json.dumps({"goal": "maintenance", "host": "a", "osds": [0]})
     ceph.answers["config-key dump"] = {"ceph-orchestrator/intents/host/a": first}
     assert begin_maintenance(run, 2).startswith("refused: osd.0, osd.2 may not stop: pg 1.0")
+    assert begin_maintenance(run, 2).endswith("First end the maintenance of a")
     assert begin_maintenance(run, 1) == ""
 
 
