@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import errno
 import hashlib
+import time
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -22,6 +23,7 @@ _Value = TypeVar("_Value")
 ROOT = (".rgw.root", "")
 _PREFIXES = {"users": "", "buckets": "", "accounts": "account.", "topics": "topic.:"}
 _USUAL_BYTES = 8192
+_TIMER_SLACK = 0.1
 
 
 class Pools:
@@ -32,8 +34,19 @@ class Pools:
         self._opened: dict[metadata.Place, Any] = {}
 
     def names(self, place: metadata.Place, prefix: str = "") -> set[str]:
-        every = _unless_missing(lambda: [entry.key for entry in self._open(place).list_objects()])
+        every = _unless_missing(lambda: self._list(place))
         return {name[len(prefix) :] for name in every or () if name.startswith(prefix)}
+
+    def _list(self, place: metadata.Place) -> list[str]:
+        """Python's binding ends a listing at an error as if it were whole. Only the time tells."""
+        limit = float(self._connection.conf_get("rados_osd_op_timeout"))
+        names, answered = [], time.monotonic()
+        for entry in self._open(place).list_objects():
+            names.append(entry.key)
+            answered = time.monotonic()
+        if limit and time.monotonic() - answered > limit - _TIMER_SLACK:
+            raise TimeoutError(errno.ETIMEDOUT, f"the pool {place[0]} could not be listed")
+        return names
 
     def read(self, place: metadata.Place, name: str, most: int = _USUAL_BYTES) -> bytes | None:
         data = _unless_missing(lambda: bytes(self._open(place).read(name, most)))

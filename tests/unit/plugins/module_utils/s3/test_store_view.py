@@ -42,7 +42,7 @@ def places():
 
 
 def look(places, records=(), claimed=(), *, thorough=False, section="stores"):
-    rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name))
+    rados = SimpleNamespace(open_ioctx=lambda name: Pool(places, name), conf_get=lambda _: "5")
     client = SimpleNamespace(call=lambda work, _seconds: work(rados))
     made = {
         f"ceph-orchestrator/made/{key}": text for key, text in (RECORDS | dict(records)).items()
@@ -62,6 +62,17 @@ def test_an_account_and_its_user_are_read_without_keys(places):
         "operations": "read, write, delete",
         "suspended": False,
     }
+
+
+def test_a_listing_that_timed_out_is_not_empty(places, monkeypatch):
+    def cut(_pool):
+        later = time.monotonic() + 5
+        monkeypatch.setattr(time, "monotonic", lambda: later)
+        return []
+
+    monkeypatch.setattr(Pool, "list_objects", cut)
+    with pytest.raises(TimeoutError, match=r"the pool \.rgw\.root could not be listed"):
+        look(places)
 
 
 def test_each_turn_sees_what_is_gone(places, monkeypatch):
