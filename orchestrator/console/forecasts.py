@@ -17,7 +17,8 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
     width = max(len(pool.name) for pool in forecast.pools)
     for pool in forecast.pools:
         before, after = format_bytes(pool.room_before), format_bytes(pool.room_after)
-        yield f"  room in pool {pool.name:<{width}}  {before} before, {after} after"
+        if before != after:
+            yield f"  room in pool {pool.name:<{width}}  {before} before, {after} after"
 
 
 def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
