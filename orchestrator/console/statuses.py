@@ -196,7 +196,6 @@ def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         is_safe = (condition.get("type"), condition.get("status")) == ("Redundant", "True")
         if not (is_safe or condition.get("type") in {"Ready", "Progressing", "Healthy"}):
             text = str(condition.get("message", ""))
-            text = text.replace(CREATED, "all is as in the manifests")
             text = text.replace(message, "see above") if message else text
             since = _age_suffix(str(condition.get("lastTransitionTime", "")))
             yield f"{condition.get('type')}={condition.get('status')}", f"{text}{since}"
