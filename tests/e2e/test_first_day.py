@@ -136,14 +136,13 @@ def test_the_kernel_of_debian_12_maps_an_image_with_the_first_key(admin: Admin, 
         "uname -r; rbd --id app map --options noudev images/disk; "
         "dd if=/bin/bash of=/dev/rbd0 bs=1M count=1 oflag=direct; rbd unmap -o noudev /dev/rbd0"
     )
-    script = (
-        f"rbd create --size 1M images/disk; /lab/old-kernel.sh '{in_kernel}'; "
-        "rbd export --no-progress images/disk /tmp/back; cmp --bytes 1M /tmp/back /bin/bash"
-    )
+    script = f"rbd create --size 1M images/disk; /lab/old-kernel.sh '{in_kernel}'"
+    compare = "rbd export --no-progress images/disk /tmp/back; cmp --bytes 1M /tmp/back /bin/bash"
 
     done = on_debian_12(admin, "app", tmp_path, script)
 
     assert (done.returncode, done.stdout[:4]) == (0, "6.1."), done.stdout + done.stderr
+    assert on_debian_12(admin, "app", tmp_path, compare).returncode == 0
 
 
 @pytest.mark.usefixtures("said")
