@@ -33,7 +33,7 @@ def guest(name: str, *options: str, ceph: str = "20") -> Iterator[Site]:
 
 
 def manifest(
-    site: Site, devices: Mapping[str, Mapping[str, str]], copies: int = 1, **storage: bool
+    site: Site, devices: Mapping[str, Mapping[str, str]], copies: int = 1, **storage: object
 ) -> Path:
     """Write the manifest of a cluster with these devices, each with its `config`."""
     spec = {

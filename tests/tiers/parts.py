@@ -103,6 +103,7 @@ ALONE = {
         cephadm="cephadm",
         docker="docker",
         first_day="first_day",
+        server_disks="server_disks",
         upgrades="packages upgrades",
         adoption="adoption",
         adopted_disks="adopted_replacement adoption_volumes",
