@@ -91,7 +91,7 @@ def _build(arguments: Mapping[str, str]) -> list[str]:
         "build",
         "--quiet",
         "--layers",
-        "--pull=never",
+        "--pull-never",
         "--network",
         "host",
         *podman.limits(),
