@@ -82,11 +82,15 @@ def tag(net: IPv4Network, image: str, new: str) -> str:
 
 
 def _build_and_push(net: IPv4Network, base: str) -> str:
-    options = ("--network", "host", "--pull=never", *podman.limits())
+    options = ("--network", "host", *podman.limits())
     recipe = ("--file", str(RECIPE), f"--build-arg=CEPH_IMAGE={base}", str(FILES))
-    image = podman.run("build", "--quiet", "--layers=false", *options, *recipe).split()[-1]
+    image = podman.run("build", "-q", "--layers=false", "--pull-never", *options, *recipe).split()[
+        -1
+    ]
     try:
-        version = podman.run("run", "--rm", *options, image, "ceph", "--version").split()[2]
+        version = podman.run(
+            "run", "--rm", "--pull=never", *options, image, "ceph", "--version"
+        ).split()[2]
         name = f"ceph/ceph:v{version}"
         # Hosts unpack zstd several times faster than gzip.
         fast = ("--tls-verify=false", *["--compression-format=zstd"] * (not podman.is_old()))

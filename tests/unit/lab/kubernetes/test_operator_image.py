@@ -21,7 +21,7 @@ def test_wheels_are_downloaded_for_the_python_of_the_image():
 
 def test_nothing_is_pulled_while_the_image_is_built():
     words = operator_image.build_command(Path("context"), "IMAGE", {"BASE_IMAGE": "BASE"})
-    assert "--pull=never" in words
+    assert "--pull-never" in words
     assert "--build-arg=BASE_IMAGE=BASE" in words
     assert words[-3:] == ["--tag", "IMAGE", "context"]
 
