@@ -72,7 +72,7 @@ def test_a_bad_image_is_named_and_stops_nothing(site):
     mislabelled = registry.tag(labs.subnet(Lab.at(site.folder)), image(site, "18"), "v20.2.3")
     before = Cluster(site).processes()
     for name, words in (
-        ("ceph/ceph:v20", "needs an image with its registry"),
+        ("ceph/ceph:v20", "containers need an image with its registry"),
         ("quay.io/ceph/cehp:v20", "cannot be pulled"),
         (mislabelled, "not 20.2.3"),
         ("quay.io/other/ceph:v20", "is for s390x processors"),
