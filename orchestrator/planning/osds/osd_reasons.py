@@ -101,7 +101,7 @@ def _ignored_volumes(host: Host, known: Mapping[OsdId, Osd]) -> Iterator[Reason]
         if names := [f"osd.{one.id}" for one in known.values() if one.uuid in uuids and not one.up]:
             text = (
                 f"LVM does not see {', '.join(names)}, because its devices file lacks the disks of "
-                f"{group}; run `vgimportdevices {group}` and `vgchange -ay {group}` there"
+                f"{group}; run `lvm vgimportdevices {group}` and `vgchange -ay {group}` there"
             )
             yield Reason(code="VolumesIgnored", host=host.name, message=text)
 

@@ -347,6 +347,6 @@ def test_a_carried_disk_that_lvm_ignores_is_named():
     assert told(up=False) == [
         (
             "LVM does not see osd.7, because its devices file lacks the disks of ceph-x; run "
-            "`vgimportdevices ceph-x` and `vgchange -ay ceph-x` there"
+            "`lvm vgimportdevices ceph-x` and `vgchange -ay ceph-x` there"
         )
     ]
