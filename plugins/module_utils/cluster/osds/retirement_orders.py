@@ -50,6 +50,10 @@ class Order:
             self._begin_maintenance(request)
         elif request["goal"] == "keep" and not self._checks.old_osd(request):
             raise RefusedError(f"osd.{request['id']} is destroyed already")
+        elif request["goal"] == "drain" and self._request.get("noout"):
+            # The maintenance is over. If the host dies now, Ceph must be free to restore its data.
+            self._unset_noout()
+            self._put({**request, "noout": False})
         else:
             self._put(request)
 
