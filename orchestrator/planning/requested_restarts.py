@@ -13,6 +13,7 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import operations, stop_consent
+from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
@@ -90,6 +91,9 @@ def _obstacles(host: Host, daemon: Daemon, facts: Facts) -> Iterator[str]:
     """Say why it is not the turn of this request. Whether the daemon may stop, the gate says."""
     if not host.reachable:
         yield f"{host.name} cannot be used"
+    is_failed_osd = daemon.failed and daemon.osd_uuid and not daemon.claim
+    if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
+        yield "its disk is missing"
     turn = facts.turn(host, daemon)
     if turn.rest or not daemon.record:
         yield turn.rest or "it is not taken over"

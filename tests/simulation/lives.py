@@ -1,7 +1,7 @@
 """Makes lives from seeds, and shortens one that fails.
 
-`python -m tests.simulation.lives FIRST LAST` plays these seeds, and prints each failure as a case
-for test_lives.py.
+`PYTHONPATH=.venv/collections python -m tests.simulation.lives FIRST LAST` plays these seeds, and
+prints each failure as a case for test_lives.py.
 """
 
 import random

@@ -25,6 +25,14 @@ KNOWN = {
     ),
     "a host dies beside a maintenance": (THREE, "maintenance:2 host_fails:0 status"),
     "a disk dies beside a maintenance": (THREE, "maintenance:2 disk_fails:0 status"),
+    "a recovery meets the restart of a dead disk": (
+        (4, 2, 3, False),
+        "restart_osd:9 disk_fails:9 stores_fail:1",
+    ),
+    "a maintenance becomes a drain that cannot end": (
+        (4, 1, 3, True),
+        "maintenance:6 drain_host:2 maintenance:4 run:1 remove_osd:11",
+    ),
     "a recovery meets an upgrade": (THREE, "upgrade stores_fail"),
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
