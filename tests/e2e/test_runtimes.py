@@ -115,7 +115,7 @@ def test_daemons_move_to_packages(site):
     assert not on_all(site, "podman ps --quiet; podman images --quiet")
     assert (
         len(on_all(site, "systemctl list-units --state=running --plain --no-legend 'ceph-*@*'"))
-        == 11
+        == 12
     )
 
 
@@ -130,9 +130,9 @@ def test_the_way_into_containers_stops_halfway_and_goes_on(site):
                 pause=2,
             )
             run.kill()
-        assert len(Cluster(site).processes()) < 14
+        assert len(Cluster(site).processes()) < 15
         checked(site.orchestrator("run"))
-    assert len(Cluster(site).processes()) == 14
+    assert len(Cluster(site).processes()) == 15
     assert not on_all(
         site, "systemctl list-units --state=running --no-legend 'ceph-???@*' 'ceph-crash*'"
     )
