@@ -84,9 +84,8 @@ def tag(net: IPv4Network, image: str, new: str) -> str:
 def _build_and_push(net: IPv4Network, base: str) -> str:
     options = ("--network", "host", *podman.limits())
     recipe = ("--file", str(RECIPE), f"--build-arg=CEPH_IMAGE={base}", str(FILES))
-    image = podman.run("build", "-q", "--layers=false", "--pull-never", *options, *recipe).split()[
-        -1
-    ]
+    build = ("build", "--quiet", "--layers=false", "--pull-never")
+    image = podman.run(*build, *options, *recipe).split()[-1]
     try:
         version = podman.run(
             "run", "--rm", "--pull=never", *options, image, "ceph", "--version"
