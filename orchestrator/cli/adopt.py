@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import shlex
 import sys
-import tempfile
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 from click.core import ParameterSource
 
 from orchestrator.cli.common import ending, options, passwords, sources
-from orchestrator.cli.common.folder import INVENTORY
+from orchestrator.workstation.first_files import INVENTORY
 
 if TYPE_CHECKING:
-    from orchestrator.ansible.passwords import Passwords
     from orchestrator.model.facts import Facts
 
 MANIFESTS, NOTES = "cluster.yaml", "NOTES.md"
@@ -69,7 +67,9 @@ def adopt(  # noqa: PLR0913 - one for each option
     """
     from orchestrator import adoption
     from orchestrator.adoption.inventory import is_whole
+    from orchestrator.cli.common import reading
     from orchestrator.console import links, plans
+    from orchestrator.workstation import without_manifest
 
     _check_arguments(name, folder, inventories)
     if specs:
@@ -82,7 +82,9 @@ def adopt(  # noqa: PLR0913 - one for each option
         _translate(specs, folder, name)
     if not inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
-    facts, variables, inventory = _find_all_hosts(inventories, asked)
+    facts, variables, inventory = without_manifest.find_all_hosts(
+        inventories, reading.quiet_progress_view(), passwords.prompt_for_passwords(asked)
+    )
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
         lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
@@ -127,39 +129,6 @@ def _refuse_to_overwrite(*paths: Path) -> None:
     for path in paths:
         if path.exists():
             raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
-
-
-def _find_all_hosts(
-    inventories: tuple[Path, ...], asked: passwords.Asked
-) -> tuple[Facts, set[str], str]:
-    """Return the facts, the names of the inventory's variables, and a new inventory if needed.
-
-    The first look may find only containers, the next one cephadm's list of hosts, and the third
-    their engines.
-    """
-    from orchestrator.adoption import inventory
-
-    given = passwords.prompt_for_passwords(asked)
-    facts, variables = _gather_facts(inventories, given)
-    first, text = inventories[0].absolute(), ""
-    home = str(first if first.is_dir() else first.parent)
-    for _look in range(3 * inventory.is_needed(facts)):
-        if text != (text := inventory.text(facts, variables, home)):
-            with tempfile.TemporaryDirectory() as scratch:
-                _write(Path(scratch), {INVENTORY: text})
-                facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), given)
-    return facts, {name for own in variables.values() for name in own}, text
-
-
-def _gather_facts(
-    inventories: tuple[Path, ...], given: Passwords
-) -> tuple[Facts, dict[str, dict[str, Any]]]:
-    """Return the facts, and the inventory's variables."""
-    from orchestrator.cli.common import looks
-
-    with tempfile.TemporaryDirectory() as scratch:
-        hosts = looks.Hosts(inventories, given, Path(scratch))
-        return hosts.facts(), hosts.runner.variables
 
 
 def _show_risks(facts: Facts, given: list[str]) -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import daemons, shells
+from orchestrator.cli.daily import daemons
 
 
 @click.command()
@@ -26,18 +26,23 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
     from rich.console import Console
 
     from orchestrator.cli.common import reading, stations
-    from orchestrator.cli.daily import disks
     from orchestrator.console import devices as device_lists
     from orchestrator.console import documents
+    from orchestrator.workstation.procedures import disks
 
     if not locate and (off or locate is not None):
         raise click.UsageError("name the disk with --locate")
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     listing, seen = station.devices()
     ending.exit_if_no_facts(station, seen)
-    with shells.opened(target, station) as shell:
+    with daemons.opened_shell(target, station) as shell:
         if locate:
-            lit = disks.locate(shell, daemons.look(station), locate, "off" if off else "on")
+            if not (found := disks.named(daemons.look(station), locate)):
+                raise click.UsageError(
+                    f"--locate {locate}: no host that answers has this disk; name it as osd.3, as "
+                    "HOST:DEVICE, or by its serial number"
+                )
+            lit = disks.set_lights(shell, found, "off" if off else "on")
             text = "\n".join("{host}:{device}: its light is {light}".format(**one) for one in lit)
             click.echo(text if output == "table" else documents.dumps({"lights": lit}, output))
             return

@@ -47,9 +47,10 @@ def validate(  # noqa: PLR0913 - one for each option
 
     Exit codes: 0 valid, 2 a mistake.
     """
-    from orchestrator.cli.common import looks, reading
+    from orchestrator.cli.common import reading
     from orchestrator.model.formats.wording import pluralize
     from orchestrator.model.platform import Platform
+    from orchestrator.workstation.without_manifest import Hosts
 
     platform = Platform.KUBERNETES if kubernetes else Platform.HOSTS
     found = reading.manifest(manifest, name, platform=platform)
@@ -59,8 +60,9 @@ def validate(  # noqa: PLR0913 - one for each option
         ending.stop(ending.USAGE, f"Error: {manifest}: {text}")
     checked = [f"CephCluster {found.cluster.key}", pluralize(len(found.children), "resource")]
     if inventories:
+        given = passwords.prompt_for_passwords(asked)
         with tempfile.TemporaryDirectory() as scratch:
-            hosts = looks.Hosts(inventories, passwords.prompt_for_passwords(asked), Path(scratch))
+            hosts = Hosts(inventories, reading.quiet_progress_view(), given, Path(scratch))
             checked.append(pluralize(len(hosts.runner.members()), "host"))
     if strict and (found.warnings or any(manifest.warnings())):
         sys.exit(ending.USAGE)

@@ -13,9 +13,7 @@ from typing import NoReturn
 
 import click
 
-from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.passwords import Passwords
-from orchestrator.backups import BackupError, automatic
 from orchestrator.cli.common import ending, passwords, reading, texts
 from orchestrator.cli.common.options import Target
 from orchestrator.cli.common.sources import Sources
@@ -26,9 +24,8 @@ from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.one_pass import Result
-from orchestrator.stores import StoreError
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Conclusion, UnusableError, Watch, Ways
 from orchestrator.workstation.watching.pace import Pace
 from orchestrator.workstation.watching.systemd import Notifier
@@ -115,7 +112,7 @@ def watch(
             station=lambda cluster: reader.station(cluster, view, given),
             run=run,
             conclude=_summarize_run,
-            back_up=_back_up,
+            back_up=backups.after_run,
             tell=_message_printer(output),
         ),
     )
@@ -132,23 +129,6 @@ def _files_to_watch(sources: Sources) -> tuple[Path, ...]:
         return sources.files()
     except click.UsageError:
         return ()  # this counts as a change, and the reading that follows reports the error
-
-
-def _back_up(station: on_hosts.Workstation, result: Result) -> str:
-    """Keep a backup if the environment asks for it. A failure is only a warning."""
-    if result.facts is None or station.interruption.event.is_set():
-        return ""
-    try:
-        wanted = automatic.read(os.environ)
-        if wanted is None:
-            return ""
-        extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}
-        outcome = mon_errands.run(station, result.facts, "backup.yml", extra)
-    except (BackupError, InventoryError, StoreError, OSError) as error:
-        return f"Warning: BackupFailed: {error}"
-    if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum
-        return ""
-    return f"Warning: BackupFailed: {'; '.join(map(str, outcome.failures))}"
 
 
 def _summarize_run(station: on_hosts.Workstation, result: Result) -> Conclusion:

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from orchestrator.model.disks.forecast import Edit, Forecast
-    from orchestrator.planning.moves.what_if import Ask, Judge, Part, Verdict
+    from orchestrator.planning.moves.what_if import Ask, Judge, LossVerdict, Part
 
 EXIT_CODES = """
 \b
@@ -91,11 +91,11 @@ def what_if(  # noqa: PLR0913 - one for each option
         code = _exit_code(verdicts, must_heal=must_heal)
         _show(verdicts, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
         if page:
-            _draw(page, source, judge, *max(found, key=lambda pair: pair[0].gravity))
+            _draw(page, source, judge, *max(found, key=lambda pair: pair[0].rank))
     sys.exit(code)
 
 
-def _exit_code(verdicts: Sequence[Verdict], *, must_heal: bool) -> int:
+def _exit_code(verdicts: Sequence[LossVerdict], *, must_heal: bool) -> int:
     if any(one.stops or (must_heal and one.cannot_heal) for one in verdicts):
         return ending.BLOCKED
     is_sure = all(one.survives and (one.can_heal or not must_heal) for one in verdicts)
@@ -103,7 +103,7 @@ def _exit_code(verdicts: Sequence[Verdict], *, must_heal: bool) -> int:
 
 
 def _show(
-    found: Sequence[Verdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
+    found: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
 ) -> None:
     from orchestrator.console import documents, findings, verdicts
 
@@ -116,7 +116,9 @@ def _show(
         click.echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
 
 
-def _draw(page: Path, source: sources.Source, judge: Judge, worst: Verdict, told: Forecast) -> None:
+def _draw(
+    page: Path, source: sources.Source, judge: Judge, worst: LossVerdict, told: Forecast
+) -> None:
     from orchestrator.console import verdicts
 
     told = told if told.osds else _lose(judge, worst.lost, source.ask)[1]
@@ -135,14 +137,14 @@ def _refuse(why: str) -> None:
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")
 
 
-def _lose(judge: Judge, parts: Sequence[Part], ask: Ask) -> tuple[Verdict, Forecast]:
+def _lose(judge: Judge, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
     """Without a mgr, the states of the PGs are old too. Then the rules do not help."""
     verdict, told = judge.lose(parts, ask)
     _refuse(told.error if told.transient else "")
     return verdict, told
 
 
-def _worst(judge: Judge, levels: Sequence[str], ask: Ask) -> Iterator[tuple[Verdict, Forecast]]:
+def _worst(judge: Judge, levels: Sequence[str], ask: Ask) -> Iterator[tuple[LossVerdict, Forecast]]:
     known = dict.fromkeys(part.level for part in judge.parts.values())
     for level in (level for level in levels if level not in known):
         raise click.UsageError(f"the cluster has no level {level}; it has {', '.join(known)}")

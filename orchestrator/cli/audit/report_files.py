@@ -10,6 +10,7 @@ import sys
 import zipfile
 import zlib
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import IO, Any
 
@@ -17,6 +18,7 @@ import click
 
 from orchestrator.cli.common import texts
 
+_HEADING = re.compile(r"^#ceph (.{1,20})\n", re.MULTILINE)
 MOST_MIB = 200
 """A report of 1,000 OSDs has about 5 MiB."""
 OLDEST = 16
@@ -139,3 +141,14 @@ def _flaw(text: str, error: Exception, *, is_report: bool) -> str:
     if "\n" not in error.doc[error.pos :].strip():
         return f"is cut off after {len(text.splitlines())} lines"
     return f"is damaged in line {error.lineno} of the report"
+
+
+def split_answers(printed: str, name: str) -> dict[str, Any]:
+    """Parse what ask_ceph.sh has printed. An answer that is not understood counts as not given."""
+    _, *parts = _HEADING.split(printed)
+    given = dict(zip(parts[::2], parts[1::2], strict=True))
+    answers: dict[str, Any] = {"report": parse(given.pop("report", ""), f"the report of {name}")}
+    for command, text in given.items():
+        with suppress(ValueError):
+            answers[command] = text if command == "pg ls" else decoded(text)
+    return answers

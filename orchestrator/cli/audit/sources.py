@@ -8,6 +8,7 @@ import tempfile
 import time
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -69,7 +70,7 @@ def opened(
     named: str | None, ssh_words: str, target: options.Target, *, by_kubectl: bool = False
 ) -> Iterator[Source]:
     """`by_kubectl` asks a pod that is there. Else a Job looks, as it does for a plan."""
-    from orchestrator.cli.audit import remote
+    from orchestrator.workstation.shells import any_cluster
 
     if named and folder.is_overruled():
         raise click.UsageError(f"give {named} alone, or -f, -i and --kubeconfig without it")
@@ -78,7 +79,9 @@ def opened(
     if named:
         yield _of_answers(named, _answers(named, ssh_words))
     elif target.kubeconfig and by_kubectl:
-        yield _of_answers("Kubernetes", remote.from_pod(target))
+        namespace = target.namespace or target.operator_namespace
+        ask = partial(any_cluster.from_pod, target.kubeconfig, target.operator_namespace, namespace)
+        yield _of_answers("Kubernetes", _asked(namespace, ask))
     elif target.inventories and not (target.manifest or target.kubeconfig):
         with tempfile.TemporaryDirectory() as scratch:
             yield ending.report_user_errors(_of_inventory)(target, Path(scratch))
@@ -87,7 +90,8 @@ def opened(
 
 
 def _answers(named: str, ssh_words: str) -> dict[str, Any]:
-    from orchestrator.cli.audit import remote, report_files
+    from orchestrator.cli.audit import report_files
+    from orchestrator.workstation.shells import any_cluster
 
     path = Path(named)
     if (
@@ -101,7 +105,18 @@ def _answers(named: str, ssh_words: str) -> dict[str, Any]:
         raise click.UsageError(
             f"there is no file {named}; write {alike[0]}, or USER@{named} if it is a host"
         )
-    return remote.from_host(init.parse_login(named), shlex.split(ssh_words))
+    login = init.parse_login(named)
+    return _asked(named, partial(any_cluster.from_host, login, shlex.split(ssh_words)))
+
+
+def _asked(name: str, ask: Callable[[], str]) -> dict[str, Any]:
+    from orchestrator.cli.audit import report_files
+    from orchestrator.workstation.shells import NoWayError
+
+    try:
+        return report_files.split_answers(ask(), name)
+    except NoWayError as error:  # its usual exit code, 3, means findings here
+        raise click.ClickException(str(error)) from None
 
 
 def _files_like(named: str) -> list[str]:
@@ -165,11 +180,14 @@ def asker(station: on_hosts.Workstation) -> Ask:
 
 def _of_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.ansible.results import facts as parsing
-    from orchestrator.cli.common import looks, passwords
+    from orchestrator.cli.common import passwords, reading
     from orchestrator.model.facts import Restarts
+    from orchestrator.workstation.without_manifest import Hosts
 
-    hosts = looks.Hosts(target.inventories, passwords.prompt_for_passwords(target.asked), scratch)
+    given = passwords.prompt_for_passwords(target.asked)
+    hosts = Hosts(target.inventories, reading.quiet_progress_view(), given, scratch)
 
+    @ending.report_user_errors
     def look(question: Mapping[str, Any]) -> Cluster | None:
         return parsing.reported_cluster_state(hosts.observe(Restarts(question=question)))
 

@@ -44,6 +44,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
         from orchestrator.model.manifest import SpecError
         from orchestrator.stores import AccessError, SilentError, StoreError
         from orchestrator.workstation.procedures import BlockedError, FailedError
+        from orchestrator.workstation.shells import NoWayError
 
         try:
             return command(*args, **kwargs)
@@ -57,7 +58,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             stop(BLOCKED, str(error))
         except FailedError as error:
             _exit_after(error)
-        except StoreError as error:
+        except (StoreError, NoWayError) as error:
             print_to_stderr(f"Error: {error}")
             sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
         except OSError as error:

@@ -5,7 +5,8 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
-INVENTORY, MANIFESTS = "inventory.yml", "manifests"
+from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
+
 SCHEMA = "manifests.jsonschema"  # with the ending .json, `-f .` would take it for a manifest
 _NAMING = ("manifest", "inventories", "kubeconfig", "namespace")
 

@@ -12,6 +12,7 @@ from orchestrator.cli.common import folder, passwords, sources
 from orchestrator.cli.common.passwords import NOTHING, Asked
 from orchestrator.cli.common.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
+from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
 
 if TYPE_CHECKING:
     from orchestrator.ansible.launch import Launch
@@ -34,7 +35,7 @@ def _manifest(help_text: str = "", *, required: bool = False) -> Decorator:
         "manifest",
         multiple=True,
         required=required,
-        default=lambda: folder.default(folder.MANIFESTS),
+        default=lambda: folder.default(MANIFESTS),
         type=click.Path(allow_dash=True),
         callback=lambda _context, _option, values: tuple(sources.parse_paths(values)),
         help="A file or folder with the CephCluster or its objects, - for standard input; may be "
@@ -62,7 +63,7 @@ def _inventory(*, required: bool = False) -> Decorator:
         "inventories",
         multiple=True,
         required=required,
-        default=lambda: folder.default(folder.INVENTORY),
+        default=lambda: folder.default(INVENTORY),
         type=click.Path(exists=True, path_type=Path),
         help="An Ansible inventory; may be given more than once.",
     )

@@ -1,1 +1,1 @@
-"""The commands of every day. Those that need a stream or a terminal use a `Shell`."""
+"""The commands of every day: `daemons`, `logs`, `bundle`, `monitoring`, and Ceph's own tools."""

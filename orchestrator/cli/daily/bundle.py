@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import daemons, logs, shells
+from orchestrator.cli.daily import daemons, logs
 
 
 @click.command()
@@ -34,16 +34,17 @@ def bundle(target: options.Target, file: Path | None, since: int, tail: int, out
 
     FILE must not exist; by default it is ceph-bundle-TIME.tar.gz. It needs no quorum.
     """
-    from orchestrator.cli.daily import bundle_contents
     from orchestrator.console import documents
+    from orchestrator.workstation.procedures import bundle as contents
 
     file = file or Path(time.strftime("ceph-bundle-%Y%m%dT%H%M%SZ.tar.gz", time.gmtime()))
     if os.path.lexists(file) or not os.access(file.parent, os.W_OK):
         raise click.UsageError(f"{file} must be a new file in a folder that you may write to")
     station = daemons.quiet_station(target, plans=True)
-    with shells.opened(target, station) as shell:
-        texts, missing = bundle_contents.gather(station, shell, since=since, tail=tail)
-    bundle_contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})
+    facts = daemons.look(station)
+    with daemons.opened_shell(target, station) as shell:
+        texts, missing = contents.gather(station, shell, facts, since=since, tail=tail)
+    contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})
     for name, why in missing.items():
         ending.print_to_stderr(f"Warning: without {name}: {why}")
     summary = {"file": str(file), "files": sorted(texts), "missing": missing}

@@ -6,21 +6,20 @@ import difflib
 import json
 import os
 import sys
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, TypeVar
 
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import shells
 from orchestrator.model.daemons.daemon_names import TYPES
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
 
     from orchestrator.model.daemons.roster import Process
     from orchestrator.model.facts import Facts
-    from orchestrator.workstation import on_hosts
+    from orchestrator.workstation import on_hosts, shells
 
 Listed = TypeVar("Listed", bound="Process")
 WIDE = 240  # the width in columns if the output is no terminal
@@ -48,7 +47,7 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     from orchestrator.model.daemons import roster
 
     facts = look(station := quiet_station(target))
-    with shells.opened(target, station) as shell:
+    with opened_shell(target, station) as shell:
         own = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
     rows = [*own, *(() if types else roster.addons(facts))]
     if output == "table":
@@ -68,6 +67,21 @@ def quiet_station(target: options.Target, *, plans: bool = False) -> on_hosts.Wo
     return stations.build_workstation(
         target, reading.quiet_progress_view(), preview=True, warn=False, reads_secrets=plans
     )
+
+
+@contextmanager
+def opened_shell(target: options.Target, station: on_hosts.Workstation) -> Iterator[shells.Shell]:
+    from orchestrator.cli.common import kubernetes
+
+    if kubernetes.is_meant(target):
+        from orchestrator.workstation.shells.pod_shell import PodShell
+
+        yield PodShell(target.kubeconfig, target.operator_namespace, station.cluster.key.namespace)
+    else:
+        from orchestrator.workstation.shells import ssh_shell
+
+        with ssh_shell.opened(station) as shell:
+            yield shell
 
 
 def look(station: on_hosts.Workstation) -> Facts:

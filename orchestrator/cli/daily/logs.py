@@ -11,7 +11,7 @@ from typing import NoReturn
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import daemons, shells
+from orchestrator.cli.daily import daemons
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _USUAL_LINES = 200
@@ -78,7 +78,7 @@ def logs(  # noqa: PLR0913 - one for each option
         raise click.UsageError(f"name one of {', '.join(one.name for one in rows)}")
     if tail is None:
         tail = -1 if since else _USUAL_LINES
-    with shells.opened(target, station) as shell:
+    with daemons.opened_shell(target, station) as shell:
         shell.connect([row.host] if row.host else [])
         command = shell.log(row, since=since, tail=tail, follow=follow)
         pipe = subprocess.PIPE

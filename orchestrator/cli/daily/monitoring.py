@@ -3,7 +3,7 @@
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import daemons, shells
+from orchestrator.cli.daily import daemons
 
 
 @click.command()
@@ -15,6 +15,7 @@ def monitoring(target: options.Target, file: str) -> None:
     from orchestrator.addons import monitoring as addons
     from orchestrator.console import documents
     from orchestrator.model.addon_requests import PROMETHEUS_HOSTS
+    from orchestrator.workstation.shells import NoWayError
 
     if target.kubeconfig:
         raise click.UsageError("this is for hosts; in Kubernetes, set spec.monitoring.enabled")
@@ -24,9 +25,7 @@ def monitoring(target: options.Target, file: str) -> None:
     if file == "targets":
         silent = [host.name for host in facts.hosts.values() if not host.reachable]
         if silent or facts.cluster is None:
-            raise shells.NoWayError(
-                f"no answer from {', '.join(silent) or 'the mons'}; keep your file"
-            )
+            raise NoWayError(f"no answer from {', '.join(silent) or 'the mons'}; keep your file")
         click.echo(documents.dumps(addons.targets(cluster, facts), "json"))
         return
     url = cluster.spec.dashboard.prometheus_endpoint or addons.url(

@@ -7,7 +7,7 @@ from typing import NoReturn
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.cli.daily import daemons, shells
+from orchestrator.cli.daily import daemons
 
 _WITH_FILES = {
     "ceph": {"-i", "-o", "--in-file", "--out-file"},
@@ -41,7 +41,7 @@ def _command(program: str) -> click.Command:
             from orchestrator.cli.daily import zones
 
             words = (*zones.arguments(words, station), *words)
-        with shells.opened(target, station) as shell:
+        with daemons.opened_shell(target, station) as shell:
             sys.exit(subprocess.call(shell.as_admin((program, *words), terminal=terminal)))
 
     return run

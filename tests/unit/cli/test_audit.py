@@ -14,7 +14,8 @@ from bench import reports
 from orchestrator.ansible import content
 from orchestrator.audit.table import CHECKS
 from orchestrator.cli import cli
-from orchestrator.cli.audit import remote, report_files
+from orchestrator.cli.audit import report_files, sources
+from orchestrator.workstation.shells import any_cluster
 
 SHAPE = reports.Shape(hosts=4, pools={"data": 128})
 
@@ -137,7 +138,7 @@ def test_the_weight_set_of_the_balancer_is_written_as_crushtool_reads_it():
 
 def from_host(monkeypatch, **answers):
     given = {"report": changed()} | {name.replace("_", " "): one for name, one in answers.items()}
-    monkeypatch.setattr(remote, "from_host", lambda *_: given)
+    monkeypatch.setattr(sources, "_asked", lambda *_: given)
     return CliRunner().invoke(cli, ["audit", "root@h0", "-o", "json"], catch_exceptions=False)
 
 
@@ -255,7 +256,9 @@ def test_each_check_has_a_case():
     ],
 )
 def test_a_lost_quorum_is_told_from_a_missing_key(monkeypatch, said, words):
-    monkeypatch.setattr(remote, "_run", lambda *_: subprocess.CompletedProcess([], 1, "", said))
+    monkeypatch.setattr(
+        any_cluster, "_run", lambda *_: subprocess.CompletedProcess([], 1, "", said)
+    )
     assert words in CliRunner().invoke(cli, ["audit", "root@store-a"]).stderr
 
 
@@ -278,7 +281,7 @@ def test_json_has_all_names_of_a_long_list():
 
 def test_a_mistyped_file_is_not_tried_as_a_host(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.delattr(remote, "from_host")
+    monkeypatch.delattr(any_cluster, "from_host")
     (tmp_path / "report.json").touch()
     done = CliRunner().invoke(cli, ["audit", "report.jsno"], catch_exceptions=False)
     assert done.exit_code == 2

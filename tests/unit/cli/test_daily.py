@@ -9,12 +9,13 @@ from click.testing import CliRunner
 
 from orchestrator.ansible.kubernetes.certificates import certificates
 from orchestrator.cli import cli
-from orchestrator.cli.daily import bundle_contents, logs, zones
-from orchestrator.cli.daily.programs import disk
-from orchestrator.cli.init import checks
+from orchestrator.cli.daily import logs, zones
 from orchestrator.model.certificates import OF_GATEWAY, expiries
 from orchestrator.model.disks import smart
 from orchestrator.model.facts import Certificate, DaemonType
+from orchestrator.workstation.first_files import checks
+from orchestrator.workstation.procedures import bundle
+from orchestrator.workstation.shells.programs import disk
 from tests import pem
 from tests.fakes import facts
 
@@ -68,7 +69,7 @@ def test_a_clock_that_is_ahead_is_named():
     ],
 )
 def test_secrets_in_logs_are_cut(line):
-    assert "hunter2" not in bundle_contents.without_secrets(line)
+    assert "hunter2" not in bundle.without_secrets(line)
 
 
 @pytest.mark.parametrize(

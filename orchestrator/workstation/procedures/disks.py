@@ -2,15 +2,13 @@
 
 import json
 
-import click
-
-from orchestrator.cli.daily import shells
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import smart
 from orchestrator.model.disks.device_report import Listing
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.names import HostName
+from orchestrator.workstation import shells
 
 
 def health(
@@ -34,18 +32,18 @@ def health(
     }
 
 
-def locate(shell: shells.Shell, facts: Facts, name: str, state: str) -> list[dict[str, str]]:
-    found = [
+def named(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
+    return [
         (host.name, disk)
         for host in facts.hosts.values()
         for disk in host.devices
         if name in _names(host, disk)
     ]
-    if not found:
-        raise click.UsageError(
-            f"--locate {name}: no host that answers has this disk; name it as osd.3, as "
-            "HOST:DEVICE, or by its serial number"
-        )
+
+
+def set_lights(
+    shell: shells.Shell, found: list[tuple[HostName, Device]], state: str
+) -> list[dict[str, str]]:
     shell.connect({host for host, _ in found})
     for host, disk in found:
         try:

@@ -10,7 +10,8 @@ from typing import NoReturn
 import click
 
 from orchestrator.cli.common import ending, options, passwords
-from orchestrator.cli.common.folder import INVENTORY, MANIFESTS, SCHEMA, schema
+from orchestrator.cli.common.folder import SCHEMA, schema
+from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
 
 _HOST = re.compile(
     r"(?:([\w.-]{1,64})@)?(\w[\w.-]{0,252}|\[[0-9a-fA-F:]{2,45}\])(?::([0-9]{1,5}))?"
@@ -62,7 +63,8 @@ def init(  # noqa: PLR0913 - one for each option
 
     Exit codes: 0 written, 2 wrong usage, 3 something must be mended before `orchestrator run`.
     """
-    from orchestrator.cli.init import survey
+    from orchestrator.cli.common import reading
+    from orchestrator.workstation.first_files import survey
 
     _check_arguments(name, folder)
     shared = {
@@ -74,7 +76,8 @@ def init(  # noqa: PLR0913 - one for each option
         "ceph_allow_loop_devices": allow_loop_devices,
     }
     logins = [parse_login(word) for word in dict.fromkeys(hosts)]
-    files, checks = survey.examine(name, logins, shared, passwords.prompt_for_passwords(asked))
+    given = passwords.prompt_for_passwords(asked)
+    files, checks = survey.examine(name, logins, shared, reading.quiet_progress_view(), given)
     for check in checks:
         click.echo(f"{check.verdict:<8} {check.topic:<9} {check.text}")
     if not files:

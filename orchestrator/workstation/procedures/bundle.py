@@ -11,14 +11,13 @@ from pathlib import Path
 import re2
 
 from orchestrator import __version__
-from orchestrator.cli.daily import daemons, shells
 from orchestrator.console import daemons as daemon_lists
 from orchestrator.console import devices, documents, plans
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts
 from orchestrator.reconcile import one_pass
 from orchestrator.report import cleaning
-from orchestrator.workstation import on_hosts
+from orchestrator.workstation import on_hosts, shells
 
 _QUESTIONS = (
     *("status", "health detail", "versions", "df detail", "osd df tree", "osd dump", "mon dump"),
@@ -35,10 +34,9 @@ _HIDDEN = b"********"
 
 
 def gather(
-    station: on_hosts.Workstation, shell: shells.Shell, *, since: int, tail: int
+    station: on_hosts.Workstation, shell: shells.Shell, facts: Facts, *, since: int, tail: int
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the texts by file name, and why others are missing."""
-    facts = daemons.look(station)
     missing = {f"host {one.name}": one.error for one in facts.hosts.values() if not one.reachable}
     own = _own_texts(station, shell, facts)
     rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}

@@ -12,18 +12,19 @@ import yaml
 
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.ansible.results.facts import parse_host
-from orchestrator.cli.common import ending, reading
-from orchestrator.cli.common.folder import INVENTORY, MANIFESTS
-from orchestrator.cli.common.sources import Sources
-from orchestrator.cli.daily import ssh_shell
-from orchestrator.cli.init import checks
-from orchestrator.cli.init.checks import Check
+from orchestrator.console.progress import ProgressView
+from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.formats import wording
+from orchestrator.model.manifest import parse_files
 from orchestrator.planning.disks import refusals
 from orchestrator.reconcile import one_pass
 from orchestrator.stores import files
 from orchestrator.workstation import on_hosts
+from orchestrator.workstation.first_files import INVENTORY, MANIFESTS, checks
+from orchestrator.workstation.first_files.checks import Check
+from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.shells import ssh_shell
 
 Variables = Mapping[str, object]
 Disks = Mapping[str, Sequence[tuple[Device, str]]]
@@ -31,7 +32,7 @@ Disks = Mapping[str, Sequence[tuple[Device, str]]]
 
 
 def examine(
-    name: str, logins: Sequence[Variables], shared: Variables, given: Passwords
+    name: str, logins: Sequence[Variables], shared: Variables, view: ProgressView, given: Passwords
 ) -> tuple[dict[str, str], list[Check]]:
     """Return the texts of the files by path, if there can be any, and what was checked."""
     by_word = {
@@ -39,33 +40,34 @@ def examine(
         for one in logins
     }
     with tempfile.TemporaryDirectory() as scratch:
-        first = _station(Path(scratch), _texts(name, by_word, shared, {}), given)
+        first = _station(Path(scratch), _texts(name, by_word, shared, {}), view, given)
         hosts = list(_look(first).hosts.values())
         if hopeless := list(checks.hopeless(hosts)):
             return {}, hopeless
         by_name = {checks.short_name(host): by_word[host.name] for host in hosts}
         disks = {checks.short_name(host): _disks(host) for host in hosts}
         texts = _texts(name, by_name, shared, disks, checks.shared_networks(hosts))
-        station = _station(Path(scratch), texts, given)
+        station = _station(Path(scratch), texts, view, given)
         facts = _look(station)
         with ssh_shell.opened(station) as shell:
             shell.connect(facts.hosts)
             return texts, list(checks.of_plan(station.plan()[0], facts, shell))
 
 
-def _station(folder: Path, texts: Mapping[str, str], given: Passwords) -> on_hosts.Workstation:
-    (folder / MANIFESTS).mkdir(exist_ok=True)
-    for path, text in texts.items():
-        (folder / path).write_text(text, encoding="utf-8")
-    manifest = reading.manifest(Sources((folder / MANIFESTS,)), "", warn=False)
-    home, view = files.Home(folder / "state"), reading.quiet_progress_view()
+def _station(
+    folder: Path, texts: Mapping[str, str], view: ProgressView, given: Passwords
+) -> on_hosts.Workstation:
+    (folder / INVENTORY).write_text(texts[INVENTORY], encoding="utf-8")
+    manifests = {path: text for path, text in texts.items() if path != INVENTORY}
+    manifest = parse_files(manifests, source=MANIFESTS, kinds=CHILDREN)
+    home = files.Home(folder / "state")
     return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
 
 
 def _look(station: on_hosts.Workstation) -> Facts:
     with station.interruption.noticed():
         facts, seen = one_pass.get_or_gather_facts(station.cluster.key, station.world, None)
-    ending.exit_if_no_facts(station, seen)
+    mon_errands.require_facts(station, seen)
     # A run refuses a machine that has another name than in the inventory. We ask for its name.
     reports = seen.reports if seen else {}
     hosts = {

@@ -7,8 +7,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Literal, NamedTuple
 
-from orchestrator.cli.daily import shells
-from orchestrator.cli.daily.ssh_shell import SshShell
 from orchestrator.console import plans
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import State
@@ -17,6 +15,8 @@ from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ImageStep, PackageStep, Plan
 from orchestrator.planning.network.addresses import is_allowed_ip, permanent_addresses
+from orchestrator.workstation import shells
+from orchestrator.workstation.shells.ssh_shell import SshShell
 
 COPIES = 3
 _QUESTIONS = 4

@@ -6,27 +6,28 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cached_property
+from pathlib import Path
 
 import jmespath
 
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import OPERATOR
 from orchestrator.ansible.kubernetes.disks import is_running
-from orchestrator.cli.common.options import Target
-from orchestrator.cli.daily import shells
 from orchestrator.kinds.object_stores import frontends
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.formats.times import parse_time
 from orchestrator.model.names import HostName
 from orchestrator.stores.kubernetes.connection import connect
+from orchestrator.workstation import shells
 
 _WITH_CONF = 'CEPH_CONF="$CEPH_ORCHESTRATOR_TOOLS_DIR/$0/$0.config" exec "$@"'
 
 
 @dataclass
 class PodShell:
-    target: Target
+    kubeconfig: Path | None
+    operator_namespace: str
     namespace: str
 
     def connect(self, hosts: Collection[HostName]) -> None:
@@ -43,9 +44,9 @@ class PodShell:
 
     def as_admin(self, words: Sequence[str], *, terminal: bool = False) -> list[str]:
         command = ["sh", "-c", _WITH_CONF, self.namespace, *words]
-        if not self.target.kubeconfig:  # this is the operator's pod
+        if not self.kubeconfig:  # this is the operator's pod
             return command
-        pod = (f"--namespace={self.target.operator_namespace}", f"deployment/{OPERATOR}")
+        pod = (f"--namespace={self.operator_namespace}", f"deployment/{OPERATOR}")
         return self._kubectl(
             "exec", *pod, f"-c{OPERATOR}", "-it" if terminal else "-i", "--", *command
         )
@@ -102,7 +103,7 @@ class PodShell:
 
     @cached_property
     def _api(self) -> Api:
-        return Api(connect(self.target.kubeconfig), self.namespace)
+        return Api(connect(self.kubeconfig), self.namespace)
 
     @cached_property
     def _listed(self) -> Sequence[Raw]:
@@ -128,9 +129,9 @@ class PodShell:
         ]
 
     def _kubectl(self, *words: str) -> list[str]:
-        if not (self.target.kubeconfig and shutil.which("kubectl")):
+        if not (self.kubeconfig and shutil.which("kubectl")):
             raise shells.NoWayError("this needs --kubeconfig, and the program kubectl")
-        return ["kubectl", f"--kubeconfig={self.target.kubeconfig}", f"-n{self.namespace}", *words]
+        return ["kubectl", f"--kubeconfig={self.kubeconfig}", f"-n{self.namespace}", *words]
 
 
 def _labels(body: Raw) -> Raw:

@@ -11,10 +11,9 @@ from pathlib import Path
 
 from orchestrator.ansible import private
 from orchestrator.ansible.arguments.variables import Variables
-from orchestrator.cli.daily import shells
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
-from orchestrator.workstation import on_hosts
+from orchestrator.workstation import on_hosts, shells
 from orchestrator.workstation.procedures import mon_errands
 
 _PLAYBOOK = "connect.yml"

@@ -1,27 +1,21 @@
 """Asks Ceph through one host or one pod. Nothing is installed there, and nothing is changed."""
 
-import re
 import shlex
 import shutil
 import subprocess
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-import click
-
-from orchestrator.cli.audit import report_files
-from orchestrator.cli.common.options import Target
+from orchestrator.workstation.shells import NoWayError
 
 _HERE = Path(__file__).parent
 _SECONDS = 300
-_HEADING = re.compile(r"^#ceph (.{1,20})\n", re.MULTILINE)
 _SSH_FAILED = 255
 _SHOWN_LINES = 3
 
 
-def from_host(login: dict[str, Any], more: Sequence[str]) -> dict[str, Any]:
+def from_host(login: dict[str, Any], more: Sequence[str]) -> str:
     """`login` has Ansible's names, and `more` further arguments for ssh."""
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
@@ -30,10 +24,10 @@ def from_host(login: dict[str, Any], more: Sequence[str]) -> dict[str, Any]:
     is_here = host == "localhost" and not (user or port)
     done = _run([*(() if is_here else ssh), "sh", "-s"], script)
     if done.returncode == _SSH_FAILED:
-        raise click.ClickException(f"{host} is no file, and SSH does not reach it: {_last(done)}")
+        raise NoWayError(f"{host} is no file, and SSH does not reach it: {_last(done)}")
     if done.returncode:
-        raise click.ClickException(f"on {host}, {_why_silent(done)}")
-    return _answers(done.stdout, host)
+        raise NoWayError(f"on {host}, {_why_silent(done)}")
+    return done.stdout
 
 
 def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
@@ -47,23 +41,22 @@ def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
     )
 
 
-def from_pod(target: Target) -> dict[str, Any]:
+def from_pod(kubeconfig: Path, operator_namespace: str, namespace: str) -> str:
     """Use the toolbox, or else the operator's pod as `kubectl rook-ceph` does."""
-    namespace = target.namespace or target.operator_namespace
     conf = f"--conf=/var/lib/rook/{namespace}/{namespace}.config"
     places = (
         (namespace, "rook-ceph-tools", ()),
-        (target.operator_namespace, "rook-ceph-operator", (conf,)),
+        (operator_namespace, "rook-ceph-operator", (conf,)),
     )
     errors = []
     for where, name, options in places:
-        kubectl = ("kubectl", f"--kubeconfig={target.kubeconfig}", f"--namespace={where}")
+        kubectl = ("kubectl", f"--kubeconfig={kubeconfig}", f"--namespace={where}")
         inside = ("sh", "-c", _script("ask_ceph"), "sh", "ceph", *options)
         done = _run([*kubectl, "exec", f"deployment/{name}", "--", *inside], "")
         if not done.returncode:
-            return _answers(done.stdout, name)
+            return done.stdout
         errors.append(f"{name}: {_last(done)}")
-    raise click.ClickException(
+    raise NoWayError(
         f"no pod can ask the cluster in the namespace {namespace}; name it with --namespace, or "
         f"start Rook's toolbox. {'; '.join(errors)}"
     )
@@ -75,7 +68,7 @@ def _script(name: str) -> str:
 
 def _run(command: Sequence[str], given: str) -> subprocess.CompletedProcess[str]:
     if not shutil.which(command[0]):
-        raise click.ClickException(f"this needs the program {command[0]}; install it")
+        raise NoWayError(f"this needs the program {command[0]}; install it")
     try:
         return subprocess.run(
             command,
@@ -86,21 +79,8 @@ def _run(command: Sequence[str], given: str) -> subprocess.CompletedProcess[str]
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise click.ClickException(f"{command[0]} got no answer within {_SECONDS} s") from None
+        raise NoWayError(f"{command[0]} got no answer within {_SECONDS} s") from None
 
 
 def _last(done: subprocess.CompletedProcess[str]) -> str:
     return " ".join(done.stderr.strip().splitlines()[-_SHOWN_LINES:])
-
-
-def _answers(printed: str, name: str) -> dict[str, Any]:
-    """An answer that is not understood counts as not given."""
-    _, *parts = _HEADING.split(printed)
-    given = dict(zip(parts[::2], parts[1::2], strict=True))
-    answers: dict[str, Any] = {
-        "report": report_files.parse(given.pop("report", ""), f"the report of {name}")
-    }
-    for command, text in given.items():
-        with suppress(ValueError):
-            answers[command] = text if command == "pg ls" else report_files.decoded(text)
-    return answers

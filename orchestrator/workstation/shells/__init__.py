@@ -4,30 +4,22 @@ from __future__ import annotations
 
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from importlib.resources import files
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
-import click
-
-from orchestrator.cli.common import ending
-
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+    from collections.abc import Callable, Collection, Iterable, Sequence
 
-    from orchestrator.cli.common.options import Target
     from orchestrator.model.daemons.roster import Process, Row
     from orchestrator.model.names import HostName
-    from orchestrator.workstation import on_hosts
 
 Key = TypeVar("Key")
 _SECONDS = 120
 _AT_ONCE = 8  # sshd allows 10 sessions in one connection
 
 
-class NoWayError(click.ClickException):
+class NoWayError(Exception):
     """A host or a pod cannot be reached."""
-
-    exit_code = ending.BLOCKED
 
 
 class Shell(Protocol):
@@ -47,25 +39,8 @@ class Shell(Protocol):
         """Add what the facts lack about daemons."""
 
 
-@contextmanager
-def opened(target: Target, station: on_hosts.Workstation) -> Iterator[Shell]:
-    from orchestrator.cli.common import kubernetes
-
-    if kubernetes.is_meant(target):
-        from orchestrator.cli.daily.pod_shell import PodShell
-
-        yield PodShell(target, station.cluster.key.namespace)
-    else:
-        from orchestrator.cli.daily import ssh_shell
-
-        with ssh_shell.opened(station) as shell:
-            yield shell
-
-
 def program(name: str, *words: object) -> list[str]:
     """Return the command for a file of `programs/`. These need only Python 3.9."""
-    from importlib.resources import files
-
     source = (files(__package__) / "programs" / f"{name}.py").read_text("utf-8")
     return ["python3", "-I", "-c", source, *map(str, words)]
 
@@ -89,7 +64,7 @@ def outputs(
     with ThreadPoolExecutor(_AT_ONCE) as pool:
         jobs = {key: pool.submit(lambda key: output(command(key)), key) for key in keys}
     errors = {
-        key: error.message
+        key: str(error)
         for key, job in jobs.items()
         if isinstance(error := job.exception(), NoWayError)
     }

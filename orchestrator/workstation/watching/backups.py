@@ -1,0 +1,27 @@
+"""Takes the backup that follows each run of `orchestrator run --watch`."""
+
+import os
+
+from orchestrator.ansible.inventories import InventoryError
+from orchestrator.backups import BackupError, automatic
+from orchestrator.reconcile.one_pass import Result
+from orchestrator.stores import StoreError
+from orchestrator.workstation import on_hosts
+from orchestrator.workstation.procedures import mon_errands
+
+
+def after_run(station: on_hosts.Workstation, result: Result) -> str:
+    """Keep a backup if the environment asks for it. A failure is only a warning."""
+    if result.facts is None or station.interruption.event.is_set():
+        return ""
+    try:
+        wanted = automatic.read(os.environ)
+        if wanted is None:
+            return ""
+        extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}
+        outcome = mon_errands.run(station, result.facts, "backup.yml", extra)
+    except (BackupError, InventoryError, StoreError, OSError) as error:
+        return f"Warning: BackupFailed: {error}"
+    if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum
+        return ""
+    return f"Warning: BackupFailed: {'; '.join(map(str, outcome.failures))}"
