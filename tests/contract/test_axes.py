@@ -54,9 +54,11 @@ def test_some_rule_asks_each_question(question):
 )
 def test_one_file_knows_units_and_installed_programs(knowledge):
     hosts_table, our_own_unit = "model/daemons/daemon_names.py", "workstation/watching/systemd.py"
-    others = {hosts_table, our_own_unit, "cli/daily/programs/log.py"}  # that one runs on a host
+    on_a_host = "workstation/shells/programs/log.py"
 
-    assert files_with(knowledge) - others == {"model/daemons/supervisor.py"}
+    (knower,) = files_with(knowledge) - {hosts_table, our_own_unit, on_a_host}
+
+    assert knower in {"model/daemons/supervisor.py", "model/daemons/supervised.py"}
 
 
 def test_commands_for_pods_name_their_namespace():

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from orchestrator.model.daemons.supervisor import Supervised
+from orchestrator.model.daemons.supervised import Supervised
 
 
 class Runtime(StrEnum):

@@ -1,57 +1,30 @@
 """All that the plan knows about who keeps a daemon alive, and where Ceph's programs are.
 
-Only this file has the states of systemd, the names of units, and the commands for their logs.
-The facts report a Deployment in the states of a unit, and an image's programs like a host's.
+Only this file has the names of units, and the commands for their logs.
+The facts report an image's programs like a host's.
 """
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-
-if TYPE_CHECKING:
-    from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.facts import Daemon, Host
 
 STOP_PACKAGED_NFS = (
     "If nobody uses nfs-ganesha.service: systemctl disable --now nfs-ganesha.service"
 )
 
 
-class Supervised:
-    """A daemon or a service. `active` is the ActiveState of its unit, or empty without a unit."""
-
-    __slots__ = ()
-    active: str
-
-    @property
-    def running(self) -> bool:
-        return self.active == "active"
-
-    @property
-    def failed(self) -> bool:
-        """Whether it has ended with an error, and its supervisor does not start it again."""
-        return self.active == "failed"
-
-    @property
-    def stopped(self) -> bool:
-        """Whether it was stopped on purpose, or never started."""
-        return self.active in {"", "inactive"}
-
-    def state_text(self, without_unit: str = "not loaded") -> str:
-        return self.active or without_unit
-
-
-def unit_name(daemon: "Daemon") -> str:
+def unit_name(daemon: Daemon) -> str:
     return (daemon.unit or daemon.type.about.names.unit(daemon.id)).removesuffix(".service")
 
 
-def folder(daemon: "Daemon") -> str:
+def folder(daemon: Daemon) -> str:
     if not daemon.unit:
         return daemon.type.about.folder(daemon.id)
     return f"/var/lib/ceph/{unit_name(daemon).removeprefix('ceph-').replace('@', '/')}"
 
 
-def has_foreign_collector(host: "Host") -> bool:
+def has_foreign_collector(host: Host) -> bool:
     """Whether ceph-ansible's container collects the crash reports."""
     return any(unit.startswith("ceph-crash@") for unit in host.adoption.other_units)
 
@@ -64,7 +37,7 @@ def restart_command(unit: str) -> str:
     return f"systemctl restart {unit}"
 
 
-def log_command(host: "Host", kind: DaemonType, daemon_id: str, namespace: str) -> str:
+def log_command(host: Host, kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
         return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"
     unit = next((one.unit for one in host.daemons_of(kind) if one.id == daemon_id), "")
@@ -75,51 +48,51 @@ def pods_command(namespace: str, selector: str) -> str:
     return f"kubectl -n {namespace} get pods -l {selector}"
 
 
-def runs_image(host: "Host") -> bool:
+def runs_image(host: Host) -> bool:
     """Whether each daemon brings its programs. If not, a restart gives it the host's packages."""
     return host.pods
 
 
-def shares_ceph_conf(host: "Host") -> bool:
+def shares_ceph_conf(host: Host) -> bool:
     """Whether the daemons read the host's ceph.conf. If not, each is told all when it starts."""
     return not host.pods
 
 
-def restarts_osd_for_key(host: "Host") -> bool:
+def restarts_osd_for_key(host: Host) -> bool:
     """Whether the keyring of an OSD is written only when it starts."""
     return host.pods
 
 
-def awaits_process(host: "Host", daemon: "Daemon") -> bool:
+def awaits_process(host: Host, daemon: Daemon) -> bool:
     """Whether it has no process, whatever its state says: a Deployment is active without a pod."""
     return host.pods and daemon.running_seconds < 0
 
 
-def state_of(host: "Host", daemon: "Daemon") -> str:
+def state_of(host: Host, daemon: Daemon) -> str:
     waits = daemon.running and awaits_process(host, daemon)
     return "without a running pod" if waits else daemon.state_text("unknown")
 
 
-def can_run(host: "Host", *programs: str) -> bool:
+def can_run(host: Host, *programs: str) -> bool:
     return all(program in host.binaries for program in programs)
 
 
-def has_no_programs(host: "Host") -> bool:
+def has_no_programs(host: Host) -> bool:
     return not host.binaries
 
 
-def has_only_client(host: "Host") -> bool:
+def has_only_client(host: Host) -> bool:
     """Whether it can ask a cluster and run no daemon, as each node of Proxmox."""
     return host.binaries == ("ceph",)
 
 
-def with_programs(host: "Host", *programs: str) -> "Host":
+def with_programs(host: Host, *programs: str) -> Host:
     return replace(host, binaries=(*host.binaries, *programs))
 
 
-def without_program(host: "Host", program: str) -> "Host":
+def without_program(host: Host, program: str) -> Host:
     return replace(host, binaries=tuple(name for name in host.binaries if name != program))
 
 
-def without_any_program(host: "Host") -> "Host":
+def without_any_program(host: Host) -> Host:
     return replace(host, binaries=())

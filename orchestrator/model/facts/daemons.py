@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Any
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-from orchestrator.model.daemons.supervisor import Supervised
+from orchestrator.model.daemons.supervised import Supervised
 from orchestrator.model.names import NO_FSID, DaemonName, Fsid
 from orchestrator.model.subjects import Subject
 
