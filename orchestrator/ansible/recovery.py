@@ -12,15 +12,18 @@ from pydantic import TypeAdapter
 from orchestrator.ansible import locking
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import Facts
-from orchestrator.model.mons.recovery import Act, Left, Recovery, RecoveryStep
+from orchestrator.model.mons.recovery import HostScan, Recovery, RecoveryStep, StepKind
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Rescuer:
-    """`backup` is a decrypted archive in base64. OSD maps pass through `file`, on a disk."""
+class RecoveryRunner:
+    """Runs `recover.yml` on the hosts.
+
+    `backup` is a decrypted archive in base64. OSD maps pass through `file`, on a disk.
+    """
 
     apply: Callable[[Variables], Outcome]
     facts: Facts
@@ -34,25 +37,28 @@ class Rescuer:
     def _hosts(self) -> list[HostName]:
         return [name for name, host in self.facts.hosts.items() if host.reachable]
 
-    def look(self, read: str) -> tuple[dict[HostName, Left], Outcome]:
-        step = RecoveryStep(Act.LOOK, {host: {"read": read} for host in self._hosts})
+    def look(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
+        step = RecoveryStep(StepKind.LOOK, {host: {"read": read} for host in self._hosts})
         outcome = self.run(Recovery(), step)
-        found = TypeAdapter(dict[HostName, Left]).validate_python(outcome.recovery)
+        found = TypeAdapter(dict[HostName, HostScan]).validate_python(outcome.recovery)
         return {host: found[host] for host in self._hosts if host in found}, outcome
 
     def run(self, plan: Recovery, step: RecoveryStep, owner: Owner | None = None) -> Outcome:
-        """With an `owner`, the step takes the lock on the first mon's host, and keeps it."""
+        """Run one step.
+
+        With an `owner`, the step takes the lock on the first mon's host, and keeps it.
+        """
         found = self._variables(plan, step)
         if owner:
             found = self._locked(found, owner)
-        with _in_memory({host: self._secrets(step.act, host) for host in step.hosts}) as path:
+        with _in_memory({host: self._secrets(step.kind, host) for host in step.hosts}) as path:
             hosts = {
                 name: {**own, "ceph_secret_options": path} for name, own in found.hosts.items()
             }
             try:
                 return self.apply(replace(found, hosts=hosts))
             finally:
-                if step.act is Act.REBUILD:
+                if step.kind is StepKind.REBUILD:
                     self.file.unlink(missing_ok=True)
 
     def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
@@ -65,8 +71,8 @@ class Rescuer:
         )
 
     def _variables(self, plan: Recovery, step: RecoveryStep) -> Variables:
-        holders = self._hosts if step.act is Act.REBUILD else []
-        sources = (host for one in plan.steps if one.act is Act.EXPORT for host in one.hosts)
+        holders = self._hosts if step.kind is StepKind.REBUILD else []
+        sources = (host for one in plan.steps if one.kind is StepKind.EXPORT for host in one.hosts)
         return Variables(
             playbook="recover.yml",
             targets=tuple(step.hosts),
@@ -77,7 +83,7 @@ class Rescuer:
                 "ceph_targets": "ceph_targets",
                 "ceph_admin_host": plan.first.host if plan.first else next(iter(step.hosts)),
                 "ceph_fsid": self.fsid,
-                "recovery_step": step.act.value,
+                "recovery_step": step.kind.value,
                 "recovery_mon": plan.first.name if plan.first else "",
                 "recovery_addrs": plan.first.addrs if plan.first else "",
                 "recovery_wait": self.wait,
@@ -87,11 +93,11 @@ class Rescuer:
             },
         )
 
-    def _secrets(self, act: Act, host: HostName) -> Mapping[str, object]:
-        if act in {Act.LOOK, Act.EXPORT}:
+    def _secrets(self, kind: StepKind, host: HostName) -> Mapping[str, object]:
+        if kind in {StepKind.LOOK, StepKind.EXPORT}:
             own = {osd.uuid for osd in self.facts.hosts[host].osds_lvm} & self.passphrases.keys()
             return {"passphrases": {uuid: self.passphrases[uuid] for uuid in own}}
-        return {"backup": self.backup} if act is Act.REBUILD else {}
+        return {"backup": self.backup} if kind is StepKind.REBUILD else {}
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""Prints what is left of a cluster, and the way back."""
+"""Prints what is left of a cluster, and the steps of its recovery."""
 
 from orchestrator.console import links, plans
 from orchestrator.model.mons.recovery import Recovery

@@ -42,7 +42,7 @@ from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning.recovery import whose
+from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_pass
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.report.record import RunRecord, document
@@ -112,7 +112,7 @@ class Workstation:
             planning.survey(self.cluster.spec, facts)[0].devices
         )
         records = orch_backend.snapshot(
-            objects, whose.members(facts), devices, timestamp(self.world.now())
+            objects, membership.members(facts), devices, timestamp(self.world.now())
         )
         outcome = self._run_on_admin_host(plan, "snapshot.yml", snapshot_records=records)
         notes = (

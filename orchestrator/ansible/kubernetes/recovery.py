@@ -1,4 +1,4 @@
-"""Looks for the mons' stores on the nodes, and makes the namespace lead to them again.
+"""Finds the mons' stores on the nodes, and restores the objects that point to them.
 
 The operator then starts all daemons as usual. Keys pass through here, so no playbook is used.
 """
@@ -18,7 +18,7 @@ from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.mons import mon_objects
-from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.planning.recovery.choice import RefusedError
@@ -37,8 +37,11 @@ _NOT_IN_CEPH = (
 
 
 @dataclass(kw_only=True)
-class Rescue:
-    """One recovery. `cluster` has no uid if it is not applied yet. `saved` is from the backup."""
+class NodeRecoveryRunner:
+    """Scans the nodes, and runs the steps of one recovery.
+
+    `cluster` has no uid if it is not applied yet. `saved` has the objects of the backup.
+    """
 
     api: Api
     kubeconfig: Path | None
@@ -47,33 +50,35 @@ class Rescue:
     saved: Sequence[Raw] = field(repr=False)
     backup: str = field(default="", repr=False)
     passphrases: Mapping[str, str] = field(default_factory=dict, repr=False)
-    left: dict[HostName, Left] = field(default_factory=dict)
+    scans: dict[HostName, HostScan] = field(default_factory=dict)
     stores: list[MonStore] = field(default_factory=list)
     damaged: list[tuple[str, str]] = field(default_factory=list)
-    silent: dict[str, str] = field(default_factory=dict)
+    unreachable: dict[str, str] = field(default_factory=dict)
     _pod_names: dict[str, str] = field(default_factory=dict)
 
     @cached_property
     def known(self) -> Raw:
+        """The fsid, mons and OSDs that the namespace records; the mons may be the backup's."""
         return self._step("read", self._saved(mon_objects.ENDPOINTS))
 
     @property
     def listed(self) -> Raw:
+        """The mons in the namespace's own ConfigMap of endpoints."""
         return self.known["mons"] if self.known["has_endpoints"] else {}
 
     @contextmanager
     def looking(self) -> Iterator[None]:
         """Keep a pod on each node of a mon or an OSD, or on all nodes if these are not known."""
-        homes = {one["node"] for one in (*self.listed.values(), *self.known["osds"])}
-        if not self.listed or "" in homes:
-            homes = set(self._nodes)
-        wanted = [node for name, node in self._nodes.items() if name in homes]
+        daemon_nodes = {one["node"] for one in (*self.listed.values(), *self.known["osds"])}
+        if not self.listed or "" in daemon_nodes:
+            daemon_nodes = set(self._nodes)
+        wanted = [node for name, node in self._nodes.items() if name in daemon_nodes]
         anywhere = {"placement": {"all": {"tolerations": [{"operator": "Exists"}]}}}
         cluster = {**self.cluster, "spec": {**self.cluster["spec"], **anywhere}}
         disks = Disks(lambda: self.api, lambda: cluster, lambda: False, self.settings)
         with disks.reached(node.member.name for node in wanted if not node.trouble) as pods:
             self._pod_names = {str(name): pod for name, pod in pods.items()}
-            self.silent = {
+            self.unreachable = {
                 node.member.name: node.trouble or "no pod has started there"
                 for node in wanted
                 if node.member.name not in pods
@@ -86,7 +91,7 @@ class Rescue:
         try:
             report = self._on_node(node, task="look")
         except LookError as error:
-            self.silent[node] = str(error)
+            self.unreachable[node] = str(error)
             return
         self.stores.extend([MonStore(node=node, **store) for store in report["stores"]])
         self.damaged.extend([(mon, node) for mon in report["damaged"]])
@@ -96,25 +101,27 @@ class Rescue:
         given = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": on_claims}
         users = tuple(self._users["names"])
 
-        def look(node: str) -> tuple[HostName, Left]:
-            osds = (LeftOsd(**osd) for osd in self._on_node(node, task="osds", **given)["osds"])
-            return HostName(node), Left(osds=tuple(osds), users=users)
+        def look(node: str) -> tuple[HostName, HostScan]:
+            osds = (ScannedOsd(**osd) for osd in self._on_node(node, task="osds", **given)["osds"])
+            return HostName(node), HostScan(osds=tuple(osds), users=users)
 
         with ThreadPoolExecutor(max_workers=8) as pool:
-            self.left = dict(pool.map(look, sorted(self._pod_names.keys() - self.silent.keys())))
-        seen = {osd.id for left in self.left.values() for osd in left.osds}
+            self.scans = dict(
+                pool.map(look, sorted(self._pod_names.keys() - self.unreachable.keys()))
+            )
+        seen = {osd.id for scan in self.scans.values() for osd in scan.osds}
         idle = (number for number in on_claims if number not in seen)
         if unread := tuple(
-            LeftOsd(id=number, uuid="", problem="it does not run") for number in idle
+            ScannedOsd(id=number, uuid="", problem="it does not run") for number in idle
         ):
-            self.left[HostName("claims")] = Left(osds=unread)
+            self.scans[HostName("claims")] = HostScan(osds=unread)
 
     @cached_property
     def _users(self) -> Raw:
         return self._step("users", {})
 
     def rebuild(
-        self, plan: Rebuild, fsid: str, given: Given, copy: str
+        self, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy: str
     ) -> tuple[MonStore, list[str]]:
         """Return the new store, and notes. All daemons stay stopped until `carry_out`."""
         lost = [node.member.address for node in self._nodes.values() if node.trouble]
@@ -134,8 +141,8 @@ class Rescue:
             "backup": self.backup,
             "from_store": plan.outdated and not self.backup,
             "keys": [self._users["keys"]],
-            "caps": given.caps,
-            "several_ranks": given.several_ranks,
+            "caps": inputs.caps,
+            "several_ranks": inputs.several_ranks,
         }
         mon = {"mon": plan.mon, "addrs": self.known["addrs"][plan.mon]}
         notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
@@ -196,7 +203,11 @@ class Rescue:
             ) from error
 
     def carry_out(self, recovery: Recovery, keys: Raw, copy: str) -> None:
-        """`copy` is empty for a store that was just made."""
+        """Stop the mons, prepare the kept stores, and restore the namespace's objects.
+
+        `copy` names the folder for a copy of each store. It is empty for a store that was just
+        made.
+        """
         self._step("stop", {"kept": [store.mon for store in recovery.kept]})
         for store in recovery.kept if copy else ():
             self._on_node(

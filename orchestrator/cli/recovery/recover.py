@@ -60,8 +60,8 @@ def recover(  # noqa: PLR0913 - one for each option
             recover_kubernetes.recover(
                 target, saved, check=check, yes=yes, lost=lost, patience=patience
             )
-        errand = recover_hosts.Errand(target, saved, lost, patience, lock_seconds)
-        errand.recover(check=check, yes=yes)
+        command = recover_hosts.Command(target, saved, lost, patience, lock_seconds)
+        command.recover(check=check, yes=yes)
     except BackupError as error:
         ending.print_to_stderr(f"Error: {file}: {error}")
         sys.exit(ending.FAILED)

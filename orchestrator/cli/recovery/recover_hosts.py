@@ -22,7 +22,7 @@ FRESH_SECONDS = 30.0
 
 
 @dataclass(frozen=True)
-class Errand:
+class Command:
     target: options.Target
     backup: Backup | None
     lost: Sequence[str]

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from orchestrator.ansible.kubernetes.looking import LookError
-from orchestrator.ansible.kubernetes.recovery import Rescue
+from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.cli.common import consent, ending, kubernetes, reading
 from orchestrator.cli.recovery import backup as backups
@@ -52,7 +52,7 @@ def recover(  # noqa: PLR0913 - one for each option
             say=click.echo,
             warn=ending.print_to_stderr,
         ).run(
-            partial(_build_rescue, target, backup),
+            partial(_build_runner, target, backup),
             ask=None if yes else partial(consent.require_name, target),
             check=check,
         )
@@ -94,7 +94,7 @@ def _await_operator(target: options.Target, backup: Backup | None, patience: flo
     )
 
 
-def _build_rescue(target: options.Target, backup: Backup | None) -> Rescue:
+def _build_runner(target: options.Target, backup: Backup | None) -> NodeRecoveryRunner:
     connection = connect(target.kubeconfig)
     stored = on_nodes.stored_settings(connection, target.operator_namespace)
     settings = operator_settings.read(stored)
@@ -102,7 +102,7 @@ def _build_rescue(target: options.Target, backup: Backup | None) -> Rescue:
     visit = Visit(lasts=lambda: True, announce=lambda _name: None)
     if backup and "kubernetes.json" not in backup.files:
         raise RefusedError("the backup is of another cluster, which is on hosts")
-    return Rescue(
+    return NodeRecoveryRunner(
         api=VisitorApi(connection, key_of(cluster).namespace, visit),
         kubeconfig=target.kubeconfig,
         cluster={**cluster, "operator": settings.told},

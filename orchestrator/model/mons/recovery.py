@@ -1,4 +1,4 @@
-"""What is left of a cluster without a quorum, and the plan of the way back."""
+"""What is left of a cluster without a quorum, and the plan of its disaster recovery."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
@@ -12,7 +12,7 @@ _FIRST_OSD = 3
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LeftStore:
+class ScannedStore:
     """A mon's store. `version` is that of Paxos, and `epoch` that of its newest OSD map."""
 
     name: str
@@ -43,13 +43,19 @@ class MonStore:
 
     @property
     def is_blank(self) -> bool:
-        """Pods of mons with empty folders begin again, and make a quorum without OSDs."""
+        """Whether the store has never known an OSD.
+
+        Mon pods with empty folders start a new history, and form a quorum without OSDs.
+        """
         return self.osd_epoch < _FIRST_OSD
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LeftOsd:
-    """`locked`: it is encrypted, and no passphrase at hand opens it."""
+class ScannedOsd:
+    """An OSD that was found on a host. `epoch` is that of its newest OSD map.
+
+    `locked`: it is encrypted, and no passphrase at hand opens it.
+    """
 
     id: int
     uuid: str
@@ -65,18 +71,18 @@ class LeftOsd:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Left:
+class HostScan:
     """One host's answer to `ceph_recovery_info`. `users` are those whose keys it holds."""
 
     begun: bool = False
-    mons: tuple[LeftStore, ...] = ()
-    osds: tuple[LeftOsd, ...] = ()
+    mons: tuple[ScannedStore, ...] = ()
+    osds: tuple[ScannedOsd, ...] = ()
     users: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Given:
-    """What the admin brings.
+class RecoveryInputs:
+    """What the admin supplies: `--lost`, a backup, and the manifest.
 
     - `lost`: names of mons, OSDs and hosts that will not come back
     - `backup_made`: the time of the backup, if there is one
@@ -91,7 +97,7 @@ class Given:
     several_ranks: tuple[str, ...] = ()
 
 
-class Act(StrEnum):
+class StepKind(StrEnum):
     """The look, and the steps of the module `ceph_recovery`."""
 
     LOOK = "look"
@@ -108,16 +114,22 @@ class Act(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class RecoveryStep:
-    """`hosts` has the module's options for each host. `text` is for people."""
+    """One step of a recovery on hosts.
 
-    act: Act
+    `hosts` has the module's options for each host. `text` is for people.
+    """
+
+    kind: StepKind
     hosts: Mapping[HostName, Mapping[str, object]]
     text: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recovery:
-    """Each recovery ends with one mon, `first`. A usual run makes the others."""
+    """The plan of a recovery on hosts.
+
+    Each recovery ends with one mon, `first`. A usual run makes the others.
+    """
 
     findings: tuple[str, ...] = ()
     first: PlacedMon | None = None

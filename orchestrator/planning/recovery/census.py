@@ -10,25 +10,25 @@ from orchestrator.planning.mons import mon_members
 from orchestrator.planning.network import addresses
 
 
-class Fate(StrEnum):
-    WHOLE = "has its store"
+class MonState(StrEnum):
+    INTACT = "has its store"
     MOVED = "has its store, but its host has another address"
-    SILENT = "is on no host that answers"
-    UNREAD = "has a store that cannot be read now"
+    UNREACHABLE = "is on no host that answers"
+    UNREADABLE = "has a store that cannot be read now"
     DAMAGED = "has a damaged store"
     GONE = "has no store"
 
 
-SURVIVED = (Fate.WHOLE, Fate.MOVED)
-UNKNOWN = (Fate.SILENT, Fate.UNREAD)
-_FAR = 10
+SURVIVED = (MonState.INTACT, MonState.MOVED)
+UNKNOWN = (MonState.UNREACHABLE, MonState.UNREADABLE)
+_RECOVERY_EPOCH_JUMP = 10
 """A recovery makes the epoch of the monmap jump by more. A usual removal of a leader does not."""
 
 
 @dataclass(frozen=True, slots=True)
-class Counted:
+class CountedMon:
     mon: PlacedMon
-    fate: Fate
+    state: MonState
     problem: str = ""
 
     @property
@@ -37,7 +37,7 @@ class Counted:
 
     def __str__(self) -> str:
         where = f"on {self.mon.host}" if self.mon.host else f"at {self.mon.address}"
-        return f"{self.name} {where} {self.fate}{f' ({self.problem})' if self.problem else ''}"
+        return f"{self.name} {where} {self.state}{f' ({self.problem})' if self.problem else ''}"
 
 
 def has_quorum(facts: Facts) -> bool:
@@ -45,7 +45,7 @@ def has_quorum(facts: Facts) -> bool:
     return facts.cluster is not None or not {"leader", "peon"}.isdisjoint(states)
 
 
-def count(facts: Facts) -> tuple[Counted, ...]:
+def count(facts: Facts) -> tuple[CountedMon, ...]:
     """Count the mons of the newest monmap. If no store has one, count the mons' remains."""
     members = mon_members.members(facts) or [
         PlacedMon(name=mon.id, host=host.name, address="")
@@ -54,41 +54,46 @@ def count(facts: Facts) -> tuple[Counted, ...]:
     return tuple(_count(facts, mon) for mon in members)
 
 
-def _count(facts: Facts, mon: PlacedMon) -> Counted:
+def _count(facts: Facts, mon: PlacedMon) -> CountedMon:
     if mon.host is None:
         return _count_without_address(facts, mon)
     host = facts.hosts[mon.host]
     found = [one for one in host.daemons_of(DaemonType.MON) if mon_members.is_data_of(one, mon)]
     if not found:
-        return Counted(mon, Fate.GONE)
+        return CountedMon(mon, MonState.GONE)
     if found[0].store is Store.BROKEN:
-        return Counted(mon, Fate.DAMAGED, found[0].problem)
+        return CountedMon(mon, MonState.DAMAGED, found[0].problem)
     if not found[0].fsid:
-        return Counted(mon, Fate.UNREAD, found[0].problem)
+        return CountedMon(mon, MonState.UNREADABLE, found[0].problem)
     ips = set(addresses.host_ips(host))
-    return Counted(mon, Fate.WHOLE if mon.served or not ips or mon.address in ips else Fate.MOVED)
+    return CountedMon(
+        mon, MonState.INTACT if mon.served or not ips or mon.address in ips else MonState.MOVED
+    )
 
 
-def _count_without_address(facts: Facts, mon: PlacedMon) -> Counted:
-    """After a move, a recovery that was killed may have put the mon's store aside."""
+def _count_without_address(facts: Facts, mon: PlacedMon) -> CountedMon:
+    """Find the state of a mon that the monmap links to no host.
+
+    After a change of addresses, a recovery that was killed may have put the mon's store aside.
+    """
     for host in facts.hosts.values():
         if mon.address in addresses.host_ips(host):
-            return Counted(replace(mon, host=host.name), Fate.SILENT)
+            return CountedMon(replace(mon, host=host.name), MonState.UNREACHABLE)
     if all(host.reachable for host in facts.hosts.values()):
         for host in facts.hosts.values():
             if mon.name in host.removed_mons:
-                return Counted(replace(mon, host=host.name), Fate.GONE)
-    return Counted(mon, Fate.SILENT)
+                return CountedMon(replace(mon, host=host.name), MonState.GONE)
+    return CountedMon(mon, MonState.UNREACHABLE)
 
 
-def are_majority(mons: Sequence[Counted], *fates: Fate) -> bool:
-    return 2 * sum(mon.fate in fates for mon in mons) > len(mons)
+def are_majority(mons: Sequence[CountedMon], *states: MonState) -> bool:
+    return 2 * sum(mon.state in states for mon in mons) > len(mons)
 
 
 def hopeless_reason(facts: Facts) -> Reason | None:
     """Return a reason if there will be no quorum even when every host is back."""
     mons = count(facts)
-    if not mons or has_quorum(facts) or are_majority(mons, Fate.WHOLE, *UNKNOWN):
+    if not mons or has_quorum(facts) or are_majority(mons, MonState.INTACT, *UNKNOWN):
         return None
     text = f"waiting cannot bring a quorum: {'; '.join(map(str, mons))}"
     return Reason(code="QuorumLost", message=f"{text}. Run `orchestrator recover`")
@@ -103,7 +108,7 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
         own = {(one.name, one.addr) for one in old.monmap if one.name == old.id}
         if (
             old.mon_state == "leader"
-            and newest.monmap_epoch - old.monmap_epoch > _FAR
+            and newest.monmap_epoch - old.monmap_epoch > _RECOVERY_EPOCH_JUMP
             and own - known
         ):
             text = (

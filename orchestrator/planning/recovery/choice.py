@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import Enum, auto
 
-from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.planning.recovery import losses
@@ -21,7 +21,7 @@ class RefusedError(Exception):
         self.reason = Reason(code=code, message=text)
 
 
-class Way(Enum):
+class Method(Enum):
     """Start the mons that are left, reduce the monmap to one, or rebuild a store from an OSD."""
 
     START = auto()
@@ -35,85 +35,96 @@ class Remains:
 
     - `stores`: the usable stores of the mons in the newest monmap
     - `unknown`: the other mons that may still have a store, such as `mon.b`, each with its host
-    - `silent`: the hosts and addresses that could not be asked
+    - `unreachable`: the hosts and addresses that could not be asked
     """
 
     stores: Sequence[MonStore]
-    left: Mapping[HostName, Left]
+    scans: Mapping[HostName, HostScan]
     unknown: Mapping[str, str | None] = field(default_factory=dict)
-    silent: Collection[str] = ()
+    unreachable: Collection[str] = ()
     is_stretched: bool = False
 
 
-def osds_in(left: Mapping[HostName, Left]) -> list[tuple[HostName, LeftOsd]]:
-    return [(host, osd) for host, one in left.items() for osd in one.osds]
+def osds_in(scans: Mapping[HostName, HostScan]) -> list[tuple[HostName, ScannedOsd]]:
+    return [(host, osd) for host, one in scans.items() for osd in one.osds]
 
 
-def newest_osd_map(left: Mapping[HostName, Left]) -> int:
-    return max((osd.epoch for _, osd in osds_in(left)), default=0)
+def newest_osd_map(scans: Mapping[HostName, HostScan]) -> int:
+    return max((osd.epoch for _, osd in osds_in(scans)), default=0)
 
 
 def newest_first(stores: Collection[MonStore]) -> list[MonStore]:
-    """A rebuilt store counts its commits from the start, so the monmap's epoch decides first."""
+    """Sort stores from the newest to the oldest.
+
+    A rebuilt store counts its commits from the start, so the monmap's epoch decides first.
+    """
     return sorted(stores, key=lambda one: (-one.epoch, -one.commits, one.has_moved, one.mon))
 
 
-def choose(remains: Remains, given: Given) -> Way:
-    """The first of `newest_first` is the store that goes on. Raises RefusedError."""
-    way = _smallest_way(remains, given)
-    if way is Way.START:
-        return way
+def choose(remains: Remains, inputs: RecoveryInputs) -> Method:
+    """Return the least invasive method that is enough, or raise RefusedError.
+
+    The cluster continues from the first store of `newest_first`.
+    """
+    method = _smallest_method(remains, inputs)
+    if method is Method.START:
+        return method
     if remains.is_stretched:
         raise RefusedError("a stretch cluster cannot go on with one mon; recover it by hand")
-    unread = (osd.name for _, osd in osds_in(remains.left) if osd.problem)
-    others = dict.fromkeys((*remains.silent, *unread)) if way is Way.REBUILD else {}
-    require_lost({**remains.unknown, **others}, given)
-    return way
+    unread = (osd.name for _, osd in osds_in(remains.scans) if osd.problem)
+    others = dict.fromkeys((*remains.unreachable, *unread)) if method is Method.REBUILD else {}
+    require_lost({**remains.unknown, **others}, inputs)
+    return method
 
 
-def _smallest_way(remains: Remains, given: Given) -> Way:
+def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     if not remains.stores:
-        return Way.REBUILD
+        return Method.REBUILD
     newest = newest_first(remains.stores)[0]
     is_majority = 2 * sum(not one.has_moved for one in remains.stores) > len(newest.members)
     # A mon that lacks the last OSD maps would give their epochs to other maps. But a majority may
     # still commit one map that only the lost leader has given out.
     grace = int(is_majority and len(newest.members) > 1)
-    if newest.osd_epoch + grace < newest_osd_map(remains.left):
-        return Way.REBUILD
-    monmap, osd_map = given.backup_epochs
+    if newest.osd_epoch + grace < newest_osd_map(remains.scans):
+        return Method.REBUILD
+    monmap, osd_map = inputs.backup_epochs
     if newest.epoch < monmap or newest.osd_epoch < osd_map:
         raise RefusedError(
             "the stores are older than the backup, so the cluster went on without them. Bring "
             "back the host of a mon that was in the last quorum"
         )
-    return Way.START if is_majority else Way.REDUCE
+    return Method.START if is_majority else Method.REDUCE
 
 
-def require_lost(needed: Mapping[str, str | None], given: Given) -> None:
-    """Only the admin can know that a thing is lost. The name of a host stands for its mon."""
-    unsaid = [
+def require_lost(needed: Mapping[str, str | None], inputs: RecoveryInputs) -> None:
+    """Raise RefusedError unless `--lost` confirms each of these names.
+
+    Only the admin can know that a thing is lost. The name of a host stands for its mon.
+    """
+    unconfirmed = [
         name
         for name, host in needed.items()
-        if name not in given.lost and host not in given.lost and host not in needed
+        if name not in inputs.lost and host not in inputs.lost and host not in needed
     ]
-    if unsaid:
-        raise RefusedError(losses.not_known_lost(unsaid), code="NotKnownLost")
+    if unconfirmed:
+        raise RefusedError(losses.not_known_lost(unconfirmed), code="NotKnownLost")
 
 
 def wrong_name(lost: str) -> RefusedError:
     return RefusedError(f"--lost {lost}: no mon, OSD or host of this name is missing; see above")
 
 
-def kept_running(left: Mapping[HostName, Left]) -> tuple[LeftOsd, ...]:
+def kept_running(scans: Mapping[HostName, HostScan]) -> tuple[ScannedOsd, ...]:
     """Return the OSDs that a rebuild must not stop, because they could not be opened again."""
-    return tuple(osd for _, osd in osds_in(left) if osd.locked and osd.runs)
+    return tuple(osd for _, osd in osds_in(scans) if osd.locked and osd.runs)
 
 
-def source_of_maps(left: Mapping[HostName, Left], near: str | None) -> tuple[HostName, LeftOsd]:
+def source_of_maps(
+    scans: Mapping[HostName, HostScan], near: str | None
+) -> tuple[HostName, ScannedOsd]:
     """Return the OSD whose maps make the new store. On the host `near`, they need not travel."""
-    epoch, kept = newest_osd_map(left), kept_running(left)
-    newest = [(host, osd) for host, osd in osds_in(left) if osd.epoch == epoch > 0]
+    epoch, kept = newest_osd_map(scans), kept_running(scans)
+    newest = [(host, osd) for host, osd in osds_in(scans) if osd.epoch == epoch > 0]
     on_disks = [(host, osd) for host, osd in newest if not osd.on_claim]
     if sources := [(host, osd) for host, osd in on_disks if osd not in kept]:
         return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))

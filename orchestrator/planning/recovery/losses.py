@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.model.mons.recovery import Given, Left
+from orchestrator.model.mons.recovery import HostScan, RecoveryInputs
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
 
@@ -30,7 +30,7 @@ def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) ->
 
 
 def of_reduction(
-    first: PlacedMon, given: Given, unread: Sequence[str], *, moved: bool
+    first: PlacedMon, inputs: RecoveryInputs, unread: Sequence[str], *, moved: bool
 ) -> Iterator[str]:
     if unread:
         yield (
@@ -39,34 +39,36 @@ def of_reduction(
         )
     if moved:
         yield "clients need the new addresses of the mons, and a restart"
-    if given.backup_made:
+    if inputs.backup_made:
         yield f"the backup is not used, because mon.{first.name} has all that is needed"
 
 
-def of_rebuild(left: Mapping[HostName, Left], given: Given, *, outdated: bool) -> Iterator[str]:
+def of_rebuild(
+    scans: Mapping[HostName, HostScan], inputs: RecoveryInputs, *, outdated: bool
+) -> Iterator[str]:
     if outdated:
         yield "the OSDs have newer maps than each mon that is left, so its store is not enough"
-    if given.backup_made or outdated:
-        then = f"the backup of {given.backup_made}" if given.backup_made else "that store"
+    if inputs.backup_made or outdated:
+        then = f"the backup of {inputs.backup_made}" if inputs.backup_made else "that store"
         yield (
             f"options and users become as in {then}: a user that you have removed since comes "
             "back, and a newer one only if its key and its caps are found"
         )
     else:
-        yield from _without_backup(left, given)
-    if locked := [osd.name for one in left.values() for osd in one.osds if osd.locked]:
+        yield from _without_backup(scans, inputs)
+    if locked := [osd.name for one in scans.values() for osd in one.osds if osd.locked]:
         yield (
             f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
             "stopped, but serves no data and cannot start again. Do not reboot its host"
         )
-    for name in given.several_ranks:
+    for name in inputs.several_ranks:
         yield f"filesystem {name} has several active MDS. Its pools stay, for a recovery by hand"
     yield "clients that run must restart, and filesystems must be mounted again"
 
 
-def _without_backup(left: Mapping[HostName, Left], given: Given) -> Iterator[str]:
+def _without_backup(scans: Mapping[HostName, HostScan], inputs: RecoveryInputs) -> Iterator[str]:
     held = sorted(
-        {user for one in left.values() for user in one.users if user.startswith("client.")}
+        {user for one in scans.values() for user in one.users if user.startswith("client.")}
     )
     yield (
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
@@ -77,5 +79,5 @@ def _without_backup(left: Mapping[HostName, Left], given: Given) -> Iterator[str
         f"keys are found for {', '.join(held) or 'no client'}; each is kept if its keyring or the "
         "manifest has its caps. All other clients lose their keys"
     )
-    if renewed := sorted(given.caps.keys() - set(held)):
+    if renewed := sorted(inputs.caps.keys() - set(held)):
         yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"

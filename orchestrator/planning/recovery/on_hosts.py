@@ -9,14 +9,14 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.recovery import (
-    Act,
-    Given,
-    Left,
-    LeftOsd,
-    LeftStore,
+    HostScan,
     MonStore,
     Recovery,
+    RecoveryInputs,
     RecoveryStep,
+    ScannedOsd,
+    ScannedStore,
+    StepKind,
 )
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
@@ -25,17 +25,20 @@ from orchestrator.planning.mons.mon_hosts import Places
 from orchestrator.planning.network import addresses
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.recovery import census, choice, losses
-from orchestrator.planning.recovery.census import Counted, Fate
-from orchestrator.planning.recovery.choice import RefusedError, Way
+from orchestrator.planning.recovery.census import CountedMon, MonState
+from orchestrator.planning.recovery.choice import Method, RefusedError
 
 
 def plan(
-    spec: CephClusterSpec, facts: Facts, left: Mapping[HostName, Left], given: Given
+    spec: CephClusterSpec, facts: Facts, scans: Mapping[HostName, HostScan], inputs: RecoveryInputs
 ) -> Recovery:
-    """`left` has an answer from each host that is reachable."""
-    planner = _Planner(spec, facts, left, given)
+    """Return the steps of the recovery, or why it is refused.
+
+    `scans` has an answer from each host that is reachable.
+    """
+    planner = _Planner(spec, facts, scans, inputs)
     if census.has_quorum(facts) and planner.has_begun:
-        return planner.go_on()
+        return planner.resume()
     if census.has_quorum(facts):
         return Recovery(
             blocked=(RefusedError("the mons have a quorum; nothing is recovered").reason,)
@@ -51,41 +54,41 @@ def plan(
 class _Planner:
     spec: CephClusterSpec
     facts: Facts
-    left: Mapping[HostName, Left]
-    given: Given
+    scans: Mapping[HostName, HostScan]
+    inputs: RecoveryInputs
 
     @cached_property
-    def stores(self) -> Mapping[tuple[HostName | None, str], LeftStore]:
-        return {(host, mon.name): mon for host, one in self.left.items() for mon in one.mons}
+    def stores(self) -> Mapping[tuple[HostName | None, str], ScannedStore]:
+        return {(host, mon.name): mon for host, one in self.scans.items() for mon in one.mons}
 
-    def store(self, one: Counted) -> LeftStore:
-        absent = LeftStore(name=one.mon.name, problem="it was not found")
+    def store(self, one: CountedMon) -> ScannedStore:
+        absent = ScannedStore(name=one.mon.name, problem="it was not found")
         return self.stores.get((one.mon.host, one.mon.name), absent)
 
     @cached_property
-    def mons(self) -> tuple[Counted, ...]:
+    def mons(self) -> tuple[CountedMon, ...]:
         return tuple(
-            Counted(one.mon, Fate.UNREAD, problem)
-            if one.fate in census.SURVIVED and (problem := self.store(one).problem)
+            CountedMon(one.mon, MonState.UNREADABLE, problem)
+            if one.state in census.SURVIVED and (problem := self.store(one).problem)
             else one
             for one in census.count(self.facts)
         )
 
     @property
     def has_begun(self) -> bool:
-        return any(one.begun for one in self.left.values())
+        return any(one.begun for one in self.scans.values())
 
     @cached_property
-    def osds(self) -> Sequence[tuple[HostName, LeftOsd]]:
-        return choice.osds_in(self.left)
+    def osds(self) -> Sequence[tuple[HostName, ScannedOsd]]:
+        return choice.osds_in(self.scans)
 
     @property
     def epoch(self) -> int:
-        return choice.newest_osd_map(self.left)
+        return choice.newest_osd_map(self.scans)
 
     @property
-    def silent_hosts(self) -> list[HostName]:
-        return [name for name in self.facts.hosts if name not in self.left]
+    def unreachable_hosts(self) -> list[HostName]:
+        return [name for name in self.facts.hosts if name not in self.scans]
 
     @property
     def unknown_mon_ips(self) -> list[str]:
@@ -102,10 +105,10 @@ class _Planner:
         for one in self.mons:
             store = self.store(one)
             age = f" (version {store.version}, OSD map {store.epoch})"
-            yield f"{one}{age if one.fate in census.SURVIVED else ''}"
+            yield f"{one}{age if one.state in census.SURVIVED else ''}"
         if not self.mons:
             yield "no host has a mon's store"
-        yield from (f"{name} does not answer" for name in self.silent_hosts)
+        yield from (f"{name} does not answer" for name in self.unreachable_hosts)
         yield from (
             f"the mon at {ip} is on no host of the inventory; add it" for ip in self.unknown_mon_ips
         )
@@ -115,25 +118,25 @@ class _Planner:
             if osd.problem:
                 yield f"{osd.name} on {host} cannot be read: {osd.problem}"
 
-    def go_on(self) -> Recovery:
-        host = next(name for name, one in self.left.items() if one.begun)
+    def resume(self) -> Recovery:
+        host = next(name for name, one in self.scans.items() if one.begun)
         first = next((one.mon for one in self.mons if one.mon.host == host), None)
         steps = tuple(self._start_steps(first)) if first else ()
         findings = ("the mons have a quorum, from a recovery that has not ended",)
-        warnings = (losses.BACKUP_TOO_LATE,) if self.given.backup_made else ()
+        warnings = (losses.BACKUP_TOO_LATE,) if self.inputs.backup_made else ()
         return Recovery(findings=findings, first=first, steps=steps, warnings=warnings)
 
     def recover(self) -> Recovery:
         remains = self._remains()
-        for name in sorted(filter(self._is_mistake, self.given.lost)):
+        for name in sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
             raise choice.wrong_name(name)
-        way = choice.choose(remains, self.given)
-        if way is Way.START and not self.has_begun:
+        method = choice.choose(remains, self.inputs)
+        if method is Method.START and not self.has_begun:
             raise RefusedError(
                 "most mons have their stores and addresses, so nothing is lost. `orchestrator run` "
                 "starts them; if they run, look at the network between them and at their clocks"
             )
-        if way is Way.START and len(self.mons) > 1:
+        if method is Method.START and len(self.mons) > 1:
             return Recovery()  # only the usual run is left
         by_name = {one.mon.name: one for one in self.mons}
         newest = next((by_name[one.mon] for one in choice.newest_first(remains.stores)), None)
@@ -144,15 +147,20 @@ class _Planner:
         if first is None:
             text = "no host has an address for the first mon; look at spec.network and placement"
             raise RefusedError(text)
-        moved, rebuilds = newest is not None and newest.fate is Fate.MOVED, way is Way.REBUILD
+        moved, rebuilds = (
+            newest is not None and newest.state is MonState.MOVED,
+            method is Method.REBUILD,
+        )
         found = (
             self._rebuild(first, outdated=newest is not None)
             if rebuilds
             else self._reduce(first, moved=moved, stopped=self.has_begun)
         )
-        absent = [one.name for one in self.mons if one.fate is Fate.SILENT]
+        absent = [one.name for one in self.mons if one.state is MonState.UNREACHABLE]
         if newest is None:
-            absent += [f"any mon on {host}" for host in (*self.silent_hosts, *self.unknown_mon_ips)]
+            absent += [
+                f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
+            ]
         fence = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
         return replace(found, warnings=(*found.warnings, *fence))
 
@@ -167,41 +175,47 @@ class _Planner:
                 commits=self.store(one).version,
                 osd_epoch=self.store(one).epoch,
                 members={other.mon.name: (other.mon.address, 0) for other in self.mons},
-                has_moved=one.fate is Fate.MOVED,
+                has_moved=one.state is MonState.MOVED,
             )
             for one in self.mons
-            if one.fate in census.SURVIVED
+            if one.state in census.SURVIVED
         ]
         return choice.Remains(
             stores=stores,
-            left=self.left,
-            unknown={one.name: one.mon.host for one in self.mons if one.fate in census.UNKNOWN},
-            silent=(*self.silent_hosts, *self.unknown_mon_ips),
+            scans=self.scans,
+            unknown={one.name: one.mon.host for one in self.mons if one.state in census.UNKNOWN},
+            unreachable=(*self.unreachable_hosts, *self.unknown_mon_ips),
             is_stretched=bool(self.spec.mon.stretch_cluster),
         )
 
-    def _is_mistake(self, lost: str) -> bool:
-        """A killed recovery may have removed the last trace of a lost mon or address."""
-        alive = {one.name for one in self.mons if one.fate in census.SURVIVED}
+    def _is_wrongly_called_lost(self, lost: str) -> bool:
+        """Return whether a name from `--lost` is unknown, or is that of a surviving daemon.
+
+        A killed recovery may have removed the last trace of a lost mon or address.
+        """
+        alive = {one.name for one in self.mons if one.state in census.SURVIVED}
         alive |= {osd.name for _, osd in self.osds if not osd.problem}
         if lost in alive:
             return not self.has_begun
         if lost.startswith("mon.") and not self.has_begun and any(x.mon.address for x in self.mons):
             aside = (name for host in self.facts.hosts.values() for name in host.removed_mons)
             return lost.removeprefix("mon.") not in {*aside, *(x.mon.name for x in self.mons)}
-        is_known = lost in self.silent_hosts or endpoints.is_address(lost)
+        is_known = lost in self.unreachable_hosts or endpoints.is_address(lost)
         return not (is_known or lost.startswith(("mon.", "osd.")))
 
-    def _readdressed(self, places: Places, one: Counted) -> PlacedMon | None:
-        if one.fate is Fate.WHOLE:
+    def _readdressed(self, places: Places, one: CountedMon) -> PlacedMon | None:
+        if one.state is MonState.INTACT:
             return one.mon
         address = places.address(self.facts.hosts[_host(one.mon)])
         return replace(one.mon, address=address) if address and not places.doubt else None
 
     def _new_mon(self, places: Places) -> PlacedMon | None:
-        """Prefer a host that had a mon, because clients know its address."""
+        """Place the mon that gets the rebuilt store.
+
+        Prefer a host that had a mon, because clients know its address.
+        """
         for one in self.mons:
-            host = self.facts.hosts[_host(one.mon)] if one.mon.host in self.left else None
+            host = self.facts.hosts[_host(one.mon)] if one.mon.host in self.scans else None
             if host and (found := places.place(one.mon.name, (), only=host)):
                 return found
         used = [name for host in self.facts.hosts.values() for name in host.removed_mons]
@@ -214,43 +228,45 @@ class _Planner:
         steps = (
             *self._aside_steps(first),
             *((self._stop_step(()),) if moved else ()),
-            RecoveryStep(Act.REDUCE, {_host(first): {}}, text),
+            RecoveryStep(StepKind.REDUCE, {_host(first): {}}, text),
             *(self._start_steps(first) if moved or stopped else ()),
         )
-        unread = [*self.silent_hosts, *(osd.name for _, osd in self.osds if osd.problem)]
-        warnings = losses.of_reduction(first, self.given, unread, moved=moved)
+        unread = [*self.unreachable_hosts, *(osd.name for _, osd in self.osds if osd.problem)]
+        warnings = losses.of_reduction(first, self.inputs, unread, moved=moved)
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _rebuild(self, first: PlacedMon, *, outdated: bool) -> Recovery:
-        host, source = choice.source_of_maps(self.left, first.host)
-        from_store = outdated and not self.given.backup_made
+        host, source = choice.source_of_maps(self.scans, first.host)
+        from_store = outdated and not self.inputs.backup_made
         options = {
             "epoch": self.epoch,
             "from_store": from_store,
-            "caps": self.given.caps,
-            "several_ranks": list(self.given.several_ranks),
+            "caps": self.inputs.caps,
+            "several_ranks": list(self.inputs.several_ranks),
         }
-        if not self.silent_hosts:  # nobody knows which OSDs those have
-            options["known_osds"] = [*(osd.name for _, osd in self.osds), *self.given.lost]
-        also = ", its old store" if from_store else ", the backup" if self.given.backup_made else ""
+        if not self.unreachable_hosts:  # nobody knows which OSDs those have
+            options["known_osds"] = [*(osd.name for _, osd in self.osds), *self.inputs.lost]
+        also = (
+            ", its old store" if from_store else ", the backup" if self.inputs.backup_made else ""
+        )
         steps = (
             *self._aside_steps(first),
-            self._stop_step(choice.kept_running(self.left)),
+            self._stop_step(choice.kept_running(self.scans)),
             RecoveryStep(
-                Act.EXPORT,
+                StepKind.EXPORT,
                 {host: {"osd": source.uuid}},
                 f"read the maps of {source.name} on {host}",
             ),
             RecoveryStep(
-                Act.REBUILD,
+                StepKind.REBUILD,
                 {_host(first): options},
                 f"make a new store for {_named(first)} from these maps{also} and the keys on the "
                 f"hosts, and start it at {first.address}; an old folder is put aside",
             ),
             *self._start_steps(first),
         )
-        warnings = list(losses.of_rebuild(self.left, self.given, outdated=outdated))
-        if lost := ", ".join(name for name in self.given.lost if not name.startswith("mon.")):
+        warnings = list(losses.of_rebuild(self.scans, self.inputs, outdated=outdated))
+        if lost := ", ".join(name for name in self.inputs.lost if not name.startswith("mon.")):
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
         if aside and not also:
@@ -265,24 +281,26 @@ class _Planner:
         if others:
             names = ", ".join(f"mon.{one} on {host}" for host, ids in others.items() for one in ids)
             hosts = {host: {"mons": ids} for host, ids in others.items()}
-            yield RecoveryStep(Act.ASIDE, hosts, f"stop {names}, and put each folder aside")
+            yield RecoveryStep(StepKind.ASIDE, hosts, f"stop {names}, and put each folder aside")
 
     @property
     def _networks(self) -> Mapping[str, object]:
         ranges = {"public": self.spec.public_ranges, "cluster": self.spec.cluster_ranges}
         return {"networks": {f"{name}_network": ",".join(found) for name, found in ranges.items()}}
 
-    def _stop_step(self, kept: Sequence[LeftOsd]) -> RecoveryStep:
+    def _stop_step(self, kept: Sequence[ScannedOsd]) -> RecoveryStep:
         options = {"kept_osds": [osd.id for osd in kept], **self._networks}
         but = f" except {join_limited([osd.name for osd in kept])}" if kept else ""
         text = f"stop all other daemons{but}, and write the mon's address into each ceph.conf"
-        return RecoveryStep(Act.STOP, dict.fromkeys(self.left, options), text)
+        return RecoveryStep(StepKind.STOP, dict.fromkeys(self.scans, options), text)
 
     def _start_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:
         text = "make public_network and cluster_network fit, where they are set"
-        yield RecoveryStep(Act.NETWORKS, {_host(first): self._networks}, text)
-        yield RecoveryStep(Act.START, {host: {} for host in self.left}, "start the other daemons")
-        yield RecoveryStep(Act.SERVE, {_host(first): {}}, "wait for active placement groups")
+        yield RecoveryStep(StepKind.NETWORKS, {_host(first): self._networks}, text)
+        yield RecoveryStep(
+            StepKind.START, {host: {} for host in self.scans}, "start the other daemons"
+        )
+        yield RecoveryStep(StepKind.SERVE, {_host(first): {}}, "wait for active placement groups")
 
 
 def _host(mon: PlacedMon) -> HostName:

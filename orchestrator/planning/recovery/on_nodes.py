@@ -6,42 +6,45 @@ The namespace may be lost too, so the nodes' folders must tell which stores are 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.model.names import HostName
 from orchestrator.planning.recovery import choice
-from orchestrator.planning.recovery.choice import RefusedError, Way
+from orchestrator.planning.recovery.choice import Method, RefusedError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seen:
     """What the nodes, the namespace and the backup tell.
 
-    - `left`: the OSDs of each node that has answered
-    - `fsid`, `homes`: the fsid, and the node of each mon, if the namespace or the backup knows them
+    - `scans`: the OSDs of each node that has answered
+    - `fsid`, `mon_nodes`: the fsid and each mon's node, if the namespace or the backup knows them
     - `listed`: the mons in the namespace's ConfigMap, if that is there
     - `used`: the names that mons are known to have had
     - `damaged`: the mons whose stores cannot be read
-    - `silent`: the nodes that could not be looked at
+    - `unreachable`: the nodes that could not be looked at
     - `is_whole`: the namespace has its Secret and ConfigMap, and no recovery is unfinished
-    - `doubted_folder`: where the stores were looked for, if only the manifest names that place
+    - `unconfirmed_folder`: where the stores were looked for, if only the manifest names that place
     """
 
     stores: Sequence[MonStore]
-    left: Mapping[HostName, Left] = field(default_factory=dict)
+    scans: Mapping[HostName, HostScan] = field(default_factory=dict)
     fsid: str = ""
-    homes: Mapping[str, str] = field(default_factory=dict)
+    mon_nodes: Mapping[str, str] = field(default_factory=dict)
     listed: Collection[str] = ()
     used: Collection[str] = ()
     damaged: Collection[str] = ()
-    silent: Collection[str] = ()
+    unreachable: Collection[str] = ()
     is_whole: bool = False
     is_stretched: bool = False
-    doubted_folder: str = ""
+    unconfirmed_folder: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Recovery:
-    """`kept` begins with the newest store. If `forced`, the mons in `others` leave its monmap."""
+    """A recovery from mon stores that have survived.
+
+    `kept` begins with the newest store. If `forced`, the mons in `others` leave its monmap.
+    """
 
     kept: tuple[MonStore, ...]
     others: tuple[str, ...]
@@ -54,36 +57,40 @@ class Rebuild:
 
     mon: str
     node: str
-    source: LeftOsd
+    source: ScannedOsd
     source_node: str
-    kept: tuple[LeftOsd, ...]
+    kept: tuple[ScannedOsd, ...]
     outdated: bool
 
 
-def plan(seen: Seen, given: Given) -> Recovery | Rebuild:
-    """Raises RefusedError. A store that the admin calls lost is not used."""
+def plan(seen: Seen, inputs: RecoveryInputs) -> Recovery | Rebuild:
+    """Choose the recovery, or raise RefusedError. A store named by `--lost` is not used."""
     ours = _own_stores(seen)
     if any(store.answers for store in ours):
         raise RefusedError("the mons have a quorum; `orchestrator plan` says what is left to do")
-    lost = _lost_mons(seen, ours, given)
-    given = replace(given, lost=(*given.lost, *(f"mon.{mon}" for mon in lost)))
+    lost = _lost_mons(seen, ours, inputs)
+    inputs = replace(inputs, lost=(*inputs.lost, *(f"mon.{mon}" for mon in lost)))
     kept = _survivors(seen, ours, lost)
-    missing = sorted((kept[0].members if kept else seen.homes).keys() - {one.mon for one in kept})
-    gone = {mon for mon in missing if seen.homes.get(mon) in seen.left and mon not in seen.damaged}
+    missing = sorted(
+        (kept[0].members if kept else seen.mon_nodes).keys() - {one.mon for one in kept}
+    )
+    gone = {
+        mon for mon in missing if seen.mon_nodes.get(mon) in seen.scans and mon not in seen.damaged
+    }
     remains = choice.Remains(
         stores=kept,
-        left=seen.left,
-        unknown={f"mon.{mon}": seen.homes.get(mon) for mon in missing if mon not in gone},
-        silent=seen.silent,
+        scans=seen.scans,
+        unknown={f"mon.{mon}": seen.mon_nodes.get(mon) for mon in missing if mon not in gone},
+        unreachable=seen.unreachable,
         is_stretched=seen.is_stretched,
     )
-    _doubt_folder(seen, lost)
-    way = choice.choose(remains, given)
-    if way is Way.REBUILD:
+    _require_confirmed_folder(seen, lost)
+    method = choice.choose(remains, inputs)
+    if method is Method.REBUILD:
         return _rebuild(seen)
-    if seen.silent and not seen.listed:  # nothing tells whether these nodes had mons
-        choice.require_lost(dict.fromkeys(f"mon.{mon}" for mon in missing), given)
-    if way is Way.REDUCE:
+    if seen.unreachable and not seen.listed:  # nothing tells whether these nodes had mons
+        choice.require_lost(dict.fromkeys(f"mon.{mon}" for mon in missing), inputs)
+    if method is Method.REDUCE:
         others = tuple(sorted(kept[0].members.keys() - {kept[0].mon}))
         return Recovery(kept=kept[:1], others=others, forced=True)
     if seen.is_whole:
@@ -95,8 +102,11 @@ def plan(seen: Seen, given: Given) -> Recovery | Rebuild:
 
 
 def _own_stores(seen: Seen) -> list[MonStore]:
-    """A store with epoch 0 was never in a quorum, and holds nothing."""
-    has_osds = choice.newest_osd_map(seen.left) > 0
+    """Return the stores of this cluster, the newest first.
+
+    A store with epoch 0 was never in a quorum, and holds nothing.
+    """
+    has_osds = choice.newest_osd_map(seen.scans) > 0
     filled = [one for one in seen.stores if one.epoch > 0 and not (has_osds and one.is_blank)]
     fsids = sorted({store.fsid for store in filled})
     if seen.fsid and fsids and seen.fsid not in fsids:
@@ -107,19 +117,28 @@ def _own_stores(seen: Seen) -> list[MonStore]:
     return choice.newest_first([store for store in filled if seen.fsid in {"", store.fsid}])
 
 
-def _lost_mons(seen: Seen, ours: Sequence[MonStore], given: Given) -> set[str]:
-    """A mon may be named with or without `mon.`, or by its node."""
-    others = {*seen.silent, *(osd.name for _, osd in choice.osds_in(seen.left) if osd.problem)}
+def _lost_mons(seen: Seen, ours: Sequence[MonStore], inputs: RecoveryInputs) -> set[str]:
+    """Return the ids of the mons that `--lost` names.
+
+    A mon may be named with or without `mon.`, or by its node.
+    """
+    others = {
+        *seen.unreachable,
+        *(osd.name for _, osd in choice.osds_in(seen.scans) if osd.problem),
+    }
     known = {*seen.used, *(mon for store in ours for mon in store.members)}
-    named = [name for name in given.lost if name not in others]
+    named = [name for name in inputs.lost if name not in others]
     for name in sorted(name for name in named if name.removeprefix("mon.") not in known):
         raise choice.wrong_name(name)
-    on_lost_nodes = {mon for mon in seen.listed if seen.homes.get(mon) in given.lost}
+    on_lost_nodes = {mon for mon in seen.listed if seen.mon_nodes.get(mon) in inputs.lost}
     return {name.removeprefix("mon.") for name in named} | on_lost_nodes
 
 
 def _survivors(seen: Seen, ours: Sequence[MonStore], lost: set[str]) -> tuple[MonStore, ...]:
-    """A mon that was replaced leaves its folder behind. The newest monmap tells which count."""
+    """Return the stores of the current mons that are not lost.
+
+    A mon that was replaced leaves its folder behind. The newest monmap tells which count.
+    """
     members = set(ours[0].members if ours else ()) - lost
     found = tuple(store for store in ours if store.mon in members & set(seen.listed or members))
     if len({store.mon for store in found}) < len(found):
@@ -127,12 +146,13 @@ def _survivors(seen: Seen, ours: Sequence[MonStore], lost: set[str]) -> tuple[Mo
     return found
 
 
-def _doubt_folder(seen: Seen, lost: set[str]) -> None:
-    unsaid = sorted(seen.homes.keys() - lost)
-    if unsaid and seen.doubted_folder and not (seen.stores or seen.damaged):
+def _require_confirmed_folder(seen: Seen, lost: set[str]) -> None:
+    """Refuse if a wrong `dataDirHostPath` may be why no store was found."""
+    unconfirmed = sorted(seen.mon_nodes.keys() - lost)
+    if unconfirmed and seen.unconfirmed_folder and not (seen.stores or seen.damaged):
         raise RefusedError(
-            f"no node has a store in {seen.doubted_folder}. Is that the old "
-            f"spec.dataDirHostPath? If it is, add --lost mon.{' --lost mon.'.join(unsaid)}"
+            f"no node has a store in {seen.unconfirmed_folder}. Is that the old "
+            f"spec.dataDirHostPath? If it is, add --lost mon.{' --lost mon.'.join(unconfirmed)}"
         )
 
 
@@ -141,22 +161,22 @@ def _rebuild(seen: Seen) -> Rebuild:
         store.mon: store.commits
         for store in seen.stores
         if store.fsid == seen.fsid
-        and seen.homes.get(store.mon) == store.node
+        and seen.mon_nodes.get(store.mon) == store.node
         and not store.is_blank
     }
-    mons = sorted(mon for mon, node in seen.homes.items() if node in seen.left)
+    mons = sorted(mon for mon, node in seen.mon_nodes.items() if node in seen.scans)
     if not mons:
         raise RefusedError(
             "the data is still on the OSDs, but no node of a mon is known that answers. Bring one "
             "back, or give a backup with --from"
         )
     mon = max(mons, key=lambda mon: commits.get(mon, 0))
-    node, source = choice.source_of_maps(seen.left, seen.homes[mon])
+    node, source = choice.source_of_maps(seen.scans, seen.mon_nodes[mon])
     return Rebuild(
         mon=mon,
-        node=seen.homes[mon],
+        node=seen.mon_nodes[mon],
         source=source,
         source_node=node,
-        kept=choice.kept_running(seen.left),
+        kept=choice.kept_running(seen.scans),
         outdated=bool(commits.get(mon)),
     )

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.outcome import Outcome
-from orchestrator.planning.recovery import whose
+from orchestrator.planning.recovery import membership
 from orchestrator.reconcile import one_pass
 from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Workstation
@@ -19,7 +19,7 @@ def look(station: Workstation) -> Facts:
             station.cluster.key, station.world, station.cluster
         )
     require_facts(station, seen)
-    return whose.members(facts)
+    return membership.members(facts)
 
 
 def require_facts(station: Workstation, look: Outcome | None) -> None:

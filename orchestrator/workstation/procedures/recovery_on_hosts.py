@@ -3,18 +3,18 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from orchestrator.ansible.recovery import Rescuer
-from orchestrator.backups import BackupError, given
+from orchestrator.ansible.recovery import RecoveryRunner
+from orchestrator.backups import BackupError, inputs
 from orchestrator.backups.contents import Backup
 from orchestrator.model.facts import Facts
-from orchestrator.model.mons.recovery import Act, Left, Recovery, RecoveryStep
+from orchestrator.model.mons.recovery import HostScan, Recovery, RecoveryStep, StepKind
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Reason
 from orchestrator.planning import locks
-from orchestrator.planning.recovery import census, on_hosts, whose
+from orchestrator.planning.recovery import census, membership, on_hosts
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.reconcile.one_pass import Result
 from orchestrator.workstation.on_hosts import Workstation
@@ -25,25 +25,28 @@ _GOES_ON = "the same command goes on"
 
 @dataclass(kw_only=True)
 class Recover:
-    """Call `propose`, then `carry_out`, then a usual run, and then `end`."""
+    """One recovery on hosts.
+
+    Call `propose`, then `carry_out`, then a usual run, and then `end`.
+    """
 
     station: Workstation
     backup: Backup | None
     lost: Sequence[str]
     patience: float
     say: Callable[[str], None]
-    _rescuer: Rescuer = field(init=False)
-    _left: Mapping[HostName, Left] = field(init=False)
+    _runner: RecoveryRunner = field(init=False)
+    _scans: Mapping[HostName, HostScan] = field(init=False)
 
     def propose(self) -> Recovery:
         """Look at the hosts. Raises RefusedError if the cluster is not known."""
         station, backup, facts = self.station, self.backup, self._facts()
-        fsid = whose.fsid(facts)
+        fsid = membership.fsid(facts)
         if isinstance(fsid, Reason):
             raise RefusedError(fsid.message)
         if backup and backup.fsid != fsid:
             raise BackupError(f"it is of the cluster {backup.fsid}; this one is {fsid}")
-        self._rescuer = Rescuer(
+        self._runner = RecoveryRunner(
             apply=station.world.ansible.apply,
             facts=facts,
             fsid=fsid,
@@ -53,43 +56,46 @@ class Recover:
             passphrases=backup.passphrases if backup else {},
         )
         with station.interruption.noticed():
-            left, outcome = self._rescuer.look("begun" if census.has_quorum(facts) else "stores")
-        self._left = left
+            scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
+        self._scans = scans
         self._require_ok(outcome)
-        if any(one.begun for one in left.values()) and not census.has_quorum(facts):
+        if any(one.begun for one in scans.values()) and not census.has_quorum(facts):
             facts = self._facts()  # the look may have waited for a step of a killed command
         objects = Objects(cluster=station.cluster, children=station.world.children(station.cluster))
-        brought = given.gather(objects, backup, self.lost)
-        return on_hosts.plan(station.cluster.spec, facts, left, brought)
+        recovery_inputs = inputs.gather(objects, backup, self.lost)
+        return on_hosts.plan(station.cluster.spec, facts, scans, recovery_inputs)
 
     def carry_out(self, plan: Recovery, owner: Owner) -> None:
         with self.station.interruption.noticed():
             try:
                 for number, step in enumerate(plan.steps, 1):
                     self.say(f"[{number}/{len(plan.steps)}] {step.text}")
-                    self._require_ok(self._rescuer.run(plan, step, owner))
-                    if plan.first and step.act in {Act.REDUCE, Act.REBUILD}:
+                    self._require_ok(self._runner.run(plan, step, owner))
+                    if plan.first and step.kind in {StepKind.REDUCE, StepKind.REBUILD}:
                         self.say(f"mon.{plan.first.name} has a quorum")
             finally:
                 if plan.steps:
-                    self.station.world.ansible.release(self._rescuer.unlocking(plan, owner))
+                    self.station.world.ansible.release(self._runner.unlocking(plan, owner))
         self.station.world.cache.facts.clear()
 
     def end(self, plan: Recovery, run: Result) -> Result:
         """Mark the recovery as ended on the hosts, unless the usual run has not come to its end."""
         if run.failed or (run.outcome and run.outcome.canceled):
             return run
-        blocked = (*run.plan.blocked, *self._unserved(plan))
+        blocked = (*run.plan.blocked, *self._inactive_pg_reasons(plan))
         notices = tuple(one for one in run.plan.notices if one.code != "RecoveryUnfinished")
         first = plan.first and plan.first.host
-        begun = [host for host, one in self._left.items() if one.begun or host == first]
-        self._require_ok(self._rescuer.run(plan, RecoveryStep(Act.END, {x: {} for x in begun})))
+        begun = [host for host, one in self._scans.items() if one.begun or host == first]
+        self._require_ok(self._runner.run(plan, RecoveryStep(StepKind.END, {x: {} for x in begun})))
         return replace(run, plan=replace(run.plan, blocked=blocked, notices=notices))
 
-    def _unserved(self, plan: Recovery) -> Iterator[Reason]:
-        """A run also converges if OSDs run, and cannot talk to the others."""
-        for step in (step for step in plan.steps if step.act is Act.SERVE):
-            outcome = replace(self._rescuer, wait=min(self.patience, 60)).run(plan, step)
+    def _inactive_pg_reasons(self, plan: Recovery) -> Iterator[Reason]:
+        """Report PGs that are not active after the recovery.
+
+        A run also converges if OSDs run, and cannot talk to the others.
+        """
+        for step in (step for step in plan.steps if step.kind is StepKind.SERVE):
+            outcome = replace(self._runner, wait=min(self.patience, 60)).run(plan, step)
             self._require_ok(outcome)
             if any(answer["unserved"] for answer in outcome.recovery.values()):
                 text = "the mons are back, but some data cannot be used; see `ceph health detail`"

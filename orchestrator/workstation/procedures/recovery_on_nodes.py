@@ -9,14 +9,14 @@ from orchestrator.ansible.kubernetes import jobs
 from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.backups import operators_pod
 from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
-from orchestrator.ansible.kubernetes.recovery import Rescue
+from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.backups.contents import Backup
-from orchestrator.backups.given import gather
+from orchestrator.backups.inputs import gather
 from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model.formats.raw import Raw, value_at
 from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.manifest import parse_object
-from orchestrator.model.mons.recovery import Given
+from orchestrator.model.mons.recovery import RecoveryInputs
 from orchestrator.model.objects import Objects
 from orchestrator.planning.recovery import losses, on_nodes
 from orchestrator.planning.recovery.choice import RefusedError
@@ -29,13 +29,16 @@ from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Kind
 PAUSED, PAUSED_WITH_BACKUP = "recovery", "recovery-from-backup"
 """The values of the label that keeps the operator away. They mark an unfinished recovery."""
 
-_CLAIM = Kind("v1", "PersistentVolumeClaim")
+_PVC = Kind("v1", "PersistentVolumeClaim")
 _BY_HAND = "docs/recovery-kubernetes.md says how"
 
 
 @dataclass(frozen=True, kw_only=True)
 class Recover:
-    """`copy` is the name of the folder into which each store is copied first."""
+    """One recovery in Kubernetes.
+
+    `copy` is the name of the folder into which each store is copied first.
+    """
 
     backup: Backup | None
     lost: Sequence[str]
@@ -47,172 +50,183 @@ class Recover:
     )
 
     def run(
-        self, connect: Callable[[], Rescue], *, ask: Callable[[str], None] | None, check: bool
+        self,
+        connect: Callable[[], NodeRecoveryRunner],
+        *,
+        ask: Callable[[str], None] | None,
+        check: bool,
     ) -> Raw:
-        """Return the CephCluster. An answer may take long, so a second look must agree."""
+        """Scan the nodes, ask for consent, recover, and return the CephCluster.
+
+        The admin may take long to answer, so a second scan must lead to the same plan.
+        """
         confirmed = ""
         while True:
-            rescue = connect()
-            for obstacle in _obstacles(rescue, self.backup):
-                raise RefusedError(obstacle)
+            runner = connect()
+            for refusal in _refusals(runner, self.backup):
+                raise RefusedError(refusal)
             first = "for the stores of its mons on the nodes"
             aim = "whether that still holds" if confirmed else first
-            self.say(f"{key_of(rescue.cluster)}: looking {aim}")
-            with rescue.looking():
-                text, carry_out = self._choose(rescue)
+            self.say(f"{key_of(runner.cluster)}: looking {aim}")
+            with runner.looking():
+                text, carry_out = self._choose(runner)
                 if text != confirmed:
-                    self.say("\n".join((text, *self._warnings(rescue))))
+                    self.say("\n".join((text, *self._warnings(runner))))
                 if check:
-                    return rescue.cluster
+                    return runner.cluster
                 if ask is None or text == confirmed:
                     carry_out()
-                    return rescue.cluster
-            ask(key_of(rescue.cluster).name)
+                    return runner.cluster
+            ask(key_of(runner.cluster).name)
             confirmed = text
 
-    def _warnings(self, rescue: Rescue) -> Iterator[str]:
-        if _label(rescue.cluster) == PAUSED_WITH_BACKUP and not rescue.backup:
+    def _warnings(self, runner: NodeRecoveryRunner) -> Iterator[str]:
+        if _label(runner.cluster) == PAUSED_WITH_BACKUP and not runner.backup:
             yield "warning: an unfinished recovery began with a backup; give it again with --from"
-        elif _is_unfinished(rescue):
+        elif _is_unfinished(runner):
             yield "note: this goes on with an unfinished recovery"
         try:
-            operators_pod(Api(rescue.api.connection, self.operator_namespace))
+            operators_pod(Api(runner.api.connection, self.operator_namespace))
         except StoreError:
             where = self.operator_namespace
             yield f"warning: no operator runs in {where}; start it, or no mon will"
 
-    def _choose(self, rescue: Rescue) -> tuple[str, Callable[[], None]]:
+    def _choose(self, runner: NodeRecoveryRunner) -> tuple[str, Callable[[], None]]:
         """Return the plan's text, and the function that carries it out."""
-        fsid = self.backup.fsid if self.backup else _fsid(rescue)
-        fsids = {fsid} if fsid else {store.fsid for store in rescue.stores}
-        if len(fsids) == 1 and not any(one.answers and not one.is_blank for one in rescue.stores):
-            rescue.look_at_osds(fsids.pop())
-        self.say("\n".join(sorted(_findings(rescue))))
-        given = Given(lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0))
-        plan = on_nodes.plan(_seen(rescue, fsid), given)
+        fsid = self.backup.fsid if self.backup else _fsid(runner)
+        fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
+        if len(fsids) == 1 and not any(one.answers and not one.is_blank for one in runner.stores):
+            runner.look_at_osds(fsids.pop())
+        self.say("\n".join(sorted(_findings(runner))))
+        inputs = RecoveryInputs(
+            lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
+        )
+        plan = on_nodes.plan(_seen(runner, fsid), inputs)
         if isinstance(plan, Recovery):
-            text = "\n".join(_lines(rescue, plan, self.copy))
-            return text, lambda: self._restore(rescue, plan, self.copy)
-        given = gather(_objects(rescue), self.backup, self.lost)
-        text = "\n".join(_rebuild_lines(rescue, plan, fsid, given, self.copy))
-        return text, lambda: self._rebuild(rescue, plan, fsid, given)
+            text = "\n".join(_lines(runner, plan, self.copy))
+            return text, lambda: self._restore(runner, plan, self.copy)
+        inputs = gather(_objects(runner), self.backup, self.lost)
+        text = "\n".join(_rebuild_lines(runner, plan, fsid, inputs, self.copy))
+        return text, lambda: self._rebuild(runner, plan, fsid, inputs)
 
-    def _rebuild(self, rescue: Rescue, plan: Rebuild, fsid: str, given: Given) -> None:
-        _set_label(rescue, PAUSED_WITH_BACKUP if rescue.backup else PAUSED)
+    def _rebuild(
+        self, runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs
+    ) -> None:
+        _set_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
         self.say("stopping the daemons, and making the store; that takes some minutes")
-        store, notes = rescue.rebuild(plan, fsid, given, self.copy)
+        store, notes = runner.rebuild(plan, fsid, inputs, self.copy)
         for note in notes:
             self.say(f"note: {note}")
-        self._restore(rescue, Recovery(kept=(store,), others=(), forced=False), "")
+        self._restore(runner, Recovery(kept=(store,), others=(), forced=False), "")
 
-    def _restore(self, rescue: Rescue, recovery: Recovery, copy: str) -> None:
-        keys = rescue.keys(recovery.kept[0], self.warn)
-        rescue.reserve_addresses(recovery)
-        _set_label(rescue, PAUSED_WITH_BACKUP if rescue.backup else PAUSED)
-        rescue.carry_out(recovery, keys, copy)
-        _set_label(rescue, None)
+    def _restore(self, runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> None:
+        keys = runner.keys(recovery.kept[0], self.warn)
+        runner.reserve_addresses(recovery)
+        _set_label(runner, PAUSED_WITH_BACKUP if runner.backup else PAUSED)
+        runner.carry_out(recovery, keys, copy)
+        _set_label(runner, None)
 
 
-def _obstacles(rescue: Rescue, backup: Backup | None) -> Iterator[str]:
-    spec, api = rescue.cluster["spec"], rescue.api
+def _refusals(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str]:
+    spec, api = runner.cluster["spec"], runner.api
     if value_at(spec, "external", "enable"):
         yield "the cluster is external; recover it where its mons are"
-    if is_being_deleted(rescue.cluster):
+    if is_being_deleted(runner.cluster):
         yield f"the CephCluster is being deleted, and must be gone or restored first; {_BY_HAND}"
     if not api.connection.get(Kind("v1", "ServiceAccount"), api.namespace, "rook-ceph-osd"):
         yield f"{api.namespace} lacks the accounts of Ceph's pods; install the operator first"
-    if backup and _fsid(rescue) not in {"", backup.fsid}:
-        yield f"the backup is of another cluster ({backup.fsid}) than {_fsid(rescue)}"
-    for namespace in {body["metadata"]["namespace"] for body in rescue.saved} - {api.namespace}:
+    if backup and _fsid(runner) not in {"", backup.fsid}:
+        yield f"the backup is of another cluster ({backup.fsid}) than {_fsid(runner)}"
+    for namespace in {body["metadata"]["namespace"] for body in runner.saved} - {api.namespace}:
         yield f"the backup is of the namespace {namespace}, and volumes name their cluster by it"
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
         yield f"mons on claims must be brought back by hand; {_BY_HAND}"
-    if not rescue.known["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
-        gone = rescue.missing(lambda body: body["kind"] == _CLAIM.name)
-        if gone or not api.connection.list(_CLAIM, api.namespace, labels="ceph.rook.io/DeviceSet"):
+    if not runner.known["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
+        gone = runner.missing(lambda body: body["kind"] == _PVC.name)
+        if gone or not api.connection.list(_PVC, api.namespace, labels="ceph.rook.io/DeviceSet"):
             claims = join_limited([body["metadata"]["name"] for body in gone]) or "all"
             yield f"claims of OSDs are missing ({claims}), and must be back first; {_BY_HAND}"
 
 
-def _fsid(rescue: Rescue) -> str:
-    return str(rescue.known["fsid"]) or recorded_fsid(rescue.cluster)
+def _fsid(runner: NodeRecoveryRunner) -> str:
+    return str(runner.known["fsid"]) or recorded_fsid(runner.cluster)
 
 
-def _seen(rescue: Rescue, fsid: str) -> on_nodes.Seen:
-    has_secret = bool(rescue.known["fsid"])
+def _seen(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.Seen:
+    has_secret = bool(runner.known["fsid"])
     return on_nodes.Seen(
-        stores=rescue.stores,
-        left=rescue.left,
+        stores=runner.stores,
+        scans=runner.scans,
         fsid=fsid,
-        homes={name: mon["node"] for name, mon in rescue.known["mons"].items()},
-        listed=rescue.listed,
-        used=rescue.known["used"],
-        damaged=[mon for mon, _ in rescue.damaged],
-        silent=rescue.silent,
-        is_whole=has_secret and bool(rescue.listed) and not _is_unfinished(rescue),
-        is_stretched=bool(value_at(rescue.cluster, "spec", "mon", "stretchCluster")),
-        doubted_folder="" if has_secret else jobs.data_dir(rescue.cluster["spec"]),
+        mon_nodes={name: mon["node"] for name, mon in runner.known["mons"].items()},
+        listed=runner.listed,
+        used=runner.known["used"],
+        damaged=[mon for mon, _ in runner.damaged],
+        unreachable=runner.unreachable,
+        is_whole=has_secret and bool(runner.listed) and not _is_unfinished(runner),
+        is_stretched=bool(value_at(runner.cluster, "spec", "mon", "stretchCluster")),
+        unconfirmed_folder="" if has_secret else jobs.data_dir(runner.cluster["spec"]),
     )
 
 
-def _objects(rescue: Rescue) -> Objects:
+def _objects(runner: NodeRecoveryRunner) -> Objects:
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster"}
-    own = {key: rescue.cluster[key] for key in ("metadata", "spec")}
+    own = {key: runner.cluster[key] for key in ("metadata", "spec")}
     cluster = parse_object(raw | own, source="the CephCluster").cluster
-    found = children.list_valid_resources(rescue.api.connection, cluster, rescue.settings)
+    found = children.list_valid_resources(runner.api.connection, cluster, runner.settings)
     return Objects(cluster=cluster, children=found)
 
 
-def _findings(rescue: Rescue) -> Iterator[str]:
-    for store in rescue.stores:
+def _findings(runner: NodeRecoveryRunner) -> Iterator[str]:
+    for store in runner.stores:
         state = f"version {store.commits} of {store.fsid}" if store.epoch else "nothing"
         state += ", and knows no OSD" if store.epoch and store.is_blank else ""
         yield f"  {store.node}: the store of mon.{store.mon} has {state}"
-    for mon, node in rescue.damaged:
-        if mon in rescue.listed or not rescue.listed:  # former mons leave their folders
+    for mon, node in runner.damaged:
+        if mon in runner.listed or not runner.listed:  # former mons leave their folders
             yield f"  {node}: the store of mon.{mon} cannot be read"
-    for node, left in rescue.left.items():
-        if whole := [osd.name for osd in left.osds if not osd.problem]:
+    for node, scan in runner.scans.items():
+        if whole := [osd.name for osd in scan.osds if not osd.problem]:
             yield f"  {node}: the data of {join_limited(whole)} is there"
-        yield from (f"  {node}: {osd.name}: {osd.problem}" for osd in left.osds if osd.problem)
-    for node, why in rescue.silent.items():
+        yield from (f"  {node}: {osd.name}: {osd.problem}" for osd in scan.osds if osd.problem)
+    for node, why in runner.unreachable.items():
         yield f"  {node}: unknown; {why}"
 
 
-def _lines(rescue: Rescue, recovery: Recovery, copy: str) -> Iterator[str]:
-    newest, folder = recovery.kept[0], jobs.data_dir(rescue.cluster["spec"])
+def _lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> Iterator[str]:
+    newest, folder = recovery.kept[0], jobs.data_dir(runner.cluster["spec"])
     kept = _names([store.mon for store in recovery.kept])
     yield f"cluster {newest.fsid} comes back from {kept}, with the users and options stored there:"
-    for mon, address in sorted(rescue.services(recovery).items()):
+    for mon, address in sorted(runner.services(recovery).items()):
         yield f"  keep     the address {address} for mon.{mon}"
     yield "  stop     all mons, and the operator's work on this cluster"
     for store in recovery.kept:
         yield f"  copy     the store to {store.node}:{folder}/mon-{store.mon}/{copy}"
     if recovery.forced:
         yield f"  remove   {_names(recovery.others)} for good; what only they knew is lost"
-    for body in rescue.to_restore:
+    for body in runner.to_restore:
         yield f"  restore  {body['kind']} {body['metadata']['name']} from the backup"
     yield "  write    ConfigMap rook-ceph-mon-endpoints"
-    if not rescue.known["fsid"]:
+    if not runner.known["fsid"]:
         yield f"  write    Secret rook-ceph-mon, with the keys in the store of mon.{newest.mon}"
         yield "not restored: your own Secrets, and the volumes and bucket claims of applications"
-        if not rescue.saved:
+        if not runner.saved:
             yield "lost without a backup: rook-config-override, and keys of encrypted claims"
     if recovery.others:
         yield f"afterwards the operator replaces {_names(recovery.others)}"
 
 
 def _rebuild_lines(
-    rescue: Rescue, plan: Rebuild, fsid: str, given: Given, copy: str
+    runner: NodeRecoveryRunner, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy: str
 ) -> Iterator[str]:
     but = f" except {join_limited([osd.name for osd in plan.kept])}" if plan.kept else ""
-    folder = f"{plan.node}:{jobs.data_dir(rescue.cluster['spec'])}/mon-{plan.mon}"
+    folder = f"{plan.node}:{jobs.data_dir(runner.cluster['spec'])}/mon-{plan.mon}"
     yield f"cluster {fsid} comes back from its OSDs:"
     yield f"  stop     all daemons{but}, and the operator's work on this cluster"
     yield f"  read     the maps of {plan.source.name} on {plan.source_node}"
     yield f"  make     a new store for mon.{plan.mon}; an old one becomes {folder}/{copy}"
     yield "  start    the daemons; the operator replaces the other mons"
-    for warning in losses.of_rebuild(rescue.left, given, outdated=plan.outdated):
+    for warning in losses.of_rebuild(runner.scans, inputs, outdated=plan.outdated):
         yield f"warning: {warning}"
 
 
@@ -220,15 +234,15 @@ def _names(mons: Collection[str]) -> str:
     return ", ".join(f"mon.{mon}" for mon in sorted(mons))
 
 
-def _is_unfinished(rescue: Rescue) -> bool:
-    return _label(rescue.cluster) in {PAUSED, PAUSED_WITH_BACKUP}
+def _is_unfinished(runner: NodeRecoveryRunner) -> bool:
+    return _label(runner.cluster) in {PAUSED, PAUSED_WITH_BACKUP}
 
 
 def _label(cluster: Raw) -> object:
     return value_at(cluster, "metadata", "labels", SKIP_LABEL)
 
 
-def _set_label(rescue: Rescue, value: str | None) -> None:
-    if uid_of(rescue.cluster):
-        key, body = key_of(rescue.cluster), {"metadata": {"labels": {SKIP_LABEL: value}}}
-        rescue.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)
+def _set_label(runner: NodeRecoveryRunner, value: str | None) -> None:
+    if uid_of(runner.cluster):
+        key, body = key_of(runner.cluster), {"metadata": {"labels": {SKIP_LABEL: value}}}
+        runner.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)

@@ -210,12 +210,12 @@ def recover(fsid: str, osd_map: Map, records: Sequence[prepare_records.PrepareRe
 
     Return one message for each, with the outcome or the error. An error does not stop the rest.
     """
-    told = []
+    messages = []
     for record in records:
         if record.fsid != fsid:
             continue
         try:
-            told.append(f"{record.by_id}: {recover_attempt(record, osd_map)}")
+            messages.append(f"{record.by_id}: {recover_attempt(record, osd_map)}")
         except (HostError, OSError) as error:
-            told.append(f"{record.by_id}: {error}")
-    return told
+            messages.append(f"{record.by_id}: {error}")
+    return messages

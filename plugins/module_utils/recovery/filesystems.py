@@ -1,4 +1,4 @@
-"""Tells a rebuilt store of the filesystems that are in its pools."""
+"""Recreates the CephFS filesystems of a rebuilt mon store from their pools."""
 
 from __future__ import annotations
 
@@ -18,7 +18,10 @@ def restore(
     saved: Sequence[Mapping[str, Any]],
     several_ranks: Collection[str],
 ) -> Iterator[str]:
-    """Yield notes. The pools say which filesystems exist; a backup adds their ids and settings."""
+    """Recreate each filesystem, and yield notes.
+
+    The pools say which filesystems exist; a backup adds their ids and settings.
+    """
     by_pool = {one["mdsmap"]["metadata_pool"]: one for one in saved}
     tagged = [pool for pool in pools if _filesystem_of(pool, "metadata")]
     # Ceph gives a filesystem without an id the next one after all others.

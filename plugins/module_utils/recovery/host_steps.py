@@ -31,59 +31,59 @@ _OWN_ADDRESS = ("mon_addr", "public_addr", "public_addrv")
 
 @dataclass
 class Steps:
-    """`given` has the options of the module `ceph_recovery`, which describes the steps."""
+    """One method for each step. The module `ceph_recovery` describes them, and `params`."""
 
-    given: Mapping[str, Any] = field(repr=False)
+    params: Mapping[str, Any] = field(repr=False)
     scratch: Path
     notes: list[str] = field(default_factory=list)
     unserved: bool = False
 
     def aside(self) -> None:
         _refuse_quorum()
-        for name in self.given["mons"]:
+        for name in self.params["mons"]:
             self._put_aside(name)
 
     def stop(self) -> None:
         _refuse_quorum()
-        kept = {SUPERVISOR.unit("osd", str(number)) for number in self.given["kept_osds"]}
+        kept = {SUPERVISOR.unit("osd", str(number)) for number in self.params["kept_osds"]}
         _stop([unit for unit in _other_units() if unit not in kept])
         self._point_to_mon()
 
     def export(self) -> None:
-        uuid = self.given["osd"]
-        osd = host_state.osd_with(self.given["fsid"], uuid)
-        passphrase = self.given["passphrases"].get(uuid, "")
+        uuid = self.params["osd"]
+        osd = host_state.osd_with(self.params["fsid"], uuid)
+        passphrase = self.params["passphrases"].get(uuid, "")
         managed_file.make_folder(str(host_state.MAPS.parent), "root", 0o755)
         osd_maps.export(osd, passphrase, self.scratch, host_state.MAPS)
         host_state.MAPS.chmod(0o644)  # Ansible streams a file only if it needs no sudo for it
 
     def reduce(self) -> None:
-        name = self.given["mon"]
+        name = self.params["mon"]
         folder, copy = found_daemons.data_dir("mon", name), self.scratch / "copy"
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
         program.run(["cp", "--archive", f"{folder}/.", str(copy)], stores.SECONDS)
-        stores.hand_to_ceph(copy)
-        saved = copy.rename(removal.aside_path(folder, self.given["fsid"]))
+        stores.chown_and_sync(copy)
+        saved = copy.rename(removal.aside_path(folder, self.params["fsid"]))
         self.notes.append(f"the store of mon.{name} was copied to {saved}")
         self._begin(self.notes)
         try:
-            stores.reduce_to_one(folder, name, self.given["addrs"])
+            stores.reduce_to_one(folder, name, self.params["addrs"])
         finally:
-            stores.hand_to_ceph(folder)
+            stores.chown_and_sync(folder)
         self._start_mon()
 
     def rebuild(self) -> None:
-        given, name = self.given, self.given["mon"]
+        params, name = self.params, self.params["mon"]
         folder, new = (
-            container_setup.place_for("mon", name, given["fsid"]).folder,
+            container_setup.place_for("mon", name, params["fsid"]).folder,
             self.scratch / "new",
         )
         _refuse_quorum()
         _stop([SUPERVISOR.unit("mon", name)])
-        sources = rebuild.sources_from(given, folder, self.scratch)
-        chosen, notes = rebuild.complete(host_state.MAPS, new, name, given["addrs"], sources)
-        stores.hand_to_ceph(new)
+        sources = rebuild.sources_from(params, folder, self.scratch)
+        chosen, notes = rebuild.complete(host_state.MAPS, new, name, params["addrs"], sources)
+        stores.chown_and_sync(new)
         _write_keyring(cluster.ADMIN_KEYRING, [chosen["client.admin"]])
         _write_keyring(cluster.MON_KEYRING, [chosen[entity] for entity in users.ESSENTIAL])
         self._begin(notes)
@@ -94,7 +94,7 @@ class Steps:
         self._start_mon()
 
     def networks(self) -> None:
-        with cluster.connect(self.given) as client:
+        with cluster.connect(self.params) as client:
             for option in client.command("config dump"):
                 name, who = (
                     option["name"],
@@ -113,23 +113,23 @@ class Steps:
         systemctl.restart(idle, wait=False)
 
     def serve(self) -> None:
-        with cluster.connect(self.given) as client:
-            # Reports of PGs from before the bad day stay in the mon until a mgr has new ones.
-            def is_served() -> bool:
+        with cluster.connect(self.params) as client:
+            # Reports of PGs from before the outage stay in the mon until a mgr has new ones.
+            def are_pgs_active() -> bool:
                 with suppress(CephError):
-                    told = client.command("pg stat", target="mgr")
-                    states = told["pg_summary"]["num_pg_by_state"]
+                    pg_stat = client.command("pg stat", target="mgr")
+                    states = pg_stat["pg_summary"]["num_pg_by_state"]
                     return all("active" in one["name"].split("+") for one in states)
                 return False
 
-            self.unserved = not _wait(is_served, self.given["wait"])
+            self.unserved = not _wait(are_pgs_active, self.params["wait"])
 
     def end(self) -> None:
-        self.notes.extend(host_state.begun(self.given["fsid"]).get("notes", ()))
+        self.notes.extend(host_state.begun(self.params["fsid"]).get("notes", ()))
         host_state.BEGUN.unlink(missing_ok=True)
 
     def _begin(self, notes: Sequence[str]) -> None:
-        fsid = self.given["fsid"]
+        fsid = self.params["fsid"]
         record = {
             "fsid": fsid,
             "notes": list(dict.fromkeys((*host_state.begun(fsid).get("notes", ()), *notes))),
@@ -141,27 +141,27 @@ class Steps:
         _stop([unit])
         systemctl.run("disable", [unit])
         if folder.exists():
-            saved = folder.rename(removal.aside_path(folder, self.given["fsid"]))
+            saved = folder.rename(removal.aside_path(folder, self.params["fsid"]))
             self.notes.append(f"the folder of mon.{name} is now {saved}")
 
     def _start_mon(self) -> None:
-        name = self.given["mon"]
+        name = self.params["mon"]
         self._point_to_mon()
         unit, began = SUPERVISOR.unit("mon", name), time.time()
         container_setup.ensure([layout.of("mon", name)])
         systemctl.restart([unit])
         systemctl.run("enable", [unit])
-        if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.given["wait"]):
+        if not _wait(lambda: private_mon.leads(monmap.socket_of(name)), self.params["wait"]):
             raise HostError(f"mon.{name} has no quorum: {systemctl.journal_tail(unit, began)}")
 
     def _point_to_mon(self) -> None:
-        settings = {"global": {"fsid": self.given["fsid"], "mon_host": self.given["addrs"]}}
+        settings = {"global": {"fsid": self.params["fsid"], "mon_host": self.params["addrs"]}}
         removed: dict[str, list[str]] = {}
         for section, options in ceph_conf.parse(managed_file.read(cluster.CONF)).items():
             for name, old in options.items():
                 new = self._network(name, old)
-                if section == f"mon.{self.given['mon']}" and name in _OWN_ADDRESS:
-                    new = self.given["addrs"] if name == "public_addrv" else self._address
+                if section == f"mon.{self.params['mon']}" and name in _OWN_ADDRESS:
+                    new = self.params["addrs"] if name == "public_addrv" else self._address
                 if new is None:
                     removed[section] = [name]
                 elif new != old:
@@ -170,11 +170,11 @@ class Steps:
 
     @property
     def _address(self) -> str:
-        return monmap.ip_of(self.given["addrs"][1:-1].split(",")[0])
+        return monmap.ip_of(self.params["addrs"][1:-1].split(",")[0])
 
     def _network(self, name: str, value: str) -> str | None:
         """Return an option's value after a move. No OSD starts outside of its networks."""
-        wanted = self.given["networks"]
+        wanted = self.params["networks"]
         if name == "public_network" and wanted is not None and not wanted.get(name):
             ranges = [
                 ipaddress.ip_network(one, strict=False) for one in value.replace(",", " ").split()
@@ -186,7 +186,10 @@ class Steps:
 
 
 def _refuse_quorum() -> None:
-    """The other mons may have come back while the admin read the plan."""
+    """Raise HostError if a mon of this host is in a quorum.
+
+    The other mons may have come back while the admin read the plan.
+    """
     for name in mon_store.local_ids():
         with suppress(CephError):
             if monmap.read_from_socket(name).quorum:
@@ -202,7 +205,10 @@ def _other_units() -> dict[str, unit_states.Unit]:
 
 
 def _stop(units: Sequence[str]) -> None:
-    """Some daemons want to take leave of the mons. All of them are made to survive a kill."""
+    """Stop units, and kill those that take too long.
+
+    Some daemons wait to report their shutdown to the mons. All of them are made to survive a kill.
+    """
 
     def left() -> list[str]:
         states = systemctl.show(units).items()

@@ -38,35 +38,41 @@ def status(number: int, sockets: Path) -> Mapping[str, Any]:
 
 
 def describe(osd: Mapping[str, Any], passphrase: str, sockets: Path = layout.RUN) -> dict[str, Any]:
-    """`osd` is an entry of `osd_listing.osds`."""
+    """Return an OSD's state and its newest map epoch, or why it cannot be read.
+
+    `osd` is an entry of `osd_listing.osds`.
+    """
     locked = osd["encrypted"] and not _cryptsetup(passphrase, "--test-passphrase", osd["path"])
-    told = status(osd["id"], sockets)
-    runs = told.get("osd_fsid") == osd["uuid"]
+    info = status(osd["id"], sockets)
+    runs = info.get("osd_fsid") == osd["uuid"]
     known = {"id": osd["id"], "uuid": osd["uuid"], "locked": locked, "runs": runs}
     try:
         if not runs:
             with _opened(osd, passphrase) as tool:
-                told = _superblock(tool)
+                info = _superblock(tool)
     except (HostError, ValueError) as error:
         return {**known, "problem": str(error).rpartition("\n")[2]}
-    return {**known, "epoch": newest_epoch(told)}
+    return {**known, "epoch": newest_epoch(info)}
 
 
 def _superblock(tool: list[str]) -> Any:  # noqa: ANN401 - JSON
     try:
-        said = program.run([*tool, "--op=dump-super"], stores.SECONDS)
+        output = program.run([*tool, "--op=dump-super"], stores.SECONDS)
     except program.ProgramError as error:  # after a success, its exit code is a count of bytes
-        said = error.output
-        if not said.startswith("{"):
+        output = error.output
+        if not output.startswith("{"):
             raise
-    return json.JSONDecoder().raw_decode(said)[0]
+    return json.JSONDecoder().raw_decode(output)[0]
 
 
-def newest_epoch(told: Mapping[str, Any]) -> int:
-    """Since Ceph 19, the superblock has ranges such as `[1~70]`: a first epoch, and a count."""
-    if "newest_map" in told:
-        return int(told["newest_map"])
-    first, _tilde, count = told["maps"].strip("[]").rpartition(",")[2].partition("~")
+def newest_epoch(info: Mapping[str, Any]) -> int:
+    """Return the newest map epoch in an OSD's status or superblock.
+
+    Since Ceph 19, the superblock has ranges such as `[1~70]`: a first epoch, and a count.
+    """
+    if "newest_map" in info:
+        return int(info["newest_map"])
+    first, _tilde, count = info["maps"].strip("[]").rpartition(",")[2].partition("~")
     return int(first) + int(count) - 1 if count else 0
 
 

@@ -51,7 +51,7 @@ class Sources:
 
 
 def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> Sources:
-    """`given` has options of the module `ceph_recovery`."""
+    """Collect the sources from the options of the module `ceph_recovery`."""
     backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
     if given["from_store"]:
         backup = _backup_of(old_store, given["mon"], scratch / "old")
@@ -123,7 +123,10 @@ def _uuids(osdmap: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[str, Any]]:
-    """An OSD's key counts only if it is from the disk that has this id now."""
+    """Choose the cephx users of the new store.
+
+    An OSD's key counts only if it is from the disk that has this id now.
+    """
     now, then = _uuids(osdmap), _uuids(sources.saved("osds"))
     saved = (
         *sources.saved("users").get("auth_dump", ()),
@@ -156,7 +159,10 @@ def _make_startable(
 
 
 def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
-    """An old type of key for a client, such as a CSI driver, must not weaken the tickets."""
+    """Yield monmaptool's options for the cephx ciphers.
+
+    An old type of key for a client, such as a CSI driver, must not weaken the tickets.
+    """
     types = {entity: cephx_keys.type_of(user["key"]) for entity, user in chosen.items()}
     allowed = sorted({*cephx_keys.accepted_types(saved), *types.values()} - {""})
     yield f"--auth-allowed-ciphers={','.join(allowed)}"
@@ -168,6 +174,7 @@ def _ciphers(saved: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]]) 
 def _made_since(
     osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
+    """Yield notes on users that are left out, and on what is newer than the backup."""
     for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
         remedy = f"`ceph auth add {entity} -i KEYRING mon CAPS osd CAPS` brings it back"
         yield f"user {entity} is left out, as nothing says what it may do. {remedy}"
@@ -185,7 +192,10 @@ def _made_since(
 
 
 def _restore_config_keys(client: CephClient, sources: Sources) -> Iterator[str]:
-    """Options are config-keys too. A mon reads them at its next start."""
+    """Restore the backup's config-keys except unfinished requests, and yield notes.
+
+    Options are config-keys too. A mon reads them at its next start.
+    """
     values = {key: text.encode() for key, text in sources.saved("config-keys").items()}
     values |= {
         key: base64.b64decode(text) for key, text in sources.saved("config-keys.base64").items()

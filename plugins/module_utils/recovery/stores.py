@@ -24,7 +24,7 @@ def edit(folder: Path, *words: str) -> None:
 
 
 def read(folder: Path, service: str, key: object) -> bytes:
-    """No mon may have the store open."""
+    """Return one value of a store. No mon may have the store open."""
     with tempfile.NamedTemporaryFile() as file:
         edit(folder, "get", service, str(key), "out", file.name)
         return file.read()
@@ -81,7 +81,7 @@ def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
 
 
 def _skip_client_ids(folder: Path) -> None:
-    """Go on with ids that no lost mon can have given out.
+    """Advance the clients' global ids past any that a lost mon can have given out.
 
     An OSD takes a write for a repeat, and drops it, if its log has the same client and request.
     This is an `AuthMonitor::Incremental` of the type GLOBAL_ID, behind its versions and length.
@@ -91,8 +91,9 @@ def _skip_client_ids(folder: Path) -> None:
 
 
 def skip_fsmap_epochs(folder: Path) -> None:
-    """Do the same for MDS. To the OSDs, an MDS is its rank and the epoch in which it began.
+    """Advance the FSMap's epoch past any that a lost mon can have used.
 
+    To the OSDs, an MDS is its rank and the epoch in which it began.
     An MDS that gets an old epoch again has its writes dropped, and its journal gets holes.
     """
     epoch = _unused_epoch()
@@ -103,11 +104,14 @@ def skip_fsmap_epochs(folder: Path) -> None:
 
 
 def _unused_epoch() -> int:
-    """Mons make at most about one epoch of a map in a second."""
+    """Return an epoch that no map can have reached.
+
+    Mons make at most about one epoch of a map in a second.
+    """
     return int(time.time()) - _YEAR_2020
 
 
-def hand_to_ceph(folder: Path) -> None:
-    """Undo that the tools ran as root, and see that their work outlives a power cut."""
+def chown_and_sync(folder: Path) -> None:
+    """Give the store back to the user ceph, as the tools ran as root, and flush it to disk."""
     managed_file.give_tree(folder, "ceph")
     program.run(["sync", "--file-system", f"{folder}/"], SECONDS)

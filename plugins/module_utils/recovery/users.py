@@ -55,7 +55,7 @@ def parse(text: str) -> Iterator[dict[str, Any]]:
     parts = _SECTION.split(text)
     for entity, lines in zip(parts[1::2], parts[2::2]):
         key = keyring.key_of(f"[{entity}]{lines}", entity)
-        if _made(key):
+        if _creation_time(key):
             caps = {name: cap.replace('\\"', '"') for name, cap in _CAP.findall(lines)}
             yield {"entity": entity, "key": key, "caps": caps}
 
@@ -70,7 +70,7 @@ def choose(
     saved, held = list(saved), list(held)
     known = {user["entity"]: user["caps"] for user in (*held, *saved) if user["caps"]}
     chosen: dict[str, User] = {}
-    for user in sorted((*saved, *held), key=lambda user: _made(user["key"])):
+    for user in sorted((*saved, *held), key=lambda user: _creation_time(user["key"])):
         entity = user["entity"]
         if caps := wanted_caps.get(entity) or known.get(entity) or _usual_caps(entity):
             chosen[entity] = {"entity": entity, "key": user["key"], "caps": caps}
@@ -93,8 +93,11 @@ def _usual_caps(entity: str) -> Mapping[str, str]:
     return next((caps for pattern, caps in _CAPS.items() if fnmatchcase(entity, pattern)), {})
 
 
-def _made(key: str) -> tuple[int, ...]:
-    """A key begins with its type, and the seconds and nanoseconds of its making."""
+def _creation_time(key: str) -> tuple[int, ...]:
+    """Return when a cephx key was created, or () if it is malformed.
+
+    A key begins with its type, and the seconds and nanoseconds of its making.
+    """
     with suppress(ValueError, struct.error):
         return struct.unpack_from("<II", base64.b64decode(key, validate=True), 2)
     return ()

@@ -78,7 +78,10 @@ def _held_users(api: Api, _cluster: Cluster, _given: Object) -> Object:
 
 
 def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:
-    """A pod on a lost node never ends, so only the others are awaited."""
+    """Scale all daemons but the mons and the kept OSDs to zero, and wait for their pods.
+
+    A pod on a lost node never ends, so only the others are awaited.
+    """
     chosen = ",".join((_OTHERS, *(f"{_OSD_ID}!={number}" for number in given["kept"])))
 
     def are_gone() -> bool:
@@ -111,7 +114,10 @@ def _reserve_addresses(api: Api, cluster: Cluster, given: Object) -> Object:
 
 
 def _stop_mons(api: Api, _cluster: Cluster, given: Object) -> Object:
-    """Without its Service, a mon that comes back cannot be reached at its address."""
+    """Delete all mon Deployments, and the Services of the mons that are not kept.
+
+    Without its Service, a mon that comes back cannot be reached at its address.
+    """
 
     def are_gone() -> bool:
         deployments = api.list("Deployment", _MONS)  # the operator's last task may make one
@@ -127,7 +133,10 @@ def _stop_mons(api: Api, _cluster: Cluster, given: Object) -> Object:
 
 
 def _restore(api: Api, cluster: Cluster, given: Object) -> Object:
-    """The Secret with the fsid is last: with it, the namespace counts as whole."""
+    """Write the mons' ConfigMap and Secrets, and scale the daemons up again.
+
+    The Secret with the fsid is last: with it, the namespace counts as whole.
+    """
     for body in given["objects"]:
         api.create_if_missing(body)
     mons = identity.MonMap(

@@ -54,7 +54,7 @@ def build(mon: str, addrs: str, copy: str, given: Mapping[str, Any]) -> dict[str
     with host_state.scratch_folder(ROOT) as scratch:
         sources = rebuild.sources_from({**given, "mon": mon}, data, scratch)
         notes = rebuild.complete(_MAPS, new := scratch / "new", mon, addrs, sources)[1]
-        stores.hand_to_ceph(new)
+        stores.chown_and_sync(new)
         data.parent.mkdir(exist_ok=True)
         if data.exists():
             data.rename(data.with_name(copy))

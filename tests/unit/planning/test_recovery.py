@@ -6,19 +6,25 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, DaemonType, LvmOsd, PutAside, Store
-from orchestrator.model.mons.recovery import Act, Given, Left, LeftOsd, LeftStore
+from orchestrator.model.mons.recovery import (
+    HostScan,
+    RecoveryInputs,
+    ScannedOsd,
+    ScannedStore,
+    StepKind,
+)
 from orchestrator.planning.osds import osd_restarts
-from orchestrator.planning.recovery import on_hosts, whose
+from orchestrator.planning.recovery import membership, on_hosts
 from tests.fakes import facts
 
 SPEC = facts.spec(mgr={"count": 2})
-UNREAD = {"fsid": "", "monmap": (), "monmap_epoch": -1, "active": "failed", "mon_state": ""}
+UNREADABLE = {"fsid": "", "monmap": (), "monmap_epoch": -1, "active": "failed", "mon_state": ""}
 STATES = {
     "whole": {"mon_state": "probing"},
     "moved": {"mon_state": ""},
-    "damaged": {**UNREAD, "store": Store.BROKEN, "problem": "Corruption"},
-    "full": {**UNREAD, "store": Store.REFUSED, "problem": "no space left"},
-    "gone": {**UNREAD, "data": False},
+    "damaged": {**UNREADABLE, "store": Store.BROKEN, "problem": "Corruption"},
+    "full": {**UNREADABLE, "store": Store.REFUSED, "problem": "no space left"},
+    "gone": {**UNREADABLE, "data": False},
 }
 
 
@@ -37,20 +43,20 @@ def day(states):
 
 
 def plan(found, lost=(), versions=(5, 5, 5), osds=({}, {}, {}), begun=False, **given):  # noqa: FBT002
-    left = {
-        name: Left(
+    scans = {
+        name: HostScan(
             begun=begun,
-            mons=(LeftStore(name=name[-1], version=versions[number], epoch=70),),
-            osds=(LeftOsd(id=number, uuid=f"u{number}", **{"epoch": 70, **osds[number]}),),
+            mons=(ScannedStore(name=name[-1], version=versions[number], epoch=70),),
+            osds=(ScannedOsd(id=number, uuid=f"u{number}", **{"epoch": 70, **osds[number]}),),
         )
         for number, (name, host) in enumerate(found.hosts.items())
         if host.reachable
     }
-    return on_hosts.plan(SPEC, found, left, Given(lost=lost, **given))
+    return on_hosts.plan(SPEC, found, scans, RecoveryInputs(lost=lost, **given))
 
 
 def steps(recovery):
-    return {step.act: step.hosts for step in recovery.steps}
+    return {step.kind: step.hosts for step in recovery.steps}
 
 
 def refusal(recovery):
@@ -79,13 +85,17 @@ def test_a_cluster_that_has_lost_nothing_is_refused():
 
 
 def test_with_a_quorum_a_begun_recovery_stops_nothing():
-    assert set(steps(plan(facts.healthy(), begun=True))) == {Act.NETWORKS, Act.START, Act.SERVE}
+    assert set(steps(plan(facts.healthy(), begun=True))) == {
+        StepKind.NETWORKS,
+        StepKind.START,
+        StepKind.SERVE,
+    }
 
 
 def test_a_survivor_is_enough_and_no_other_daemon_stops():
     assert steps(plan(day("damaged gone whole"))) == {
-        Act.ASIDE: {"store-a": {"mons": ["a"]}},
-        Act.REDUCE: {"store-c": {}},
+        StepKind.ASIDE: {"store-a": {"mons": ["a"]}},
+        StepKind.REDUCE: {"store-c": {}},
     }
 
 
@@ -100,14 +110,14 @@ def test_a_killed_move_needs_no_word_about_the_mons_that_it_has_put_aside():
         aside = (PutAside(type=DaemonType.MON, id=name, fsid=facts.OURS),)
         host = replace(found.hosts[f"store-{name}"], daemons=(), put_aside=aside)
         found = facts.changed(found, host)
-    assert Act.REDUCE in steps(plan(found))
+    assert StepKind.REDUCE in steps(plan(found))
 
 
 @pytest.mark.parametrize("state", ["silent", "full"])
 def test_a_mon_is_lost_only_when_the_admin_says_so(state):
     found = day(f"whole {state} gone")
     assert refusal(plan(found)).endswith(": --lost mon.b")
-    assert Act.REDUCE in steps(plan(found, lost=["mon.b"]))
+    assert StepKind.REDUCE in steps(plan(found, lost=["mon.b"]))
 
 
 @pytest.mark.parametrize("name", ["mon.a", "b", "mon.x", "store-a", "osd.0"])
@@ -117,40 +127,40 @@ def test_a_wrong_name_is_refused(name):
 
 def test_a_mon_behind_the_osds_is_only_a_backup():
     found = steps(plan(day("whole gone gone"), osds=({}, {"epoch": 71}, {})))
-    assert found[Act.EXPORT] == {"store-b": {"osd": "u1"}}
-    assert found[Act.REBUILD]["store-a"]["from_store"]
+    assert found[StepKind.EXPORT] == {"store-b": {"osd": "u1"}}
+    assert found[StepKind.REBUILD]["store-a"]["from_store"]
 
 
 @pytest.mark.parametrize("epochs", [(99, 70), (1, 71)])
 def test_a_store_that_is_older_than_the_backup_does_not_go_on_alone(epochs):
     found = day("whole gone gone")
-    assert Act.REDUCE in steps(plan(found, backup_epochs=(1, 70)))
+    assert StepKind.REDUCE in steps(plan(found, backup_epochs=(1, 70)))
     assert "older than the backup" in refusal(plan(found, backup_epochs=epochs))
 
 
 def test_a_majority_of_old_stores_is_not_called_whole():
-    assert Act.REBUILD in steps(plan(day("whole whole gone"), osds=({"epoch": 90}, {}, {})))
+    assert StepKind.REBUILD in steps(plan(day("whole whole gone"), osds=({"epoch": 90}, {}, {})))
 
 
 def test_a_rebuild_needs_each_host_and_osd():
     found, osds = day("gone gone silent"), ({}, {"epoch": 0, "problem": "I/O error"}, {})
     assert refusal(plan(found, osds=osds)).endswith("--lost store-c --lost osd.1")
-    assert Act.REBUILD in steps(plan(found, ["store-c", "osd.1"], osds=osds))
+    assert StepKind.REBUILD in steps(plan(found, ["store-c", "osd.1"], osds=osds))
 
 
 def test_mons_that_the_inventory_lacks_may_be_well():
     found = day("gone gone gone")
     found = replace(found, hosts={"store-a": found.hosts["store-a"]})
     assert refusal(plan(found)).endswith("--lost 192.0.2.2 --lost 192.0.2.3")
-    rebuilt = steps(plan(found, ["192.0.2.2", "192.0.2.3"]))[Act.REBUILD]
+    rebuilt = steps(plan(found, ["192.0.2.2", "192.0.2.3"]))[StepKind.REBUILD]
     assert "osd.1" not in rebuilt["store-a"]["known_osds"]
 
 
 def test_no_osd_stops_that_could_not_be_opened_again():
     locked = {"locked": True, "runs": True}
     found = steps(plan(day("gone gone gone"), osds=(locked, {}, {})))
-    assert found[Act.STOP]["store-a"]["kept_osds"] == [0]
-    assert list(found[Act.EXPORT]) == ["store-b"]
+    assert found[StepKind.STOP]["store-a"]["kept_osds"] == [0]
+    assert list(found[StepKind.EXPORT]) == ["store-b"]
     assert "Bring a backup" in refusal(plan(day("gone gone gone"), osds=(locked,) * 3))
 
 
@@ -178,5 +188,5 @@ def test_two_quorums_stop_all_work():
 
 
 def test_the_cluster_is_known_without_a_mon():
-    assert whose.fsid(day("gone gone gone")) == facts.OURS
-    assert whose.fsid(facts.empty("store-a")).code == "RecoveryRefused"
+    assert membership.fsid(day("gone gone gone")) == facts.OURS
+    assert membership.fsid(facts.empty("store-a")).code == "RecoveryRefused"

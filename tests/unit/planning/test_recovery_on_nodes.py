@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.model.mons.recovery import Given, Left, LeftOsd, MonStore
+from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import Seen, plan
 
@@ -16,13 +16,13 @@ def store(mon, members="abc", **fields):
 
 def nodes(epoch=20, answering="abc", **fields):
     """Return what the namespace knows, and an OSD on each node that answers."""
-    left = {
-        f"node-{mon}": Left(osds=(LeftOsd(id=number, uuid=mon, epoch=epoch, **fields),))
+    scans = {
+        f"node-{mon}": HostScan(osds=(ScannedOsd(id=number, uuid=mon, epoch=epoch, **fields),))
         for number, mon in enumerate(answering)
     }
-    silent = [node for node in HOMES.values() if node not in left]
-    known = {"homes": HOMES, "listed": "abc", "used": "abc", "fsid": "ours"}
-    return {"left": left, "silent": silent, **known}
+    unreachable = [node for node in HOMES.values() if node not in scans]
+    known = {"mon_nodes": HOMES, "listed": "abc", "used": "abc", "fsid": "ours"}
+    return {"scans": scans, "unreachable": unreachable, **known}
 
 
 A, B, C = map(store, "abc")
@@ -41,17 +41,17 @@ A, B, C = map(store, "abc")
     ],
 )
 def test_the_newest_stores_are_kept(stores, lost, expected):
-    recovery = plan(Seen(stores=stores, fsid="ours"), Given(lost=[*lost]))
+    recovery = plan(Seen(stores=stores, fsid="ours"), RecoveryInputs(lost=[*lost]))
     kept = "".join(store.mon for store in recovery.kept)
     assert (kept, "".join(recovery.others), recovery.forced) == expected
 
 
 def test_a_store_that_is_seen_to_be_gone_needs_no_word():
-    assert plan(Seen(stores=[A], **nodes()), Given()).forced
+    assert plan(Seen(stores=[A], **nodes()), RecoveryInputs()).forced
 
 
 def test_a_node_stands_for_its_mon():
-    assert plan(Seen(stores=[A], **nodes(answering="ab")), Given(lost=["node-c"])).forced
+    assert plan(Seen(stores=[A], **nodes(answering="ab")), RecoveryInputs(lost=["node-c"])).forced
 
 
 @pytest.mark.parametrize(
@@ -65,12 +65,12 @@ def test_a_node_stands_for_its_mon():
     ],
 )
 def test_without_a_current_store_the_osds_give_one(seen, expected):
-    rebuild = plan(seen, Given())
+    rebuild = plan(seen, RecoveryInputs())
     assert (rebuild.mon, rebuild.source_node, rebuild.outdated) == expected
 
 
 def test_a_majority_may_lack_the_last_map():
-    assert plan(Seen(stores=[A, B], **nodes(21)), Given()).kept == (A, B)
+    assert plan(Seen(stores=[A, B], **nodes(21)), RecoveryInputs()).kept == (A, B)
 
 
 @pytest.mark.parametrize(
@@ -88,19 +88,19 @@ def test_a_majority_may_lack_the_last_map():
         (Seen(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
         (Seen(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
         (Seen(stores=[], **nodes(on_claim=True)), "", "claims must be read by hand"),
-        (Seen(stores=[], doubted_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
+        (Seen(stores=[], unconfirmed_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
         (Seen(stores=[A, B], fsid="theirs"), "", "another cluster"),
         (Seen(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),
         (Seen(stores=[A, store("a", node="other")]), "", "the same mon"),
-        (Seen(stores=[A, B], silent=["node-c"]), "", "mon.c may come back"),
+        (Seen(stores=[A, B], unreachable=["node-c"]), "", "mon.c may come back"),
     ],
 )
 def test_a_refusal_says_why(seen, lost, words):
     with pytest.raises(RefusedError, match=words):
-        plan(seen, Given(lost=[*lost]))
+        plan(seen, RecoveryInputs(lost=[*lost]))
 
 
 @pytest.mark.parametrize("epochs", [(4, 20), (3, 21)])
 def test_stores_that_are_older_than_the_backup_are_refused(epochs):
     with pytest.raises(RefusedError, match="older than the backup"):
-        plan(Seen(stores=[A, B]), Given(backup_epochs=epochs))
+        plan(Seen(stores=[A, B]), RecoveryInputs(backup_epochs=epochs))

@@ -4,12 +4,12 @@ from collections.abc import Collection
 
 from orchestrator.backups.contents import Backup
 from orchestrator.kinds.clients.access import ceph_user_name
-from orchestrator.model.mons.recovery import Given
+from orchestrator.model.mons.recovery import RecoveryInputs
 from orchestrator.model.objects import Objects
 
 
-def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> Given:
-    return Given(
+def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> RecoveryInputs:
+    return RecoveryInputs(
         lost=lost,
         backup_made=backup.made if backup else "",
         backup_epochs=backup.epochs if backup else (0, 0),

@@ -19,7 +19,10 @@ def members(facts: Facts) -> Facts:
 
 
 def fsid(facts: Facts) -> Fsid | Reason:
-    """The labels of disks count only if nothing else is left, as on reinstalled hosts."""
+    """Return the fsid of the only cluster on these hosts, or why there is not exactly one.
+
+    The labels of disks count only if nothing else is left, as on reinstalled hosts.
+    """
     hosts = [host for host in facts.hosts.values() if host.reachable]
     found = {claim.fsid for host in hosts for claim in identity.fsids_on_host(host)}
     found |= {facts.identity.fsid} if facts.identity else set()
