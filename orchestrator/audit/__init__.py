@@ -9,7 +9,7 @@ from orchestrator.model.daemons import survival
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Ask, Judge, Verdict
+from orchestrator.planning.moves.what_if import Ask, Judge, LossVerdict
 
 __all__ = ["METRIC", "METRIC_HELP", "Audit", "Severity", "audit", "is_known", "severities"]
 
@@ -31,7 +31,9 @@ class Audit:
 def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKED) -> Audit:
     """`ask` is called only if the rules of the pools leave a doubt."""
     judge, levels, told = Judge(facts, cluster), survival.levels(cluster), _NOT_ASKED
-    losses = {level: [judge.by_rules([part]) for part in judge.unlike(level)] for level in levels}
+    losses = {
+        level: [judge.by_rules([part]) for part in judge.representatives(level)] for level in levels
+    }
     today, may_fill = judge.by_rules([]), _may_fill(cluster)
     if may_fill or any(x.damage.may_stop or x.damage.doubt for own in losses.values() for x in own):
         told = ask({"each": levels, "healings": _HEALINGS * may_fill})
@@ -78,7 +80,7 @@ def _findings(seen: Seen) -> Iterator[Finding]:
             )
 
 
-def _unknown(verdicts: list[Verdict], told: Forecast) -> Iterator[str]:
+def _unknown(verdicts: list[LossVerdict], told: Forecast) -> Iterator[str]:
     """What may stop or be lost is a finding already."""
     if told.error and told is not _NOT_ASKED:
         yield f"which PGs a loss hits, and whether they have room: {told.error}"

@@ -6,7 +6,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.planning.moves.what_if import Judge, Verdict
+from orchestrator.planning.moves.what_if import Judge, LossVerdict
 
 
 class Severity(IntEnum):
@@ -27,8 +27,8 @@ class Seen:
     facts: Facts
     cluster: Cluster
     judge: Judge
-    today: Verdict
-    losses: Mapping[str, Sequence[Verdict]]
+    today: LossVerdict
+    losses: Mapping[str, Sequence[LossVerdict]]
 
 
 class Found(NamedTuple):

@@ -8,7 +8,7 @@ from orchestrator.audit.findings import Found, Seen, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks.forecast import Damage
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.planning.moves.what_if import Verdict
+from orchestrator.planning.moves.what_if import LossVerdict
 
 _MOST_PARTS = 3
 _TREE = "ceph osd df tree"
@@ -17,11 +17,11 @@ _TREE = "ceph osd df tree"
 def lost_data(seen: Seen) -> Iterator[Found]:
     filled = {x.name for x in seen.cluster.pools or () if redundancy.has_data(x, seen.cluster)}
 
-    def pools(verdict: Verdict) -> set[str]:
+    def pools(verdict: LossVerdict) -> set[str]:
         return filled & {*verdict.damage.lost_pgs, *verdict.damage.may_lose}
 
     for level, names, verdicts in _first_hit(seen, pools):
-        verb = "loses" if any(one.emptied for one in verdicts) else "can lose"
+        verb = "loses" if any(one.pools_losing_data for one in verdicts) else "can lose"
         text = f"{_loss(verdicts, seen)} {verb} data of {_pools(names)}"
         yield Found(
             _severity(level, Severity.CRITICAL, seen),
@@ -43,7 +43,7 @@ def lost_quorum(seen: Seen) -> Iterator[Found]:
 
 
 def stopped_pools(seen: Seen) -> Iterator[Found]:
-    def pools(verdict: Verdict) -> set[str]:
+    def pools(verdict: LossVerdict) -> set[str]:
         return {*verdict.damage.inactive_pgs, *verdict.damage.may_stop}
 
     for level, names, verdicts in _first_hit(seen, pools):
@@ -60,7 +60,7 @@ def stopped_pools(seen: Seen) -> Iterator[Found]:
 def stopped_services(seen: Seen) -> Iterator[Found]:
     """What stops with a pool or with the quorum is not named again."""
 
-    def services(verdict: Verdict) -> set[str]:
+    def services(verdict: LossVerdict) -> set[str]:
         alone = seen.judge.verdict(verdict.lost, Damage())
         names = {*(f"mds.{name}" for name in alone.filesystems), *alone.gateways}
         return names if alone.has_quorum else set()
@@ -87,7 +87,7 @@ def no_room(seen: Seen) -> Iterator[Found]:
 
 def no_spare_domain(seen: Seen) -> Iterator[Found]:
     """Three copies on three hosts are usual, so this is a hint."""
-    for part in (*seen.judge.unlike("host"), *seen.judge.unlike("osd")):
+    for part in (*seen.judge.representatives("host"), *seen.judge.representatives("osd")):
         if short := seen.judge.rules.healing(part.osds, "").short_pgs:
             text = f"without {part}, no place is left for a copy of {_pools(sorted(short))}"
             yield Found(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
@@ -95,8 +95,8 @@ def no_spare_domain(seen: Seen) -> Iterator[Found]:
 
 
 def _first_hit(
-    seen: Seen, hit: Callable[[Verdict], Collection[str]]
-) -> Iterator[tuple[str, list[str], list[Verdict]]]:
+    seen: Seen, hit: Callable[[LossVerdict], Collection[str]]
+) -> Iterator[tuple[str, list[str], list[LossVerdict]]]:
     """Name each thing at the narrowest level that hits it, unless it is hit already today."""
     named = set(hit(seen.today))
     for level, verdicts in seen.losses.items():
@@ -108,7 +108,7 @@ def _first_hit(
             yield level, names, _with_alike(found, seen) if are_samples else found
 
 
-def _with_alike(verdicts: Sequence[Verdict], seen: Seen) -> list[Verdict]:
+def _with_alike(verdicts: Sequence[LossVerdict], seen: Seen) -> list[LossVerdict]:
     return [
         replace(verdict, lost=(part,))
         for verdict in verdicts
@@ -123,18 +123,18 @@ def _severity(level: str, worst: Severity, seen: Seen) -> Severity:
     return Severity.WARNING if len(seen.losses[level]) >= remedies.COPIES else Severity.HINT
 
 
-def _hit(verdicts: Sequence[Verdict], names: Sequence[str] = ()) -> list[str]:
+def _hit(verdicts: Sequence[LossVerdict], names: Sequence[str] = ()) -> list[str]:
     return [*(str(verdict.lost[0]) for verdict in verdicts), *names]
 
 
-def _parts(verdicts: Sequence[Verdict]) -> str:
+def _parts(verdicts: Sequence[LossVerdict]) -> str:
     names = [str(verdict.lost[0]) for verdict in verdicts]
     if len(names) < _MOST_PARTS:
         return f"the loss of {' or '.join(names)}"
     return f"the loss of any of {join_limited(names, _MOST_PARTS)}"
 
 
-def _loss(verdicts: Sequence[Verdict], seen: Seen) -> str:
+def _loss(verdicts: Sequence[LossVerdict], seen: Seen) -> str:
     down = [f"osd.{x.id}" for x in seen.cluster.osds if x.in_ and not x.up]
     if down:
         return f"{_parts(verdicts)} (with {join_limited(down, _MOST_PARTS)} down)"

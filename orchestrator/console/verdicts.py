@@ -5,22 +5,28 @@ from typing import Any
 
 from orchestrator.model.disks.forecast import Healing, time_text
 from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
-from orchestrator.planning.moves.what_if import Verdict
+from orchestrator.planning.moves.what_if import LossVerdict
 
 _MOST_POOLS = 3
 
 
-def headline(verdict: Verdict) -> str:
+def headline(verdict: LossVerdict) -> str:
     end = "CLIENTS STOP" if verdict.stops else "CANNOT TELL"
-    end = "DATA IS LOST" if verdict.emptied else "clients are served" if verdict.survives else end
+    end = (
+        "DATA IS LOST"
+        if verdict.pools_losing_data
+        else "clients are served"
+        if verdict.survives
+        else end
+    )
     return f"without {', '.join(map(str, verdict.lost))}: {end}"
 
 
-def text(verdict: Verdict, pace: float) -> str:
+def text(verdict: LossVerdict, pace: float) -> str:
     return "\n".join((headline(verdict), *(f"  {name:<12} {x}" for name, x in rows(verdict, pace))))
 
 
-def rows(verdict: Verdict, pace: float) -> Iterator[tuple[str, str]]:
+def rows(verdict: LossVerdict, pace: float) -> Iterator[tuple[str, str]]:
     damage, healing = verdict.damage, verdict.healing
     quorum = "a quorum" if verdict.has_quorum else "NO QUORUM"
     yield "mons", f"{verdict.mons_left} of {verdict.mons} are left: {quorum}"
@@ -45,10 +51,10 @@ def rows(verdict: Verdict, pace: float) -> Iterator[tuple[str, str]]:
         yield "fullest OSD", f"osd.{osd.id}, {osd.after:.0%} afterwards (now {osd.now or 0:.0%})"
 
 
-def _data(verdict: Verdict) -> str:
+def _data(verdict: LossVerdict) -> str:
     damage = verdict.damage
-    if verdict.emptied:
-        groups = _groups({pool: damage.lost_pgs[pool] for pool in verdict.emptied})
+    if verdict.pools_losing_data:
+        groups = _groups({pool: damage.lost_pgs[pool] for pool in verdict.pools_losing_data})
         return f"NO COPY of {format_bytes(damage.lost_bytes)} in {groups}"
     if damage.may_lose or damage.doubt or damage.recovering_pgs:
         return "none is known to be lost"
@@ -62,7 +68,7 @@ def _groups(counts: Mapping[str, int]) -> str:
     )
 
 
-def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
+def _healing(verdict: LossVerdict, healing: Healing, pace: float) -> str:
     if not verdict.has_quorum or verdict.damage.lost_pgs:
         return "no, not until what is lost comes back"
     if healing.short_pgs:
@@ -78,7 +84,7 @@ def _healing(verdict: Verdict, healing: Healing, pace: float) -> str:
     )
 
 
-def document(verdict: Verdict) -> dict[str, Any]:
+def document(verdict: LossVerdict) -> dict[str, Any]:
     damage, healing = verdict.damage, verdict.healing
     osd = healing.fullest
     return {

@@ -84,7 +84,7 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
 def _may_go_off(host: str, seen: _Seen) -> str:
     """Another host may have failed since the maintenance was granted."""
     judge = Judge(seen.facts, seen.cluster)
-    own = [part for part in judge.unlike("host") if host in part.hosts]
+    own = [part for part in judge.representatives("host") if host in part.hosts]
     verdict = judge.by_rules(own)
     if not verdict.has_quorum:
         return "keep it on for now: the quorum needs it"
@@ -120,7 +120,11 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
 
 
 def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
-    return cluster.move.osds if cluster.move and pace.wish(cluster) in {"pause", "undo"} else ()
+    return (
+        cluster.move.osds
+        if cluster.move and pace.requested_state(cluster) in {"pause", "undo"}
+        else ()
+    )
 
 
 def _restarts(seen: _Seen) -> Iterator[Operation]:
@@ -205,14 +209,14 @@ def _conversion(seen: _Seen) -> Iterator[Operation]:
 
 def _move(seen: _Seen) -> Iterator[Operation]:
     if move := seen.cluster.move:
-        wish = pace.wish(seen.cluster)
+        requested_state = pace.requested_state(seen.cluster)
         yield Operation(
             kind="move",
             subject="",
             progress=pace.progress_text(move, seen.cluster, seen.facts.pace),
             owner=_MANIFEST,
-            resume=_RESUME if wish in {"pause", "undo"} else _RUN,
-            cancel="" if wish == "undo" else "orchestrator move undo",
+            resume=_RESUME if requested_state in {"pause", "undo"} else _RUN,
+            cancel="" if requested_state == "undo" else "orchestrator move undo",
         )
 
 

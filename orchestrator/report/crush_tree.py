@@ -1,4 +1,4 @@
-"""Lays out the CRUSH tree with the fill of each OSD."""
+"""Lays out the CRUSH tree with the utilization (fill) of each OSD, for the HTML report."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -10,13 +10,13 @@ from orchestrator.model.disks.forecast import OsdFill
 from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, Osd
 
-MOST_WITH_NAMES = 60
-"""With more OSDs, each is a narrow column that tells its figures when it is pointed at."""
+MAX_LABELED_OSDS = 60
+"""With more OSDs, each is a narrow column with a tooltip."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bucket:
-    """`now` and `after` are those of its fullest OSD."""
+    """A CRUSH bucket. `now` and `after` are the utilization of its fullest OSD."""
 
     name: str
     buckets: Sequence["Bucket"]
@@ -27,7 +27,7 @@ class Bucket:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tree:
-    """All that the template needs."""
+    """The input of `crush_tree.html.j2`. With `has_future`, it shows a forecast too."""
 
     roots: Sequence[Bucket]
     is_dense: bool
@@ -37,6 +37,7 @@ class Tree:
     has_future: bool = True
 
     def mark(self, share: float) -> str:
+        """Return the CSS class for a utilization between 0 and 1."""
         return (
             "over" if share >= self.backfillfull else "near" if share >= self.nearfull else "fine"
         )
@@ -45,13 +46,14 @@ class Tree:
 def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
     return Tree(
         roots=_buckets(osds, 0),
-        is_dense=len(osds) > MOST_WITH_NAMES,
+        is_dense=len(osds) > MAX_LABELED_OSDS,
         nearfull=ratios.get("nearfull", 0.85),
         backfillfull=ratios.get("backfillfull", 0.9),
     )
 
 
 def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
+    """Return the buckets at this depth of the tree, in natural order: host2 before host10."""
     inside = grouped((osd for osd in osds if len(osd.place) > depth), lambda x: x.place[depth])
     return [
         Bucket(
@@ -65,7 +67,7 @@ def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
     ]
 
 
-def at_rest(cluster: Cluster) -> tuple[OsdFill, ...]:
+def current_fills(cluster: Cluster) -> tuple[OsdFill, ...]:
     """Return the fills for a run that moves nothing. Nearly empty OSDs are not measured."""
     if cluster.osd_usage == {}:
         return ()

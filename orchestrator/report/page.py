@@ -96,7 +96,7 @@ def picture(
 
 def audit(shown: Shown, created_at: datetime) -> str:
     cluster = shown.cluster
-    fills = crush_tree.at_rest(replace(cluster, osd_usage=cluster.osd_usage or None))
+    fills = crush_tree.current_fills(replace(cluster, osd_usage=cluster.osd_usage or None))
     tree = crush_tree.tree(fills, cluster.full_ratios)
     return _template("audit.html.j2").render(
         shown=shown,

@@ -86,7 +86,7 @@ class Recorder:
         If a state file could not be written, a notice is added to the result.
         """
         if self._record and result.facts and (cluster := result.facts.cluster):
-            fills = self._record.fills or crush_tree.at_rest(cluster)
+            fills = self._record.fills or crush_tree.current_fills(cluster)
             self._record = replace(self._record, fills=fills, full_ratios=cluster.full_ratios)
         if self._record:
             self._save_record(with_end(self._record, result, self._current_timestamp()))

@@ -72,11 +72,11 @@ def _wish(module: AnsibleModule) -> dict[str, Any]:
     wish = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
-        if move_record.KEY not in stored or stored.get(move_record.WISH) == wish:
+        if move_record.KEY not in stored or stored.get(move_record.REQUESTED_STATE) == wish:
             return commands.result([])
         if not module.check_mode:
-            intents.put(client, move_record.WISH, wish)
-    return commands.result([f"config-key set {intents.PREFIX}{move_record.WISH}"])
+            intents.put(client, move_record.REQUESTED_STATE, wish)
+    return commands.result([f"config-key set {intents.PREFIX}{move_record.REQUESTED_STATE}"])
 
 
 def _read(client: CephClient, *, check: bool) -> gentle_move.Move:

@@ -55,10 +55,10 @@ FAULTS = [
         *("orchestrator.planning.upgrades.autoscaler.release_changes", answer(()), THREE),
         *("upgrade run", "stays held"),
     ),
-    (f"{MOVE}._give_back", answer(None), GENTLE, "add_host run", "balancer"),
+    (f"{MOVE}._restore_option", answer(None), GENTLE, "add_host run", "balancer"),
     (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
     (
-        *("orchestrator.planning.moves.what_if.Verdict.survives", True, THREE),
+        *("orchestrator.planning.moves.what_if.LossVerdict.survives", True, THREE),
         *("host_fails:2 status", "status promises"),
     ),
 ]

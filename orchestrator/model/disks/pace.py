@@ -13,7 +13,7 @@ from orchestrator.model.formats.raw import value_at
 from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
 
 SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
-RECORD, WISH = "move/current", "move/wish"
+RECORD, REQUESTED_STATE = "move/current", "move/wish"
 STATUS_FIELD = "recoveryBytesPerSecond"
 _USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
 _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
@@ -82,8 +82,8 @@ def stored(cluster: Cluster) -> Pace:
     return Pace(record(cluster).get("share", 1.0), record(cluster).get("hours", ""))
 
 
-def wish(cluster: Cluster) -> str:
-    return str((cluster.intents or {}).get(WISH, {}).get("wish", ""))
+def requested_state(cluster: Cluster) -> str:
+    return str((cluster.intents or {}).get(REQUESTED_STATE, {}).get("wish", ""))
 
 
 def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
@@ -99,19 +99,19 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
         return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"
     names = join_limited([f"osd.{osd}" for osd in move.osds]) or "earlier places"
     if not (left := move.waiting_pgs + move.moving_pgs):
-        if wish(cluster) == "undo" and move.osds:
+        if requested_state(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
         unborn = join_limited([f"osd.{osd}" for osd in move.unborn]) or "new OSDs"
         return "all PGs have arrived" if move.osds else f"it waits for {unborn} to be up and in"
     time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
     parts = (
-        f"for {names}: {'going back' if wish(cluster) == 'undo' else done}",
+        f"for {names}: {'going back' if requested_state(cluster) == 'undo' else done}",
         f"{pluralize(left, 'PG')} with {format_bytes(move.bytes_left)} left",
         f"{move.moving_pgs} under way",
         f"{move.stuck_pgs} wait for an OSD that is down" if move.stuck_pgs else "",
         "paused until `orchestrator move resume`"
-        if wish(cluster) == "pause"
+        if requested_state(cluster) == "pause"
         else f"time left {time}",
         "" if move.is_time else f"resting until {stored(cluster).hours}",
         *(f"resting for the maintenance of {host}" for host in move.maintenances),

@@ -1,1 +1,1 @@
-"""What a plan or a loss does to the data, and how data moves gently."""
+"""Forecasts what a plan or a failure does to the data, and paces rebalancing (a gentle move)."""

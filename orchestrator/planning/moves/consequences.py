@@ -12,7 +12,7 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
 from orchestrator.planning.moves import edits
 
-_SILENCE = Forecast(error="the cluster did not answer", transient=True)
+_NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
@@ -21,7 +21,7 @@ def add_to_plan(plan: Plan, facts: Facts) -> Plan:
     moving = cluster.move.osds if cluster.move else ()
     found = edits.of_plan(plan, facts)
     found = [edit for edit in found if edit.get("osd") not in moving or edit.get("forced")]
-    found.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their room
+    found.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their capacity
     plan, forecast = replace(plan, edits=tuple(found)), cluster.forecast
     if not (forecast and forecast.asked and forecast.answers(found)):
         return plan
@@ -44,16 +44,19 @@ def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
 
 
 def question(plan: Plan) -> dict[str, object]:
-    """The edits are judged by the full ratios that the same plan sets."""
+    """Return the request for a forecast of the plan's edits.
+
+    The edits are judged by the full ratios that the same plan sets.
+    """
     steps = (step for step in plan.steps if isinstance(step, ConfigStep))
     ratios = {f"{name}_ratio": one.full_ratios[name] for one in steps for name in one.full_ratios}
     return {"edits": list(plan.edits), "ratios": ratios}
 
 
-def with_answer(facts: Facts, asked: Sequence[Edit], told: Cluster | None) -> Facts:
+def with_answer(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> Facts:
     """Take only the forecast from a later look, so that the plan and its edits stay the same."""
-    answer = told.forecast if told else None
-    answer = answer or (Forecast() if told and not told.errors else _SILENCE)
+    answer = later.forecast if later else None
+    answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace)
     return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))
 

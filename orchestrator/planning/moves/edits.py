@@ -1,4 +1,4 @@
-"""Finds the parts of a step that move data, and takes them out of it."""
+"""Finds the edits of a step: the parts that cause rebalancing. It can also take them out."""
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
@@ -110,7 +110,10 @@ def _of_order(order: Mapping[str, Any], facts: Facts) -> Edit | None:
 
 
 def of_pools(roles: Mapping[str, Mapping[str, Any]], facts: Facts) -> Iterator[Edit]:
-    """The key of such an edit is the subject of its pool."""
+    """Yield an edit for each pool with data whose replica count or CRUSH rule changes.
+
+    The key of such an edit is the subject of its pool.
+    """
     pools = {pool.name: pool for pool in facts.cluster.pools or ()} if facts.cluster else {}
     for wanted in roles.get("pools", {}).get("pools_wanted", ()):
         if not (pool := pools.get(wanted["name"])) or not pool.stored:
@@ -127,7 +130,7 @@ def of_pools(roles: Mapping[str, Mapping[str, Any]], facts: Facts) -> Iterator[E
 
 
 def _plain_steps(pool: Mapping[str, Any]) -> list[str]:
-    """Those that `osd crush rule create-replicated` writes."""
+    """Return the rule steps that `osd crush rule create-replicated` writes."""
     of_class = f" class {pool['device_class']}" if "device_class" in pool else ""
     verb = "choose" if pool["failure_domain"] == "osd" else "chooseleaf"
     return [

@@ -42,7 +42,7 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     if asked and back and not (plan.forecast and plan.forecast.no_upmaps):
         plan = edits.dropped_from(plan, back, facts)
         return replace(plan, steps=(_hold(plan, speed, [x["osd"] for x in back]), *plan.steps))
-    expects = bool(new or (asked and _awaits_claims(wanted.spec, facts)))
+    expects = bool(new or (asked and _awaits_pvcs(wanted.spec, facts)))
     if expects:
         plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
     is_new = any(edit["osd"] not in move.osds for edit in drains)
@@ -53,13 +53,14 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
 
 
-def _awaits_claims(spec: CephClusterSpec, facts: Facts) -> bool:
+def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
     made = {claim.osd.uuid for claim in facts.claims or () if claim.osd}
     wanted = sum(group.count for group in spec.storage.storage_class_device_sets)
     return facts.claims is not None and len(made) < wanted
 
 
 def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
+    """Add the step that makes new OSDs start empty, before the first step that creates one."""
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).get("replaced", ())}:
         return plan
@@ -102,14 +103,14 @@ def step(plan: Plan, change: Change, **given: object) -> MoveStep:
 
 
 def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
-    """A run waits while data moves. It ends if the move rests."""
+    """Add the move's progress: a run waits during backfill, and ends if the move is paused."""
     if (move := cluster.move) is None:
         return plan
     plan = replace(plan, again=min(plan.again or _LOOK_SECONDS, _LOOK_SECONDS))
     text = pace.progress_text(move, cluster, rate)
-    rests = pace.wish(cluster) == "pause" or not move.is_time or move.maintenances
+    is_paused = pace.requested_state(cluster) == "pause" or not move.is_time or move.maintenances
     is_starting = any(osd.up and osd.in_ and osd.id in move.unborn for osd in cluster.osds)
-    if move.error or ((move.waiting_pgs or move.moving_pgs or is_starting) and not rests):
+    if move.error or ((move.waiting_pgs or move.moving_pgs or is_starting) and not is_paused):
         reason = Reason(code="DataMoving", message=text, transient=move.transient or not move.error)
         return replace(plan, blocked=(*plan.blocked, reason))
     return replace(plan, notices=(*plan.notices, Reason(code="DataHeld", message=text)))

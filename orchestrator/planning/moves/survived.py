@@ -6,13 +6,13 @@ from typing import Any
 from orchestrator.model.daemons import overview, survival
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.wording import join_limited
-from orchestrator.planning.moves.what_if import Judge, Verdict
+from orchestrator.planning.moves.what_if import Judge, LossVerdict
 
 FIELD = "survives"
 
 
 def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
-    """Without a quorum, the last answer stays."""
+    """Return the status with `survives` updated. Without a quorum, the last answer stays."""
     cluster = facts.cluster
     if cluster is None or overview.FIELD not in status:
         return dict(status)
@@ -23,12 +23,16 @@ def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
 
 
 def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
-    """`warning` says what pools promise by their rules, and clients do not get."""
+    """Return the widest failure domain whose loss clients survive.
+
+    `warning` names the losses that the pools' CRUSH rules promise to survive, but that stop
+    clients.
+    """
     judge = Judge(facts, cluster)
     promised = {one.domain for one in judge.rules.alike} - {""}
     today = judge.by_rules([])
     levels = {
-        level: [judge.by_rules([part]) for part in judge.unlike(level)] or [today]
+        level: [judge.by_rules([part]) for part in judge.representatives(level)] or [today]
         for level in dict.fromkeys((*survival.levels(cluster), *sorted(promised)))
     }
     survived, unknown = "", ""
@@ -46,7 +50,7 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     }
 
 
-def _warnings(judge: Judge, level: str, verdicts: Sequence[Verdict]) -> Iterator[str]:
+def _warnings(judge: Judge, level: str, verdicts: Sequence[LossVerdict]) -> Iterator[str]:
     pools = (pool for one in judge.rules.alike if one.domain == level for pool in one.pools)
     promising = [pool.name for pool in pools if pool.size > (pool.data_chunks or 1)]
     if not promising:

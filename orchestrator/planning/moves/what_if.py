@@ -36,7 +36,7 @@ class UnknownPartError(Exception):
 class Part:
     """Something that can be lost. `item` is its name in the CRUSH map.
 
-    - `perhaps`: hosts of which it is not known whether they are in it
+    - `possible_hosts`: hosts of which it is not known whether they are in it
     - `unseen`: its hosts in the CRUSH map that nobody has looked at
     """
 
@@ -45,7 +45,7 @@ class Part:
     item: str
     osds: frozenset[OsdId] = frozenset()
     hosts: frozenset[HostName] = frozenset()
-    perhaps: frozenset[HostName] = frozenset()
+    possible_hosts: frozenset[HostName] = frozenset()
     unseen: tuple[str, ...] = ()
 
     def __str__(self) -> str:
@@ -53,11 +53,12 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Verdict:
-    """`pools`, `filesystems` and `gateways` are those that stop, for all or some of their data.
+class LossVerdict:
+    """What clients notice after the loss of some parts.
 
-    `emptied` are the pools that lose data. `feared` says what else cannot be ruled out, and
-    `blind_spots` what could not be seen.
+    `pools`, `filesystems` and `gateways` are those that stop, for all or some of their data.
+
+    `risks` says what else cannot be ruled out, and `blind_spots` what could not be seen.
     """
 
     lost: tuple[Part, ...]
@@ -67,14 +68,14 @@ class Verdict:
     pools: tuple[str, ...]
     filesystems: tuple[str, ...]
     gateways: tuple[str, ...]
-    emptied: tuple[str, ...]
-    feared: tuple[str, ...]
+    pools_losing_data: tuple[str, ...]
+    risks: tuple[str, ...]
     blind_spots: tuple[str, ...]
     damage: Damage
 
     @property
     def unknown(self) -> tuple[str, ...]:
-        return (*self.blind_spots, *self.feared)
+        return (*self.blind_spots, *self.risks)
 
     @property
     def has_quorum(self) -> bool:
@@ -94,12 +95,12 @@ class Verdict:
 
     @property
     def cannot_heal(self) -> bool:
-        has_no_room = self.healing.short_pgs or self.healing.overfull
-        return bool(not self.has_quorum or self.damage.lost_pgs or has_no_room)
+        lacks_capacity = self.healing.short_pgs or self.healing.overfull
+        return bool(not self.has_quorum or self.damage.lost_pgs or lacks_capacity)
 
     @property
     def can_heal(self) -> bool:
-        """Whether all copies are known to come back once the lost OSDs are out."""
+        """Whether all replicas are known to come back once the lost OSDs are out."""
         return not (self.cannot_heal or self.healing.unknown or self.damage.may_lose)
 
     @property
@@ -107,7 +108,8 @@ class Verdict:
         return self.can_heal and not self.healing.held_by
 
     @property
-    def gravity(self) -> tuple[float, ...]:
+    def rank(self) -> tuple[float, ...]:
+        """A sort key: the worse the loss, the higher."""
         fullest = self.healing.fullest
         return (
             sum(self.damage.lost_pgs.values()),
@@ -134,7 +136,7 @@ class _Stopped(NamedTuple):
 
 
 class _Server(NamedTuple):
-    """A daemon other than an OSD, and the name of those that stand in for each other."""
+    """A daemon other than an OSD. Daemons with the same `set_name` can replace each other."""
 
     type: str
     id: str
@@ -152,7 +154,7 @@ def _servers(facts: Facts) -> Iterator[_Server]:
         yield _Server(one.type, one.id, service or one.service, one.host, serves)
 
 
-def _feared(damage: Damage) -> Iterator[str]:
+def _risks(damage: Damage) -> Iterator[str]:
     if names := join_limited([x for x in damage.may_stop if x not in damage.inactive_pgs]):
         yield f"whether these pools stop: {names}"
     if names := join_limited([x for x in damage.may_lose if x not in damage.lost_pgs]):
@@ -198,7 +200,7 @@ class Judge:
                 item=item,
                 osds=frozenset(osds.union(*map(running.__getitem__, own)) & self._leaves.keys()),
                 hosts=own,
-                perhaps=frozenset(name for name in unplaced if level not in places[name]),
+                possible_hosts=frozenset(name for name in unplaced if level not in places[name]),
                 unseen=tuple(sorted({self._leaves[x].location["host"] for x in osds & unseen})),
             )
 
@@ -206,7 +208,10 @@ class Judge:
         return [name for name in places if places[name]["host"] not in self._cluster.crush_hosts]
 
     def find(self, text: str) -> Part:
-        """A name alone is enough, because CRUSH gives each name only once."""
+        """Return the part that a text such as `rack/r1` names, or raise UnknownPartError.
+
+        A name alone is enough, because CRUSH gives each name only once.
+        """
         level, _, name = text.replace("=", "/").replace("osd/", "osd.").rpartition("/")
         level = "osd" if name.startswith("osd.") else level
         alike = [part for part in self.parts.values() if level in {"", part.level}]
@@ -238,68 +243,74 @@ class Judge:
         )
         return {"key": "move", "forced": True, **what, "location": place}
 
-    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[Verdict, Forecast]:
+    def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
         """Judge the loss of these parts at once."""
-        told = ask({"lose": [item for part in parts for item in self.items(part)]})
-        if told.error:
-            return self.by_rules(parts, told.error), told
-        return self._with_places(parts, told.losses[0]), told
+        forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
+        if forecast.error:
+            return self.by_rules(parts, forecast.error), forecast
+        return self._with_places(parts, forecast.losses[0]), forecast
 
-    def each(self, level: str, told: Forecast, ask: Ask) -> list[Verdict]:
-        """Judge each part of a level, the worst first. `told` has the answer for their buckets."""
-        known = {damage.name: damage for damage in told.losses}
+    def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossVerdict]:
+        """Judge each part of a level, the worst first. `forecast` covers their buckets."""
+        known = {damage.name: damage for damage in forecast.losses}
 
-        def judged(part: Part) -> Verdict:
-            if told.error:
-                return self.by_rules([part], told.error)
+        def judged(part: Part) -> LossVerdict:
+            if forecast.error:
+                return self.by_rules([part], forecast.error)
             if len(self.items(part)) > 1:
                 return self.lose([part], ask)[0]
             return self._with_places([part], known.get(part.item, Damage()))
 
-        parts = self.unlike(level) if told.error else self._of_level(level)
-        return sorted(map(judged, parts), key=lambda verdict: verdict.gravity, reverse=True)
+        parts = self.representatives(level) if forecast.error else self._of_level(level)
+        return sorted(map(judged, parts), key=lambda verdict: verdict.rank, reverse=True)
 
     def _of_level(self, level: str) -> list[Part]:
         return [part for part in self.parts.values() if part.level == level]
 
-    def unlike(self, level: str) -> list[Part]:
-        """For the rules, the OSDs of one host and class are alike."""
+    def representatives(self, level: str) -> list[Part]:
+        """Return the parts of a level, with only one OSD for each host, class and state.
+
+        The CRUSH rules treat such OSDs alike.
+        """
         if level != "osd":
             return self._of_level(level)
         return [parts[0] for parts in self.alike.values()]
 
     @cached_property
     def alike(self) -> dict[str, list[Part]]:
-        """The OSDs for which each one of `unlike` stands, by its name."""
+        """The OSDs for which each one of `representatives` stands, by its name."""
         osds = sorted(self._cluster.osds, key=lambda osd: osd.id)
         groups = grouped(osds, lambda x: (x.host, x.device_class, x.up, x.in_)).values()
         return {f"osd.{own[0].id}": [self.parts[f"osd.{x.id}"] for x in own] for own in groups}
 
-    def by_rules(self, parts: Sequence[Part], why: str = "") -> Verdict:
-        """`why` says why the PGs were not looked at. Without it, healing is not asked for."""
+    def by_rules(self, parts: Sequence[Part], why: str = "") -> LossVerdict:
+        """Judge a loss from the pools' CRUSH rules alone.
+
+        `why` says why the PGs were not looked at. Without it, healing is not asked for.
+        """
         osds = {osd for part in parts for osd in part.osds}
         healing = self.rules.healing(osds, why) if why else None
         return self.verdict(parts, replace(self.rules.damage(osds), healing=healing))
 
-    def _with_places(self, parts: Sequence[Part], damage: Damage) -> Verdict:
+    def _with_places(self, parts: Sequence[Part], damage: Damage) -> LossVerdict:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
         return self.verdict(parts, damage)
 
-    def verdict(self, lost: Sequence[Part], damage: Damage) -> Verdict:
+    def verdict(self, lost: Sequence[Part], damage: Damage) -> LossVerdict:
         left = list(self._staying(lost))
         stopped = self._stopped(left, damage.inactive_pgs.keys())
-        sure = [one for one in left if not self._may_go(one, lost)]
+        sure = [one for one in left if not self._may_be_lost(one, lost)]
         at_worst = self._stopped(sure, damage.inactive_pgs.keys())
         has_mgr = any(one.type == DaemonType.MGR for one in left)
         knows_mgrs = any(one.type == DaemonType.MGR for one in self._servers)
-        return Verdict(
+        return LossVerdict(
             lost=tuple(lost),
             mons=len(self._cluster.mons),
             has_mgr=has_mgr if knows_mgrs or "mgr" not in self._cluster.unanswered else None,
-            emptied=tuple(filter(self._has_data, sorted(damage.lost_pgs))),
-            feared=tuple(_feared(damage)),
+            pools_losing_data=tuple(filter(self._has_data, sorted(damage.lost_pgs))),
+            risks=tuple(_risks(damage)),
             blind_spots=tuple(self._blind_spots(lost, damage, stopped, at_worst)),
             damage=damage,
             **stopped._asdict(),
@@ -316,7 +327,9 @@ class Judge:
         if names := join_limited([host for part in lost for host in part.unseen]):
             yield f"which daemons run on {names}, as the inventory lacks these hosts"
         if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
-            mons = (x for x in self._servers if x.type == DaemonType.MON and self._may_go(x, lost))
+            mons = (
+                x for x in self._servers if x.type == DaemonType.MON and self._may_be_lost(x, lost)
+            )
             yield f"where the mons {join_limited([x.id for x in mons])} are"
         elif more := [name for name in at_worst.names if name not in stopped.names]:
             yield f"where the daemons of {join_limited(more)} are"
@@ -330,18 +343,18 @@ class Judge:
 
     def _staying(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
-        has_silent = not all(self._facts.hosts[host].reachable for host in hosts)
+        has_unreachable = not all(self._facts.hosts[host].reachable for host in hosts)
         for one in self._servers:
-            is_lost = one.host in hosts if one.host else has_silent
-            if one.serves and (self._comes_back(one) or not is_lost):
+            is_lost = one.host in hosts if one.host else has_unreachable
+            if one.serves and (self._is_rescheduled(one) or not is_lost):
                 yield one
 
-    def _comes_back(self, server: _Server) -> bool:
+    def _is_rescheduled(self, server: _Server) -> bool:
         return self._facts.platform.places_daemons and server.type != DaemonType.MON
 
-    def _may_go(self, server: _Server, lost: Sequence[Part]) -> bool:
-        wide = (part for part in lost if part.level != "osd" and not self._comes_back(server))
-        return any(server.host is None or server.host in part.perhaps for part in wide)
+    def _may_be_lost(self, server: _Server, lost: Sequence[Part]) -> bool:
+        wide = (part for part in lost if part.level != "osd" and not self._is_rescheduled(server))
+        return any(server.host is None or server.host in part.possible_hosts for part in wide)
 
     def _stopped(self, left: Sequence[_Server], pools: Collection[str]) -> _Stopped:
         mons = sum(one.type == DaemonType.MON for one in left)
@@ -358,9 +371,9 @@ class Judge:
             states, vacant = one.mds_states or {}, one.ranks - len(alive.keys() & one.active)
             own = sorted(name for name in free if alive[name] == f"mds.{one.name}")
             others = sorted(x for x in free - {*own} if "replay" not in states.get(x, ""))
-            heirs = [*own, *others][: max(0, vacant)]
-            free -= {*heirs}
-            if len(heirs) < vacant or {one.metadata_pool, *one.data_pools} & {*pools}:
+            standbys = [*own, *others][: max(0, vacant)]
+            free -= {*standbys}
+            if len(standbys) < vacant or {one.metadata_pool, *one.data_pools} & {*pools}:
                 yield one.name
 
     def _gateways(

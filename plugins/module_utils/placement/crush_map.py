@@ -1,4 +1,4 @@
-"""Edits a copy of the CRUSH map and asks it for places. Ceph's crushtool does both.
+"""Edits a copy of the CRUSH map, and maps PGs to OSDs with it. Ceph's crushtool does both.
 
 osdmaptool has the same CRUSH, but it knows no OSD that is yet to come and no other size of a pool.
 """
@@ -41,7 +41,7 @@ class CrushMap:
 
     @cached_property
     def buckets(self) -> dict[int, Json]:
-        """Also the shadows, such as `default~ssd`, which have the OSDs of one device class."""
+        """All buckets by id, with the shadow buckets of device classes, such as `default~ssd`."""
         return {bucket["id"]: bucket for bucket in self.dump["buckets"]}
 
     @cached_property
@@ -108,7 +108,10 @@ class CrushMap:
         return from_text(crush_text.with_rule(self._text(), name, steps))
 
     def with_classes(self, changed: Mapping[int, str], order: Sequence[str]) -> CrushMap:
-        """`order` is that of the cluster's classes. It decides which ids new shadows get."""
+        """Return the map with other device classes for these OSDs.
+
+        `order` is that of the cluster's classes. It decides which ids new shadows get.
+        """
         classes = {**self.classes, **changed}
         rank = [*order, *classes.values()].index
         devices = "".join(

@@ -28,7 +28,7 @@ _UNNAMED_STEPS = {
 
 
 class DumpedCrush(CrushMap):
-    """It is compiled only when somebody asks for places."""
+    """A CRUSH map from a JSON dump. It is compiled only when PGs must be mapped."""
 
     def __init__(self, dump: Json) -> None:
         self.dump = dump
@@ -57,7 +57,10 @@ class DumpedCrush(CrushMap):
         yield ""
 
     def _height(self, item: int) -> int:
-        """A bucket must be defined before those that hold it."""
+        """Return the number of levels below an item.
+
+        A bucket must be defined before those that hold it.
+        """
         children = self.buckets[item]["items"] if item < 0 else ()
         return max((1 + self._height(child["id"]) for child in children), default=0)
 

@@ -26,12 +26,10 @@ class Fill:
         self._maps, self._sizes, self._places = maps, sizes, places
         self._used = {osd: float(maps.used.get(osd, 0)) for osd, size in sizes.items() if size}
         for number, pool in maps.pools.items():
-            for group, osds in zip(pool.groups, places[number]):
-                if osds != group.acting:
-                    self._add(osds, group.bytes * pool.on_disk)
-                    self._add(
-                        filter(maps.used.__contains__, group.acting), -group.bytes * pool.on_disk
-                    )
+            for pg, osds in zip(pool.pgs, places[number]):
+                if osds != pg.acting:
+                    self._add(osds, pg.bytes * pool.on_disk)
+                    self._add(filter(maps.used.__contains__, pg.acting), -pg.bytes * pool.on_disk)
         self.shares = {osd: max(0.0, used / sizes[osd]) for osd, used in self._used.items()}
 
     def _add(self, osds: Iterable[int], size: float) -> None:
@@ -39,16 +37,16 @@ class Fill:
             if osd in self._used:
                 self._used[osd] += size
 
-    def room(self, pool: int) -> int:
+    def free_capacity(self, pool: int) -> int:
         """Return how many bytes clients can add to the pool until its first OSD is full."""
         places, limit = self._places[pool], self._maps.dump["full_ratio"]
-        for_each_group = (
-            (limit - self.shares[osd]) * self._sizes[osd] / groups
-            for osd, groups in Counter(chain.from_iterable(places)).items()
+        for_each_pg = (
+            (limit - self.shares[osd]) * self._sizes[osd] / pgs
+            for osd, pgs in Counter(chain.from_iterable(places)).items()
             if osd in self.shares
         )
         chunks = self._maps.pools[pool].needed
-        return max(0, int(min(for_each_group, default=0) * len(places) * chunks))
+        return max(0, int(min(for_each_pg, default=0) * len(places) * chunks))
 
 
 class Forecast:
@@ -59,7 +57,7 @@ class Forecast:
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
         self._maps, self._future = maps, Future(maps, edits)
-        now: Places = {pool: [one.up for one in maps.pools[pool].groups] for pool in maps.pools}
+        now: Places = {pool: [one.up for one in maps.pools[pool].pgs] for pool in maps.pools}
         self.places = now
         if edits:
             self.places = {x: self._future.places(x, (sent or {}).get(x, ())) for x in maps.pools}
@@ -71,28 +69,28 @@ class Forecast:
     def _compare(self, number: int, pool: Pool) -> dict[str, Any]:
         size = self._future.pools[number]["size"]
         moved = copied = read = short = lacking = 0
-        for group, osds in zip(pool.groups, self.places[number]):
-            if osds == group.up and size == len(osds) and HOLE not in osds:
+        for pg, osds in zip(pool.pgs, self.places[number]):
+            if osds == pg.up and size == len(osds) and HOLE not in osds:
                 continue
             missing = size - len(osds) + osds.count(HOLE)
             short += missing > 0
-            had = len(group.up) - group.up.count(HOLE)
-            lacking += (size - len(self._future.living(osds))) - (pool.entry["size"] - had)
-            if arrivals := self._future.living(pool.arrivals(group.up, osds)):
-                moved, read = moved + 1, read + group.bytes
-                copied += group.bytes * len(arrivals) // pool.needed
+            had = len(pg.up) - pg.up.count(HOLE)
+            lacking += (size - len(self._future.up_osds(osds))) - (pool.entry["size"] - had)
+            if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
+                moved, read = moved + 1, read + pg.bytes
+                copied += pg.bytes * len(arrivals) // pool.needed
                 self._receivers.update(arrivals)
-        before, after = self._before.room(number), self._after.room(number)
+        before, after = self._before.free_capacity(number), self._after.free_capacity(number)
         return {
             "name": pool.name,
-            "pgs": len(pool.groups),
+            "pgs": len(pool.pgs),
             "moved_pgs": moved,
             "moved_bytes": copied,
             "recovered_bytes": read,
             "short_pgs": short,
             "lost_places": lacking,
             "room_before": before,
-            # The missing copies will need their room again.
+            # The missing replicas will need their capacity again.
             "room_after": min(before, after) if short else after,
         }
 
@@ -106,19 +104,22 @@ class Forecast:
         """Say what would be wrong afterwards, and worse than without the edits."""
         for pool in self._pools:
             if pool["short_pgs"] and pool["lost_places"] > 0:
-                groups = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
-                yield f"{groups} would find too few OSDs"
+                pgs = f"{pool['short_pgs']} of the {pool['pgs']} PGs of pool {pool['name']}"
+                yield f"{pgs} would find too few OSDs"
         limit = self._maps.dump["backfillfull_ratio"]
         before, after = (
             sum(max(0.0, share - limit) for share in fill.shares.values())
             for fill in (self._before, self._after)
         )
-        for osd in self.overfull()[:1] if after > before and not self._restores_copies() else ():
+        for osd in self.overfull()[:1] if after > before and not self._restores_replicas() else ():
             share = self._after.shares[osd]
             yield f"osd.{osd} would be {share:.0%} full, and Ceph stops moving data at {limit:.0%}"
 
-    def _restores_copies(self) -> bool:
-        """A new disk that is too small for all missing copies still takes some."""
+    def _restores_replicas(self) -> bool:
+        """Return whether missing replicas come back, and only new OSDs get too full.
+
+        A new disk that is too small for all missing replicas still takes some.
+        """
         are_new = self._maps.sizes.keys().isdisjoint(self.overfull())
         return are_new and sum(pool["lost_places"] for pool in self._pools) < 0
 

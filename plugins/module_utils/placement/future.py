@@ -1,4 +1,4 @@
-"""Works out the place of every PG after some edits of Ceph's maps.
+"""Maps every PG to its OSDs (its places) after some edits of Ceph's maps.
 
 The option `question` of the module ceph_host_info describes the fields of an edit.
 """
@@ -101,16 +101,19 @@ class Future:
         named = {seed: osds for seed, osds in named.items() if seed not in without}
         if named or swaps:
             out = [osd for osd, weight in self.reweights.items() if not weight]
-            judge = upmaps.Judge(self.crush, entry, out)
+            validator = upmaps.Validator(self.crush, entry, out)
             for seed in {*named, *swaps}:
-                places[seed] = judge.places(places[seed], named.get(seed), swaps.get(seed, ()))
+                places[seed] = validator.places(places[seed], named.get(seed), swaps.get(seed, ()))
         return places
 
-    def living(self, osds: Sequence[int]) -> list[int]:
+    def up_osds(self, osds: Sequence[int]) -> list[int]:
         return [osd for osd in osds if osd in self.reweights and osd not in self.down]
 
 
 def _parent(seed: int, placed: int) -> int:
-    """While pgp_num is below pg_num, a PG stays with the one that it was split from."""
+    """Return the seed by which CRUSH places a PG.
+
+    While pgp_num is below pg_num, a PG stays with the one that it was split from.
+    """
     mask = (1 << (placed - 1).bit_length()) - 1
     return seed & mask if seed & mask < placed else seed & (mask >> 1)

@@ -1,8 +1,8 @@
-"""Moves data a few PGs at a time, with upmaps.
+"""Paces rebalancing: upmaps let only a few PGs backfill at a time.
 
 A new OSD gets its full weight at once, and upmaps hold the PGs in their old places until their
 turn. An OSD that leaves stays in, until upmaps have sent all its PGs away. Ceph ignores an upmap
-as soon as one of its OSDs is out. So it restores lost copies on all OSDs, also when nobody runs.
+as soon as one of its OSDs is out. So it restores lost replicas on all OSDs, also when nobody runs.
 """
 
 from __future__ import annotations
@@ -26,14 +26,14 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from ..ceph.ceph_client import CephClient
-    from .pacing import Trip
+    from .pacing import PgRemap
 
     Json = Mapping[str, Any]
 
-_LEAST = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
-_FIRST_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
+_MIN_REWEIGHT = 1.5 / ONE  # with a reweight of 0, a new OSD would come in with 1
+_INITIAL_WEIGHT, _BALANCER = "osd/osd_crush_initial_weight", "mgr/mgr/balancer/active"
 _FLAG = "norebalance"
-_OUR_VALUES = {_FIRST_WEIGHT: "0.000000", _BALANCER: "false"}
+_OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
 class Move:
@@ -46,8 +46,10 @@ class Move:
         self.record = (
             Record(**deepcopy(self._saved)) if self._saved else Record(known=packed(self.maps.osds))
         )
-        self.wish = stored.get(move_record.WISH, {}).get("wish", "") if self._saved else ""
-        self._has_wish = move_record.WISH in stored
+        self.requested_state = (
+            stored.get(move_record.REQUESTED_STATE, {}).get("wish", "") if self._saved else ""
+        )
+        self._has_requested_state = move_record.REQUESTED_STATE in stored
         self._requests = {
             one["id"]: one
             for key, one in stored.items()
@@ -63,10 +65,10 @@ class Move:
         options = (one for one in config_dump.read_options(client) if not one.get("mask"))
         self._options = {f"{one['section']}/{one['name']}": one["value"] for one in options}
         self.done: list[str] = []
-        self._unborn = self._note_new_osds()
+        self._pending_osds = self._note_new_osds()
 
     def _note_new_osds(self) -> set[int]:
-        """Return those that cannot take data yet."""
+        """Record the weights that new OSDs will get. Return the OSDs that cannot take data yet."""
         record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
         removed = {osd for osd, one in self._requests.items() if one["goal"] == "remove"}
         known = unpacked(record.known) & osds.keys()
@@ -91,18 +93,18 @@ class Move:
 
     def _is_held(self, osd: Json) -> bool:
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
-            osd["weight"] < _LEAST and osd["osd"] not in self._requests
+            osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._requests
         )
 
     @property
     def edits(self) -> list[Json]:
-        """What the maps have yet to get."""
+        """The edits of the CRUSH map and the OSD map that the move has yet to make."""
         return [*self._coming, *self._leaving]
 
     @property
     def _coming(self) -> list[Json]:
         new = {int(osd): weight for osd, weight in self.record.weights.items()}
-        ready = {*new, *self.record.replaced} - self._requests.keys() - self._unborn
+        ready = {*new, *self.record.replaced} - self._requests.keys() - self._pending_osds
         return [
             {"osd": osd, "weight": new[osd]} if osd in new else {"osd": osd, "reweight": 1}
             for osd in sorted(ready)
@@ -119,9 +121,9 @@ class Move:
 
     @property
     def _due_leaving(self) -> list[Json]:
-        """After `undo`, only new OSDs may still leave."""
+        """The edits for the OSDs that may leave now. After `undo`, only new OSDs may."""
         new = {*self.record.weights, *self.record.entered}
-        return [x for x in self._leaving if self.wish != "undo" or str(x["osd"]) in new]
+        return [x for x in self._leaving if self.requested_state != "undo" or str(x["osd"]) in new]
 
     @property
     def sent(self) -> dict[int, set[int]]:
@@ -131,12 +133,12 @@ class Move:
         """Let the OSDs that are made from now on start without data."""
         self._require_upmaps()
         if not any(name.endswith("/osd_crush_initial_weight") for name in self._options):
-            self._borrow(_FIRST_WEIGHT)
+            self._override_option(_INITIAL_WEIGHT)
         for osd in replaced:
             is_destroyed = "destroyed" in self.maps.osds[osd]["state"]
             if is_destroyed or not self.maps.osds[osd]["in"]:
                 self.record.replaced = sorted({*self.record.replaced, osd})
-                self._send("osd reweight", id=osd, weight=_LEAST)
+                self._send("osd reweight", id=osd, weight=_MIN_REWEIGHT)
             if is_destroyed:  # a new OSD comes in with the reweight that its id went out with
                 self._send("osd out", ids=[str(osd)])
         self._save()
@@ -146,51 +148,51 @@ class Move:
         self._require_upmaps()
         coming, leaving = self._coming, self._due_leaving
         is_entering = bool(coming or self.record.entering or self.record.has_flag)
-        aim = _without(self.record.entered) if self.wish == "undo" else coming
+        aim = _without(self.record.entered) if self.requested_state == "undo" else coming
         present = Future(self.maps)
         end = Future(self.maps, [*aim, *leaving]) if aim or leaving else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
         is_time = move_record.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
-        # A PG that is sent may serve with fewer copies for a while, and could then not spare one.
-        rests = not is_time or self.wish == "pause" or self._about_to_stop
-        trips = pacing.next_trips(0 if rests else self.record.share)
+        # A PG that is sent may serve with fewer replicas for a while, and then cannot spare one.
+        is_paused = not is_time or self.requested_state == "pause" or self._about_to_stop
+        remaps = pacing.next_remaps(0 if is_paused else self.record.share)
         taken_in = map(int, (*self.record.entering, *self.record.entered))
         progress = {
             "osds": sorted({*(edit["osd"] for edit in self.edits), *taken_in}),
-            "unborn": sorted(self._unborn),
+            "unborn": sorted(self._pending_osds),
             "waiting_pgs": len(pacing.waiting),
-            "stuck_pgs": sum(not trip.possible for trip in pacing.waiting),
+            "stuck_pgs": sum(not remap.possible for remap in pacing.waiting),
             "moving_pgs": pacing.moving,
-            "next_pgs": 0 if is_entering else len(trips),
+            "next_pgs": 0 if is_entering else len(remaps),
             "bytes_left": pacing.bytes,
             "most_bytes": self.record.most_bytes,
             "recovered_bytes": pacing.recovered_bytes,
             "is_time": is_time,
             "maintenances": self._about_to_stop,
         }
-        if trips or (self.record.sent and (pacing.waiting or pacing.moving)):
-            self._borrow(_BALANCER)  # it would send the PGs back
+        if remaps or (self.record.sent and (pacing.waiting or pacing.moving)):
+            self._override_option(_BALANCER)  # it would send the PGs back
         if is_entering:
             self._take_in(coming)
-        elif trips:
-            self._dispatch(trips)
+        elif remaps:
+            self._dispatch(remaps)
         elif not (pacing.waiting or pacing.moving):
             self._apply(leaving, Future(self.maps, leaving) if aim else end)
-            self._tidy()
+            self._finish()
         elif not self._check:
             self._save()
         return {**progress, "due": bool(self.done)}
 
     def _require_upmaps(self) -> None:
-        if why := old_clients(self.maps.dump):
+        if why := upmap_refusal(self.maps.dump):
             raise CephError(errno.EPERM, why)
 
     def _take_in(self, coming: Sequence[Json]) -> None:
         """Give new OSDs their weights, and hold the PGs.
 
         The mons drop an upmap that changes nothing, so the weights must come first. For these
-        seconds `norebalance` is set. It does not hold back a PG that lacks a copy.
+        seconds `norebalance` is set. It does not hold back a PG that lacks a replica.
         """
         record, due = self.record, {str(edit["osd"]) for edit in coming}
         weighed = {osd: field for osd, field in record.entering.items() if osd not in due}
@@ -199,7 +201,7 @@ class Move:
         for edit in coming:
             record.entering[str(edit["osd"])] = "weight" if "weight" in edit else "reweight"
         if kept:
-            self._borrow(_BALANCER)
+            self._override_option(_BALANCER)
         if kept and _FLAG not in self.maps.dump["flags_set"]:
             record.has_flag = True
             self._send("osd set", key=_FLAG)
@@ -211,14 +213,14 @@ class Move:
         record.entering, record.has_flag = {}, False
         self._save()
 
-    def _dispatch(self, trips: Sequence[Trip]) -> None:
-        _note(self.record.sent, trips)
-        self._send_all([_upmap("pg-upmap", one.name, one.osds) for one in trips])
-        swaps = {one.name: sum(one.swaps, ()) for one in trips if one.swaps is not None}
+    def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
+        _note(self.record.sent, remaps)
+        self._send_all([_upmap("pg-upmap", one.name, one.osds) for one in remaps])
+        swaps = {one.name: sum(one.swaps, ()) for one in remaps if one.swaps is not None}
         self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
         if not self._check:
             kept = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
-            _note(self.record.refused, [one for one in trips if one.osds and one.name not in kept])
+            _note(self.record.refused, [one for one in remaps if one.osds and one.name not in kept])
             self._save()
 
     def _apply(self, edits: Sequence[Json], end: Future) -> None:
@@ -230,8 +232,11 @@ class Move:
         new = (edit["osd"] for edit in edits if edit.get("reweight"))
         self._send_all([("osd reweight", {"id": osd, "weight": 1.0}) for osd in new])
 
-    def _tidy(self) -> None:
-        if self.wish == "undo" and self.record.entered:  # the upmaps keep these OSDs empty
+    def _finish(self) -> None:
+        """Remove our upmaps, restore the options, and delete the record, as far as each is done."""
+        if (
+            self.requested_state == "undo" and self.record.entered
+        ):  # the upmaps keep these OSDs empty
             self._save()
             return
         ours = (
@@ -242,21 +247,21 @@ class Move:
         self._send_all([_upmap("pg-upmap", name, None) for name in ours])
         self.record.sent, self.record.refused, self.record.most_bytes = {}, {}, 0
         self.record.entered = {}
-        self._give_back(_BALANCER)
-        if not self._unborn:
-            self._give_back(_FIRST_WEIGHT)
-        if self._unborn or (self.wish == "undo" and self.edits):
+        self._restore_option(_BALANCER)
+        if not self._pending_osds:
+            self._restore_option(_INITIAL_WEIGHT)
+        if self._pending_osds or (self.requested_state == "undo" and self.edits):
             self._save()
         elif self._saved:
-            self._forget(move_record.WISH)
+            self._forget(move_record.REQUESTED_STATE)
             self._forget(move_record.KEY)
 
-    def _borrow(self, option: str) -> None:
+    def _override_option(self, option: str) -> None:
         if self._options.get(option) != _OUR_VALUES[option]:
             self.record.options[option] = self._options.get(option)
             self._set(option, _OUR_VALUES[option])
 
-    def _give_back(self, option: str) -> None:
+    def _restore_option(self, option: str) -> None:
         # The balancer is on if a run was killed in here.
         is_ours = self._options.get(option) in (_OUR_VALUES[option], "true")
         if option in self.record.options and is_ours:
@@ -276,8 +281,8 @@ class Move:
             self._send("config set", who=who, name=name, value=value, force=True)
 
     def _save(self) -> None:
-        if self._has_wish and not self._saved:  # it came too late for an earlier move
-            self._forget(move_record.WISH)
+        if self._has_requested_state and not self._saved:  # it came too late for an earlier move
+            self._forget(move_record.REQUESTED_STATE)
         if asdict(self.record) != self._saved:
             self._saved = asdict(self.record)
             self.done.append(f"config-key set {intents.PREFIX}{move_record.KEY}")
@@ -296,7 +301,10 @@ class Move:
             self._client.command(prefix, content, **arguments)
 
     def _send_all(self, orders: Sequence[tuple[str, Json]]) -> None:
-        """A PG may have merged meanwhile, or lack the OSDs for an upmap."""
+        """Send commands in one batch, and ignore ENOENT and EINVAL.
+
+        A PG may have merged meanwhile, or lack the OSDs for an upmap.
+        """
         if orders:
             self._save()
         self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in orders]
@@ -305,7 +313,7 @@ class Move:
                 raise answer
 
 
-def old_clients(dump: Json) -> str:
+def upmap_refusal(dump: Json) -> str:
     """Say why this cluster cannot have upmaps, or return "". Releases follow the alphabet."""
     oldest = dump["require_min_compat_client"]
     if oldest >= "luminous" and oldest != "unknown":
@@ -331,7 +339,7 @@ def _seeds(stored: Mapping[str, str]) -> dict[int, set[int]]:
     return {int(pool): unpacked(text) for pool, text in stored.items()}
 
 
-def _note(stored: dict[str, str], trips: Sequence[Trip]) -> None:
-    for pool in {trip.pool for trip in trips}:
-        new = (trip.seed for trip in trips if trip.pool == pool)
+def _note(stored: dict[str, str], remaps: Sequence[PgRemap]) -> None:
+    for pool in {remap.pool for remap in remaps}:
+        new = (remap.seed for remap in remaps if remap.pool == pool)
         stored[str(pool)] = packed((*unpacked(stored.get(str(pool), "0")), *new))

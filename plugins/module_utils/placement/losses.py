@@ -31,13 +31,13 @@ _PGS_LIKE_ONE_START = 3_000
 
 
 class Losses:
-    """Judges the copies that are there now, so a degraded PG survives less."""
+    """Judges losses by the replicas that exist now, so a degraded PG survives less."""
 
     def __init__(self, maps: Maps, options: Mapping[str, str]) -> None:
         self._maps, self._options = maps, options
         self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
-        self._groups_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
-        self._unwell: list[tuple[int, int]] = []
+        self._pgs_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
+        self._undersized: list[tuple[int, int]] = []
         self._codes = {x: erasure_codes.of_pool(maps.pools[x].entry, maps.dump) for x in maps.pools}
         self._sites = {
             number: maps.crush.domains(pool.entry["peering_crush_bucket_barrier"])
@@ -46,12 +46,12 @@ class Losses:
         }
         for number, pool in maps.pools.items():
             least = max(pool.entry["min_size"], self._codes[number].enough)
-            for seed, group in enumerate(pool.groups):
+            for seed, pg in enumerate(pool.pgs):
                 name = (number, seed)
-                for osd in group.acting:
-                    self._groups_on[osd].append(name)
-                if len(set(group.acting) - self._down) < least:
-                    self._unwell.append(name)
+                for osd in pg.acting:
+                    self._pgs_on[osd].append(name)
+                if len(set(pg.acting) - self._down) < least:
+                    self._undersized.append(name)
 
     def answer(self, question: Json) -> dict[str, Any]:
         if "lose" in question:
@@ -72,7 +72,7 @@ class Losses:
         `most` limits their number for each type.
         """
         crush, losses = self._maps.crush, []
-        cost = sum(len(pool.groups) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
+        cost = sum(len(pool.pgs) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
         for level in levels:
             found = [
                 (item, {"name": name, **self._damage(set(crush.osds_in(item)))})
@@ -90,12 +90,12 @@ class Losses:
         maps, own = self._maps, set(self._maps.crush.osds_in(item))
         parent = maps.crush.parents.get(item)
         used: Counter[str] = Counter()
-        room: Counter[str] = Counter()
+        capacity: Counter[str] = Counter()
         for osd in maps.sizes.keys() & maps.crush.osds_in(parent["id"] if parent else item):
             used[maps.crush.classes[osd]] += maps.used[osd]
-            room[maps.crush.classes[osd]] += 0 if osd in own else maps.sizes[osd]
+            capacity[maps.crush.classes[osd]] += 0 if osd in own else maps.sizes[osd]
         kinds = {maps.crush.classes[osd] for osd in own}
-        pressure = max((used[kind] / (room[kind] or 1) for kind in kinds), default=0.0)
+        pressure = max((used[kind] / (capacity[kind] or 1) for kind in kinds), default=0.0)
         return sum(loss["lost_pgs"].values()), sum(loss["inactive_pgs"].values()), pressure
 
     def _damage(self, osds: set[int]) -> dict[str, Any]:
@@ -105,23 +105,23 @@ class Losses:
         may_stop, may_lose = set(), set()
         lost_bytes = recovering = 0
         sites = {pool: {of[osd] for osd in of.keys() - gone} for pool, of in self._sites.items()}
-        for number, seed in {*self._unwell, *(x for osd in osds for x in self._groups_on[osd])}:
+        for number, seed in {*self._undersized, *(x for osd in osds for x in self._pgs_on[osd])}:
             pool, code = self._maps.pools[number], self._codes[number]
-            group = pool.groups[seed]
-            shards = [shard for shard, osd in enumerate(group.acting) if osd not in gone]
-            left = [group.acting[shard] for shard in shards]
-            recovering += "recover" in group.state
+            pg = pool.pgs[seed]
+            shards = [shard for shard, osd in enumerate(pg.acting) if osd not in gone]
+            left = [pg.acting[shard] for shard in shards]
+            recovering += "recover" in pg.state
             is_active = self._is_active(pool, left, sites.get(number)) and code.can_peer(shards)
             if is_active is None:
                 may_stop.add(pool.name)
             elif not is_active:
                 inactive[pool.name] += 1
-            is_readable = code.is_readable(shards) if group.acting else None
+            is_readable = code.is_readable(shards) if pg.acting else None
             if is_readable is None:
                 may_lose.add(pool.name)
             elif not is_readable:
                 lost[pool.name] += 1
-                lost_bytes += group.bytes
+                lost_bytes += pg.bytes
         return {
             "inactive_pgs": dict(inactive),
             "lost_pgs": dict(lost),
@@ -141,7 +141,10 @@ class Losses:
         return enough and len(spanned) >= pool.entry["peering_crush_bucket_count"]
 
     def _healing(self, osds: set[int]) -> tuple[dict[str, Any], dict[str, Any]]:
-        """Also return the figures of all pools and OSDs. Only this needs crushtool."""
+        """Forecast the backfill once these OSDs are out. Only this needs crushtool.
+
+        Return its summary, and the figures of all pools and OSDs.
+        """
         gone = self._maps.osds.keys() & (osds | self._down)
         try:
             forecast = Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in gone])

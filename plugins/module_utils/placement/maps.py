@@ -28,7 +28,7 @@ _COLUMNS = ("PG", "OBJECTS", "BYTES", "OMAP_BYTES*", "STATE", "UP", "ACTING")
 _PRIMARY = re.compile(r"p-?\d+")
 
 
-class Group(NamedTuple):
+class Pg(NamedTuple):
     """A PG as it last reported. Its data is on `acting`, and Ceph wants it on `up`."""
 
     objects: int
@@ -38,7 +38,7 @@ class Group(NamedTuple):
     acting: Sequence[int]
 
 
-UNKNOWN = Group(0, 0, "unknown", (), ())
+UNKNOWN = Pg(0, 0, "unknown", (), ())
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class Pool:
 
     entry: Json
     data_chunks: int
-    groups: Sequence[Group]
+    pgs: Sequence[Pg]
     raw_bytes: int = 0
 
     @property
@@ -56,17 +56,17 @@ class Pool:
 
     @property
     def needed(self) -> int:
-        """How many copies or shards have all the data."""
+        """How many replicas or shards have all the data."""
         return self.data_chunks or 1
 
     @cached_property
     def on_disk(self) -> float:
         """What a byte takes on each of its OSDs, with padding and compression."""
-        held = sum(one.bytes * (len(one.acting) - one.acting.count(HOLE)) for one in self.groups)
+        held = sum(one.bytes * (len(one.acting) - one.acting.count(HOLE)) for one in self.pgs)
         return self.raw_bytes / held if self.raw_bytes and held else 1 / self.needed
 
     def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
-        """List the OSDs that get data. A copy is the same anywhere, but each shard differs."""
+        """List the OSDs that get data. A replica is the same anywhere, but each shard differs."""
         if self.data_chunks and before:
             return [new for old, new in zip(before, after) if new not in (old, HOLE)]
         return [osd for osd in after if osd not in before and osd != HOLE]
@@ -74,7 +74,10 @@ class Pool:
 
 @dataclass(frozen=True)
 class Maps:
-    """`sizes` and `used` are in bytes. They lack the OSDs that are out or have not reported."""
+    """The OSD map, the CRUSH map, the PGs, and the capacity of the OSDs.
+
+    `sizes` and `used` are in bytes. They lack the OSDs that are out or have not reported.
+    """
 
     dump: Json
     crush: CrushMap
@@ -89,20 +92,20 @@ class Maps:
 
 
 def read(client: CephClient) -> Maps:
-    """Raise CephError if the mgr cannot tell now."""
+    """Read the maps from the cluster. Raise CephError if the mgr cannot report the PGs now."""
     if not client.command("mgr stat")["available"]:
         raise CephError(errno.EAGAIN, "no mgr is active")
     dump, df = client.command("osd dump"), client.command("df")
     crush = CrushMap(client.read_bytes("osd getcrushmap"))
-    groups = parse_groups(client.read_bytes("pg ls", target="mgr").decode())
+    pgs = parse_pgs(client.read_bytes("pg ls", target="mgr").decode())
     nodes = [node for node in client.command("osd df", target="mgr")["nodes"] if node["kb"]]
     is_counted = df["stats"]["num_per_pool_osds"] == df["stats"]["num_osds"]
     raw = {pool["id"]: pool["stats"]["bytes_used"] for pool in df["pools"]}
     pools = {}
     for entry in dump["pools"]:
         number = entry["pool"]
-        own = [groups.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
-        if raw.get(number) and any(group.state == UNKNOWN.state for group in own):
+        own = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
+        if raw.get(number) and any(pg.state == UNKNOWN.state for pg in own):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
         data_chunks = erasure_codes.of_pool(entry, dump).data
         pools[number] = Pool(entry, data_chunks, own, is_counted * raw.get(number, 0))
@@ -120,7 +123,7 @@ def pg_name(pool: int, seed: int) -> str:
     return f"{pool}.{seed:x}"
 
 
-def parse_groups(table: str) -> dict[str, Group]:
+def parse_pgs(table: str) -> dict[str, Pg]:
     """Parse what `ceph pg ls` prints. As JSON it would be ten times as long."""
     heading, *lines = table.splitlines() or [""]
     lines = [line for line in lines if line[:1].isdigit()]
@@ -131,7 +134,7 @@ def parse_groups(table: str) -> dict[str, Group]:
     rows = (pick(line.split(None, last)) for line in lines)
     names, objects, data, omap, states, up, acting = zip(*rows)
     sizes = (max(0, int(first) + int(second)) for first, second in zip(data, omap))
-    return dict(zip(names, map(Group, map(int, objects), sizes, states, _sets(up), _sets(acting))))
+    return dict(zip(names, map(Pg, map(int, objects), sizes, states, _sets(up), _sets(acting))))
 
 
 def _sets(texts: Iterable[str]) -> list[list[int]]:

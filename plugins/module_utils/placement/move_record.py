@@ -11,13 +11,15 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
 KEY = "move/current"
-WISH = "move/wish"
+REQUESTED_STATE = "move/wish"
 """An admin's `pause` or `undo`. It has its own key, because it is written during a run."""
 
 
 @dataclass
 class Record:
-    """Sets of numbers are packed, because an entry of the store holds only 64 KiB.
+    """The stored state of a move. The names of its fields are the stored keys.
+
+    Sets of numbers are packed, because an entry of the store holds only 64 KiB.
 
     - `share`, `hours`: the pace
     - `known`: the OSDs that are not new, or whose weights are noted
@@ -44,6 +46,7 @@ class Record:
 
 
 def packed(numbers: Iterable[int]) -> str:
+    """Encode a set of numbers as a bitmap in hex."""
     return f"{sum(1 << number for number in set(numbers)):x}"
 
 
@@ -52,7 +55,10 @@ def unpacked(text: str) -> set[int]:
 
 
 def is_within(hours: str, now: datetime) -> bool:
-    """`hours` is empty, or such as `22:00-06:00 Europe/Berlin`."""
+    """Return whether `now` is in the daily time window.
+
+    `hours` is empty, or such as `22:00-06:00 Europe/Berlin`.
+    """
     span, __, zone = hours.partition(" ")
     start, __, end = span.partition("-")
     clock = f"{now.astimezone(ZoneInfo(zone) if zone else timezone.utc):%H:%M}"

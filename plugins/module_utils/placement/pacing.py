@@ -17,8 +17,8 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class Trip:
-    """A PG that is not sent yet.
+class PgRemap:
+    """The pending remap of one PG.
 
     - `osds`: where it goes; None if it only needs to lose our upmap
     - `swaps`: those of its `pg-upmap-items` that can stay; None if all can
@@ -39,11 +39,11 @@ class Trip:
 
 
 class Pacing:
-    """The way from the `present` places to those at the `end`."""
+    """Finds the remaps that lead from the `present` mapping of PGs to that at the `end`."""
 
     def __init__(self, present: Future, end: Future, sent: Seeds, refused: Seeds) -> None:
-        self.waiting: list[Trip] = []
-        self.moving = self.bytes = self.recovered_bytes = self._misplaced = self._copies = 0
+        self.waiting: list[PgRemap] = []
+        self.moving = self.bytes = self.recovered_bytes = self._misplaced = self._replicas = 0
         for pool in present.pools:
             self._add(pool, present, end, sent.get(pool, ()), refused.get(pool, ()))
 
@@ -52,43 +52,46 @@ class Pacing:
     ) -> None:
         pool, swaps = now.maps.pools[number], upmaps.pairs(now.maps.dump, number)
         places = (now.places(number), now.places(number, sent), end.places(number, sent))
-        for seed, (group, here, home, goal) in enumerate(zip(pool.groups, *places)):
-            self._copies += group.objects * pool.entry["size"]
+        for seed, (pg, current, without_upmap, goal) in enumerate(zip(pool.pgs, *places)):
+            self._replicas += pg.objects * pool.entry["size"]
             # The report may be older than the map, or name OSDs that still lack the objects.
-            under_way = len(now.living(pool.arrivals(group.acting, here)))
-            if any(word in group.state for word in ("peering", "activating", "recover")):
+            under_way = len(now.up_osds(pool.arrivals(pg.acting, current)))
+            if any(word in pg.state for word in ("peering", "activating", "recover")):
                 under_way = pool.entry["size"]
-            self._misplaced += group.objects * under_way
-            stays = seed in refused or _count(goal) < _count(here)
-            arrivals = [] if stays else pool.arrivals(here, goal)
+            self._misplaced += pg.objects * under_way
+            stays = seed in refused or _count(goal) < _count(current)
+            arrivals = [] if stays else pool.arrivals(current, goal)
             self.moving += bool(under_way and not arrivals) and seed in sent
             if arrivals or (under_way and seed in sent):
-                self.bytes += group.bytes * len(pool.arrivals(group.acting, goal)) // pool.needed
-                self.recovered_bytes += group.bytes
+                self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
+                self.recovered_bytes += pg.bytes
             if arrivals:
                 kept = [x for x in swaps.get(seed, ()) if upmaps.swapped(goal, [x]) == goal]
-                is_stuck = "degraded" in group.state and "toofull" in group.state
-                is_home = not pool.arrivals(home, goal)
-                trip = Trip(
+                is_stuck = "degraded" in pg.state and "toofull" in pg.state
+                needs_no_upmap = not pool.arrivals(without_upmap, goal)
+                remap = PgRemap(
                     pool=number,
                     seed=seed,
-                    osds=None if is_home else goal,
-                    swaps=None if is_home or kept == swaps.get(seed, []) else kept,
-                    cost=group.objects * len(arrivals),
-                    urgent=is_stuck or len(now.living(goal)) > len(now.living(here)),
-                    possible=now.living(arrivals) == arrivals,
+                    osds=None if needs_no_upmap else goal,
+                    swaps=None if needs_no_upmap or kept == swaps.get(seed, []) else kept,
+                    cost=pg.objects * len(arrivals),
+                    urgent=is_stuck or len(now.up_osds(goal)) > len(now.up_osds(current)),
+                    possible=now.up_osds(arrivals) == arrivals,
                 )
-                self.waiting.append(trip)
+                self.waiting.append(remap)
 
-    def next_trips(self, share: float) -> list[Trip]:
-        """A PG that gains a copy goes at any share. One larger than the share goes alone."""
-        chosen = [trip for trip in self.waiting if trip.urgent]
-        misplaced = self._misplaced + sum(trip.cost for trip in chosen)
-        for trip in self.waiting if share else ():
-            fits = not misplaced or misplaced + trip.cost <= share * self._copies
-            if fits and trip.possible and not trip.urgent:
-                chosen.append(trip)
-                misplaced += trip.cost
+    def next_remaps(self, share: float) -> list[PgRemap]:
+        """Choose the PGs to backfill next, so that at most `share` of the objects are misplaced.
+
+        A PG that gains a replica goes at any share. One larger than the share goes alone.
+        """
+        chosen = [remap for remap in self.waiting if remap.urgent]
+        misplaced = self._misplaced + sum(remap.cost for remap in chosen)
+        for remap in self.waiting if share else ():
+            fits = not misplaced or misplaced + remap.cost <= share * self._replicas
+            if fits and remap.possible and not remap.urgent:
+                chosen.append(remap)
+                misplaced += remap.cost
         return chosen
 
 
@@ -96,10 +99,10 @@ def _count(places: Sequence[int]) -> int:
     return len(places) - places.count(HOLE)
 
 
-def holds(before: Future, after: Future) -> Iterator[Trip]:
-    """Yield the upmaps that keep each PG in its place, unless it would gain a copy."""
+def holds(before: Future, after: Future) -> Iterator[PgRemap]:
+    """Yield the upmaps that keep each PG in its place, unless it would gain a replica."""
     for number, pool in before.maps.pools.items():
         for seed, (old, new) in enumerate(zip(before.places(number), after.places(number))):
-            gains = len(after.living(new)) > len(after.living(old))
+            gains = len(after.up_osds(new)) > len(after.up_osds(old))
             if pool.arrivals(old, new) and _count(old) == pool.entry["size"] and not gains:
-                yield Trip(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)
+                yield PgRemap(number, seed, old, swaps=None, cost=0, urgent=False, possible=True)

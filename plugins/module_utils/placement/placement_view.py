@@ -22,11 +22,13 @@ def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> d
     """Return `move` while one is stored, and `forecast` if there is a question."""
     found = {}
     if is_moving:
-        found["move"] = tried(lambda: gentle_move.Move(client, check=True).advance())
+        found["move"] = answer_or_error(lambda: gentle_move.Move(client, check=True).advance())
     if question and "edits" in question:
-        found["forecast"] = tried(lambda: _forecast(client, question, is_moving=is_moving))
+        found["forecast"] = answer_or_error(
+            lambda: _forecast(client, question, is_moving=is_moving)
+        )
     elif question:
-        found["forecast"] = tried(lambda: _losses(client, question))
+        found["forecast"] = answer_or_error(lambda: _losses(client, question))
     return found
 
 
@@ -42,11 +44,11 @@ def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[st
     seen = move.maps if move else maps.read(client)
     seen = replace(seen, dump={**seen.dump, **question.get("ratios", {})})
     begun, sent = (move.edits, move.sent) if move else ([], {})
-    told = forecast.answer(seen, question["edits"], begun, sent)
-    return {**told, "no_upmaps": gentle_move.old_clients(seen.dump)}
+    answer = forecast.answer(seen, question["edits"], begun, sent)
+    return {**answer, "no_upmaps": gentle_move.upmap_refusal(seen.dump)}
 
 
-def tried(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:
     gc.disable()  # it would search the lists of all PGs again and again
     try:
         return ask()

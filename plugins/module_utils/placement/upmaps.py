@@ -40,8 +40,11 @@ def swapped(places: Sequence[int], swaps: Pairs) -> list[int]:
     return result
 
 
-class Judge:
-    """With each new map, the mons drop the upmaps of a PG that break the rule of its pool."""
+class Validator:
+    """Checks upmaps as the mons do.
+
+    With each new map, the mons drop the upmaps of a PG that break the rule of its pool.
+    """
 
     def __init__(self, crush: CrushMap, pool: Json, out: Collection[int]) -> None:
         steps = named_steps(crush.rules[pool["crush_rule"]])

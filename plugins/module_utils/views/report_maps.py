@@ -10,7 +10,7 @@ from ..common import erasure_codes
 from ..common.managed_file import HostError
 from ..placement import maps
 from ..placement.future import Future
-from ..placement.maps import HOLE, Group, Maps, Pool
+from ..placement.maps import HOLE, Maps, Pg, Pool
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -33,11 +33,11 @@ def read(answers: Json, crush: CrushMap) -> Maps:
         for x in dump["pools"]
     }
     bare = Maps(dump, crush, sorted({*crush.classes.values()} - {""}), pools, sizes(answers), {})
-    if listed := maps.parse_groups(answers.get("pg ls", "")):
-        groups = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
+    if listed := maps.parse_pgs(answers.get("pg ls", "")):
+        pgs = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
     else:
-        groups = _computed(bare, report, stats)
-    found = replace(bare, pools={x: replace(pools[x], groups=groups[x]) for x in pools})
+        pgs = _computed(bare, report, stats)
+    found = replace(bare, pools={x: replace(pools[x], pgs=pgs[x]) for x in pools})
     return replace(found, used=measured(answers) or _estimated(found, report))
 
 
@@ -65,27 +65,27 @@ def measured(answers: Json) -> dict[int, int]:
     return {node["id"]: node["kb_used"] << 10 for node in nodes if node["kb"]}
 
 
-def _listed(pool: Pool, listed: Mapping[str, Group]) -> Iterator[Group]:
+def _listed(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
     names = (maps.pg_name(pool.entry["pool"], seed) for seed in range(pool.entry["pg_num"]))
     return (listed.get(name, maps.UNKNOWN) for name in names)
 
 
-def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, list[Group]]:
+def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, list[Pg]]:
     """Each PG of a pool gets the same share of its data. Any of them may be one that recovers."""
-    future, groups = Future(bare), {}
+    future, pgs = Future(bare), {}
     temporary = {entry["pgid"]: entry["osds"] for entry in bare.dump["pg_temp"]}
     state = "recovering" if recovering(report) else "active"
     for number, pool in bare.pools.items():
         size = stored_bytes(stats[number]) // pool.entry["pg_num"] if number in stats else 0
         up = [_alive(osds, pool, future) for osds in future.places(number)]
         acting = (temporary.get(maps.pg_name(number, seed)) for seed in range(len(up)))
-        groups[number] = [
-            Group(0, size, state, wanted, _alive(now, pool, future) if now else wanted)
+        pgs[number] = [
+            Pg(0, size, state, wanted, _alive(now, pool, future) if now else wanted)
             for wanted, now in zip(up, acting)
         ]
     if "num_pg_by_osd" in report:
-        _compare(groups, report)
-    return groups
+        _compare(pgs, report)
+    return pgs
 
 
 def recovering(report: Json) -> int:
@@ -96,12 +96,12 @@ def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
     if future.down.isdisjoint(osds):
         return osds
     shards = [HOLE if osd in future.down else osd for osd in osds]
-    return shards if pool.data_chunks else future.living(osds)
+    return shards if pool.data_chunks else future.up_osds(osds)
 
 
-def _compare(groups: Mapping[int, Sequence[Group]], report: Json) -> None:
+def _compare(pgs: Mapping[int, Sequence[Pg]], report: Json) -> None:
     """The report counts the PGs of each OSD. Places with other counts cannot be trusted."""
-    ours = Counter(osd for pool in groups.values() for group in pool for osd in group.acting)
+    ours = Counter(osd for pool in pgs.values() for pg in pool for osd in pg.acting)
     up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
     theirs = {one["osd"]: one["num_acting_pg"] for one in report["num_pg_by_osd"]}
     if any(ours[osd] != theirs.get(osd, 0) for osd in up):
@@ -112,8 +112,8 @@ def _estimated(found: Maps, report: Json) -> dict[int, int]:
     """What the pools do not explain, such as the databases, is spread evenly."""
     held: dict[int, float] = dict.fromkeys(found.sizes, 0.0)
     for pool in found.pools.values():
-        share = pool.groups[0].bytes * pool.on_disk if pool.groups else 0
-        for osd, count in Counter(x for group in pool.groups for x in group.acting).items():
+        share = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
+        for osd, count in Counter(x for pg in pool.pgs for x in pg.acting).items():
             if osd in held:
                 held[osd] += count * share
     rest = max(0, (report["osd_sum"]["kb_used"] << 10) - sum(held.values())) / (len(held) or 1)

@@ -46,7 +46,7 @@ class Report:
         return {"hosts": hosts, "cluster": {**mons, **sections, "errors": errors}}
 
     def ask(self, question: Json) -> dict[str, Any]:
-        return placement_view.tried(lambda: self._answer(question))
+        return placement_view.answer_or_error(lambda: self._answer(question))
 
     def _answer(self, question: Json) -> dict[str, Any]:
         if isinstance(self._maps, HostError):

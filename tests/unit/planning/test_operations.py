@@ -74,7 +74,7 @@ def test_the_last_list_stays_while_the_mons_do_not_answer():
 
 def test_a_drain_under_a_paused_move_goes_on_with_the_move():
     found = asked("drain")
-    stored = {**found.cluster.intents, pace.WISH: {"wish": "pause"}}
+    stored = {**found.cluster.intents, pace.REQUESTED_STATE: {"wish": "pause"}}
     drain, _ = listed(in_ceph(found, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
     assert (drain["progress"], drain["resume"]) == (
         "its data waits for the move",

@@ -48,7 +48,7 @@ def codes(reasons):
 
 
 def moving(found, wish="", **progress):
-    stored = {pace.RECORD: {"share": 0.02, "hours": ""}, pace.WISH: {"wish": wish}}
+    stored = {pace.RECORD: {"share": 0.02, "hours": ""}, pace.REQUESTED_STATE: {"wish": wish}}
     return in_ceph(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
 

@@ -44,8 +44,8 @@ def cluster(used=(40, 40, 40, 0), down=(), state="active+clean"):
     empty = ("pg_upmap", "pg_upmap_items", "flags_set", "crush_node_flags", "device_class_flags")
     entry = {"pool": 1, "pool_name": "data", "size": 3, "min_size": 2}
     up = [osd for osd in range(3) if osd not in down]
-    groups = [maps.Group(100, 4, state, up, up)] * 10
-    pool = maps.Pool(entry | {"pg_num": 10, "pg_placement_num": 10}, 0, groups)
+    pgs = [maps.Pg(100, 4, state, up, up)] * 10
+    pool = maps.Pool(entry | {"pg_num": 10, "pg_placement_num": 10}, 0, pgs)
     sizes = dict.fromkeys(range(4), 100)
     return maps.Maps(
         dump | {x: {} for x in empty}, crush, [], {1: pool}, sizes, dict(enumerate(used))
@@ -102,7 +102,7 @@ def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
     ],
 )
 def test_the_share_limits_all_pgs_but_those_that_gain_a_copy(found, share, sent):
-    assert len(Pacing(Future(found), Future(found, [DRAIN]), {}, {}).next_trips(share)) == sent
+    assert len(Pacing(Future(found), Future(found, [DRAIN]), {}, {}).next_remaps(share)) == sent
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_hours_may_span_midnight(hours, is_time):
 
 def test_only_clients_before_luminous_are_too_old():
     names = ("unknown", "jewel", "luminous", "reef")
-    old = [x for x in names if gentle_move.old_clients({"require_min_compat_client": x})]
+    old = [x for x in names if gentle_move.upmap_refusal({"require_min_compat_client": x})]
     assert old == ["unknown", "jewel"]
 
 
@@ -157,6 +157,6 @@ def test_a_hybrid_rule_keeps_an_upmap_to_the_host_of_its_ssd():
     choose = {"op": "chooseleaf_firstn", "num": 1, "type": "host"}
     takes = ({"op": "take", "item": root} for root in (-1, -3))
     crush.rules = {0: {"steps": [x for take in takes for x in (take, choose, {"op": "emit"})]}}
-    judge = upmaps.Judge(crush, {"crush_rule": 0, "size": 3}, ())
-    assert judge.places([0, 2], None, [(2, 1)]) == [0, 1]
-    assert judge.places([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]
+    validator = upmaps.Validator(crush, {"crush_rule": 0, "size": 3}, ())
+    assert validator.places([0, 2], None, [(2, 1)]) == [0, 1]
+    assert validator.places([0, 1, 2], None, [(1, 3)]) == [0, 1, 2]
