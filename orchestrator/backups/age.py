@@ -52,12 +52,15 @@ def _run(*words: str, given: bytes | None = None) -> bytes:
     return done.stdout
 
 
-def _explain(said: str) -> str:
-    """The words of age are not shown: they quote the file, which may be a key given by mistake."""
-    if "no identity matched" in said:
+def _explain(stderr: str) -> str:
+    """Turn an error of age into a message for the user.
+
+    Its own output is not shown: it quotes the file, which may be a key given by mistake.
+    """
+    if "no identity matched" in stderr:
         return "it was encrypted for other keys than that of --identity"
-    if "passphrase" in said or "password" in said:
+    if "passphrase" in stderr or "password" in stderr:
         return "the passphrase of --identity is wrong, or there is no terminal to ask for it"
-    if "error: reading " in said:
+    if "error: reading " in stderr:
         return "--identity is not a private key of age or SSH"
     return "it is damaged, or is no file of age"

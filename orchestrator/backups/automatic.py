@@ -18,7 +18,10 @@ class Destination:
 
 
 def read(environment: Mapping[str, str]) -> Destination | None:
-    """Return None if no backups are wanted. The folder is never made: a mount may be missing."""
+    """Return where backups go, or None if none are wanted.
+
+    The folder is never made: a mount may be missing.
+    """
     folder, keys = environment.get(FOLDER), environment.get(RECIPIENTS)
     if not (folder or keys):
         return None

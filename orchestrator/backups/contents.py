@@ -14,7 +14,7 @@ from orchestrator.backups import BackupError
 FORMAT = 1
 _FOR_CEPH = ("keyring", "mon.keyring", "monmap", "crushmap")
 _OPTIONS, _PASSPHRASES = "config/", "dm-crypt/osd/"
-_EVER_CHANGING = (
+_VOLATILE_KEYS = (
     "ceph-orchestrator/intents/backup/",
     "ceph-orchestrator/snapshot/",
     "device/",
@@ -26,7 +26,7 @@ _EVER_CHANGING = (
     "mgr/prometheus/health_history",
     "mgr/telemetry/",
 )
-"""Config-keys that tell of the past. A backup with old values of them is still enough."""
+"""Volatile config-keys, left out of comparisons. A backup with old values is still enough."""
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -39,7 +39,7 @@ class Item:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backup:
-    """It has the secrets of the cluster."""
+    """A decrypted backup. It holds the secrets of the cluster."""
 
     fsid: str
     made: str
@@ -53,13 +53,13 @@ class Backup:
 
     @property
     def epochs(self) -> tuple[int, int]:
-        """Those of the monmap and the OSD map."""
+        """The epochs of the monmap and the OSD map."""
         mons, osds = (json.loads(self.files[name]) for name in ("mons.json", "osds.json"))
         return int(mons["epoch"]), int(osds["epoch"])
 
     @property
     def passphrases(self) -> dict[str, str]:
-        """Those of the encrypted OSDs, by uuid."""
+        """The LUKS passphrases of the encrypted OSDs, by uuid."""
         keys = json.loads(self.files["config-keys.json"])
         return {key.split("/")[2]: keys[key] for key in keys if key.startswith(_PASSPHRASES)}
 
@@ -94,7 +94,10 @@ def differences(old: Backup, new: Backup) -> dict[Item, str]:
 
 
 def _items(files: Mapping[str, bytes]) -> Iterator[tuple[Item, object]]:
-    """The maps of OSDs and CRUSH are no items: the OSDs always have the newest ones."""
+    """Yield each item of a backup, with the value to compare.
+
+    The maps of OSDs and CRUSH are no items: the OSDs always have the newest ones.
+    """
     parsed = {name: json.loads(text) for name, text in files.items() if name.endswith(".json")}
     yield Item("user", "mon."), files["mon.keyring"]
     for user in parsed["users.json"]["auth_dump"]:
@@ -122,5 +125,5 @@ def _config_keys(parsed: Mapping[str, Any]) -> Iterator[tuple[Item, object]]:
             yield Item("passphrase", osd), value
         elif key.startswith(_OPTIONS):
             yield Item("option", key.removeprefix(_OPTIONS)), value
-        elif not key.startswith(_EVER_CHANGING):
+        elif not key.startswith(_VOLATILE_KEYS):
             yield Item("config-key", key), value

@@ -20,7 +20,7 @@ PAUSE_SECONDS = 60.0
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Backups:
-    """`ask` is that of `ansible.kubernetes.backups`."""
+    """Saves a backup of each cluster that has changed. `ask` is `kubernetes.backups.ask`."""
 
     environment: Mapping[str, str]
     ask: Callable[..., Mapping[str, Any]]

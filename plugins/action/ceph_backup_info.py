@@ -26,6 +26,8 @@ class ActionModule(in_process.action("ceph_backup_info")):  # type: ignore[misc]
     def _write(self, dest: str, archive: str, summary: dict[str, Any]) -> str:
         path = Path(dest).expanduser()
         if dest.endswith("/"):
-            return backup_folder.keep(path, archive, summary, self._task.args["recipients"])
+            return backup_folder.save_if_changed(
+                path, archive, summary, self._task.args["recipients"]
+            )
         backup_folder.write_new(path, archive)
         return str(path)

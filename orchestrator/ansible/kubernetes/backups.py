@@ -14,7 +14,10 @@ _PROGRAM = "module_utils.views.kubernetes_backup"
 
 
 def ask(kubeconfig: Path | None, **parameters: object) -> Mapping[str, Any]:
-    """Raise StoreError if the mons do not answer, and LookError after any other failure."""
+    """Call the program `kubernetes_backup`, and return its answer.
+
+    Raise StoreError if the mons do not answer, and LookError after any other failure.
+    """
     answer = looking.call(_PROGRAM, kubeconfig, parameters)
     if "silent" in answer:
         raise StoreError(

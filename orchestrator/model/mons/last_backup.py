@@ -7,7 +7,7 @@ from orchestrator.model.facts import Cluster
 
 
 def made(cluster: Cluster) -> str:
-    """Return its time, or "" if there was none."""
+    """Return the time of the last backup, or "" if there was none."""
     return str(_summary(cluster).get("made", ""))
 
 

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 FORMAT = 1
 RECORD = "backup/last"
-EVER_CHANGING = (
+VOLATILE_KEYS = (
     "ceph-orchestrator/intents/backup/",
     "ceph-orchestrator/snapshot/",
     "device/",
@@ -39,7 +39,7 @@ EVER_CHANGING = (
     "mgr/prometheus/health_history",
     "mgr/telemetry/",
 )
-"""Config-keys that tell of the past. They are no reason for a new backup."""
+"""Volatile config-keys, left out of the digest. They are no reason for a new backup."""
 _AS_JSON = {
     "users.json": "auth ls",
     "options.json": "config dump",
@@ -90,7 +90,10 @@ def collect(
 
 
 def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
-    """Sum up what `backup verify` compares. With the keys in it, it betrays no password."""
+    """Hash what `backup verify` compares.
+
+    The cephx keys salt the hash, so passwords cannot be guessed from it.
+    """
     keys = documents["config-keys.json"] | documents["config-keys.base64.json"]
     shape = ("fs_name", "metadata_pool", "data_pools", "max_mds")
     filesystems = documents["filesystems.json"]["filesystems"]
@@ -99,7 +102,7 @@ def _digest(documents: Mapping[str, Any], mon_keyring: bytes) -> str:
         documents["users.json"],
         documents["mons.json"]["mons"],
         documents["modules.json"],
-        {key: value for key, value in keys.items() if not key.startswith(EVER_CHANGING)},
+        {key: value for key, value in keys.items() if not key.startswith(VOLATILE_KEYS)},
         [(fs["id"], [fs["mdsmap"][field] for field in shape]) for fs in filesystems],
         [(body["metadata"]["name"], body.get("data"), body.get("spec")) for body in objects],
     )
@@ -112,6 +115,7 @@ def is_recorded(client: CephClient, summary: Mapping[str, Any]) -> bool:
 
 
 def _config_keys(client: CephClient) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the config-keys with text values, and those with binary values in base64."""
     texts, binaries = {}, {}
     for key, value in client.command("config-key dump").items():
         if key.startswith(_LEFT_OUT):
@@ -157,6 +161,6 @@ def encrypt(archive: bytes, recipients: Sequence[str]) -> str:
     except subprocess.TimeoutExpired:
         raise HostError(f"age: not finished after {_AGE_SECONDS} s") from None
     if done.returncode:
-        said = done.stderr.decode("utf-8", "replace").partition("\n")[0]
-        raise HostError(said or f"age: rc {done.returncode}")
+        stderr = done.stderr.decode("utf-8", "replace").partition("\n")[0]
+        raise HostError(stderr or f"age: rc {done.returncode}")
     return done.stdout.decode("ascii")

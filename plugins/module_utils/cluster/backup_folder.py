@@ -1,6 +1,6 @@
-"""Writes backups to files, and thins out a folder that gets one after each change.
+"""Writes backups to files, and prunes a folder that gets one after each change.
 
-The name of a file says all that is needed for that, so no private key is.
+A file's name has its time and a fingerprint of its content, so pruning needs no private key.
 """
 
 from __future__ import annotations
@@ -34,25 +34,32 @@ def write_new(path: Path, text: str) -> None:
         raise
 
 
-def keep(folder: Path, archive: str, summary: Mapping[str, Any], recipients: Sequence[str]) -> str:
-    """Add a backup, unless the newest has the same for the same people. Return the new file."""
+def save_if_changed(
+    folder: Path, archive: str, summary: Mapping[str, Any], recipients: Sequence[str]
+) -> str:
+    """Save a backup, delete the expired ones, and return the new file.
+
+    Do nothing and return "" if the newest backup has the same digest and recipients.
+    """
     prefix = f"ceph-{summary['fsid']}"
-    mark = hashlib.sha256(repr((summary["digest"], sorted(recipients))).encode()).hexdigest()[:12]
+    fingerprint = hashlib.sha256(
+        repr((summary["digest"], sorted(recipients))).encode()
+    ).hexdigest()[:12]
     files = _by_time(folder, prefix)
     made = _parse_time(re.sub("[-:]", "", summary["made"]))
     if files:
-        if files[max(files)].name.endswith(f"-{mark}.age"):
+        if files[max(files)].name.endswith(f"-{fingerprint}.age"):
             return ""
         made = max(made, max(files) + timedelta(seconds=1))  # a clock may have been set back
-    files[made] = folder / f"{prefix}-{made:{_TIME}}-{mark}.age"
+    files[made] = folder / f"{prefix}-{made:{_TIME}}-{fingerprint}.age"
     _write_atomically(files[made], folder / f".{prefix}.partial", archive)
-    for moment in _surplus(sorted(files)):
+    for moment in _expired(sorted(files)):
         files[moment].unlink(missing_ok=True)
     return str(files[made])
 
 
-def _surplus(times: Sequence[datetime]) -> list[datetime]:
-    """The last backup of each month stays for ever."""
+def _expired(times: Sequence[datetime]) -> list[datetime]:
+    """Return the backups to delete. The last backup of each month stays for ever."""
     return [
         made
         for made, replaced in zip(times[:-NEWEST], times[1:])

@@ -62,7 +62,7 @@ def _connect_and_work(parameters: Mapping[str, Any]) -> dict[str, Any]:
             return {"archive": archive, "summary": summary}
         folder = Path(parameters["folder"])
         try:
-            file = backup_folder.keep(folder, archive, summary, parameters["recipients"])
+            file = backup_folder.save_if_changed(folder, archive, summary, parameters["recipients"])
         except OSError as error:
             return {"error": f"cannot write {folder}: {error.strerror}"}
         if file or not backup_archive.is_recorded(client, summary):

@@ -126,7 +126,7 @@ def test_a_backup_is_due_for_the_changes_that_verify_names():
     client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
     secret = {"kind": "Secret", "metadata": {"name": "key"}, "data": {}}
     for part, key, counts in (
-        *((answers["config-key dump"], key, False) for key in backup_archive.EVER_CHANGING),
+        *((answers["config-key dump"], key, False) for key in backup_archive.VOLATILE_KEYS),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "epoch", False),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "max_mds", True),
         (answers["config-key dump"], "config/global/a", True),

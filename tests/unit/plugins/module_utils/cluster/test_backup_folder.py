@@ -7,7 +7,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 def keep(folder, day, digest, recipients=("alice",), fsid="ours"):
     summary = {"fsid": fsid, "made": f"2026-{day}T12:00:00Z", "digest": digest}
-    return backup_folder.keep(folder, digest, summary, recipients)
+    return backup_folder.save_if_changed(folder, digest, summary, recipients)
 
 
 def test_only_a_change_adds_a_file(tmp_path):
