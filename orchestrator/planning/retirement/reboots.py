@@ -83,7 +83,9 @@ def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> lis
 
 
 def groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
-    """Hosts of one failure domain go together, unless they have daemons of the same kind.
+    """Split the hosts into the groups that reboot together, in their order.
+
+    Hosts of one failure domain go together, unless they have daemons of the same kind.
 
     The active mgr and MDS come last, so that they move only once.
     """
@@ -105,11 +107,11 @@ def groups(facts: Facts, names: Collection[HostName]) -> list[Group]:
             next(free).append(host.name)
         found += map(tuple, filter(None, parts))
     away = {request.host for request in retirement.maintenances(facts)}
-    found.sort(key=lambda group: (away.isdisjoint(group), len(in_charge(facts, group))))
+    found.sort(key=lambda group: (away.isdisjoint(group), len(active_daemons(facts, group))))
     return [begun, *found] if begun else found
 
 
-def in_charge(facts: Facts, group: Group) -> list[str]:
+def active_daemons(facts: Facts, group: Group) -> list[str]:
     return [row.name for row in roster.rows(facts) if row.host in group and row.detail == "active"]
 
 
@@ -137,8 +139,8 @@ def lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
     yield f"{pluralize(len(order), 'round')}; time by the last reboot in this cluster: {time}"
 
 
-def unrest(facts: Facts) -> Iterator[str]:
-    """Say what has not settled since the last reboot or hand-over."""
+def unsettled_reasons(facts: Facts) -> Iterator[str]:
+    """Say what has not settled since the last reboot or failover."""
     if not (cluster := facts.cluster) or cluster.intents is None or cluster.unanswered:
         yield "Ceph does not answer"
         return
@@ -174,7 +176,10 @@ def missing(facts: Facts, before: Mapping[HostName, Mapping[str, Any]]) -> Itera
 
 
 def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[RetirementChange]:
-    """Storing the request asks Ceph whether the daemons may stop."""
+    """Yield the changes that put these hosts into maintenance.
+
+    Storing the request asks Ceph whether the daemons may stop.
+    """
     for name in group:
         (request,) = host_requests.maintenance(facts, name, force=True, for_reboot=True).stored
         order = work.store_order(replace(request, force=force))

@@ -36,7 +36,10 @@ def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None
 def run_after_look(
     station: Workstation, playbook: str, extra: Mapping[str, object], *, without_quorum: str
 ) -> None:
-    """`without_quorum` is the error for the user if no such mon answers."""
+    """Gather facts, and run the playbook on the host of a mon in quorum.
+
+    `without_quorum` is the error for the user if no such mon is reachable.
+    """
     facts = look(station)
     with station.interruption.noticed():
         outcome = run(station, facts, playbook, extra)
@@ -48,7 +51,7 @@ def run_after_look(
 def run(
     station: Workstation, facts: Facts, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
-    """Return None if no such mon answers."""
+    """Run the playbook on the host of a mon in quorum. Return None if none is reachable."""
     cluster, mons = facts.cluster, facts.daemons(DaemonType.MON)
     hosts = [host.name for host, mon in mons if cluster and mon.id in cluster.quorum_names]
     if cluster is None or not hosts:
@@ -83,7 +86,10 @@ def run_on_last_host(
 
 
 def has_braked(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
-    """Store a brake through the host that answered last. Only a change proves that it is set."""
+    """Store a request such as a pause through the host that answered last.
+
+    Return whether it is known to be stored. Only a change proves that.
+    """
     outcome = run_on_last_host(station, playbook, extra)
     if outcome and outcome.canceled:
         require_ok(station, outcome)

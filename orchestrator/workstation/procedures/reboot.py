@@ -59,7 +59,7 @@ class Reboot:
         left = reboots.requests(self._facts)
         asked = (name for name in left if retirement.host_request(self._facts, name))
         ended = [name for name in asked if not reboots.foreign_request(self._facts, name)]
-        self._must(self._order(reboots.return_to_service(self._facts, left)))
+        self._require_ok(self._order(reboots.return_to_service(self._facts, left)))
         self._store({}, left)
         self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
         for name in ended:
@@ -88,9 +88,9 @@ class Reboot:
         if not reboots.requests(self._facts):
             self._store({name: self._wishes.record for group in order for name in group})
         for group in order:
-            self._take_through(group)
+            self._reboot_group(group)
 
-    def _take_through(self, group: Group) -> None:
+    def _reboot_group(self, group: Group) -> None:
         began, wishes, names = self._patience.clock(), self._wishes, ", ".join(group)
         if is_resumed := reboots.has_begun(self._facts, group[0]):
             down = {name: reboots.requests(self._facts)[name] for name in group}
@@ -100,8 +100,8 @@ class Reboot:
         if wishes.after:
             self._play(wishes.after, group)
             self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
-        self._wait("the cluster has not settled", lambda: reboots.unrest(self._facts))
-        self._must(self._order(reboots.return_to_service(self._facts, group)))
+        self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
+        self._require_ok(self._order(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
             self._write(
                 {reboots.LAST: {"seconds": round(self._patience.clock() - began)}}, _REMEMBERED_DAYS
@@ -111,16 +111,16 @@ class Reboot:
 
     def _bring_down(self, group: Group) -> dict[HostName, Mapping[str, Any]]:
         wishes, why = self._wishes, f"{', '.join(group)} may not stop"
-        self._wait(why, lambda: self._obstacles(group))
+        self._wait(why, lambda: self._try_maintenance(group))
         served = {name: reboots.serving(self._facts, (name,)) for name in group}
-        if active := reboots.in_charge(self._facts, group):
+        if active := reboots.active_daemons(self._facts, group):
             self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
-            self._must(self._order(reboots.hand_over(self._facts, group)))
+            self._require_ok(self._order(reboots.hand_over(self._facts, group)))
         if wishes.before:
-            self._wait(why, lambda: reboots.unrest(self._facts))
+            self._wait(why, lambda: reboots.unsettled_reasons(self._facts))
             self._play(wishes.before, group)
         if active or wishes.before:
-            self._wait(why, lambda: self._obstacles(group))
+            self._wait(why, lambda: self._try_maintenance(group))
         hosts = (self._facts.hosts[name] for name in group)
         down: dict[HostName, Mapping[str, Any]] = {
             host.name: {
@@ -138,10 +138,13 @@ class Reboot:
             self._run("reboot.yml", tuple(down))
         return down
 
-    def _obstacles(self, group: Group) -> Iterator[str]:
-        """The last check begins the maintenance, unless Ceph objects."""
+    def _try_maintenance(self, group: Group) -> Iterator[str]:
+        """Yield why these hosts may not stop yet. The caller stops at the first reason.
+
+        If there is none, the last check begins the maintenance, unless Ceph objects.
+        """
         facts, force = self._facts, self._wishes.force
-        yield from reboots.unrest(facts)
+        yield from reboots.unsettled_reasons(facts)
         yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
         if not reboots.requests(facts).keys() >= {*group}:
             raise BlockedError("somebody has given this reboot up, or has done it")
@@ -163,11 +166,11 @@ class Reboot:
             placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
             yield from (requested_restarts.refusal(gate, [one]) for one in placed)
 
-    def _wait(self, failure: str, obstacles: Callable[[], Iterator[str]]) -> None:
+    def _wait(self, failure: str, reasons: Callable[[], Iterator[str]]) -> None:
         clock = self._patience.clock
         until, said = clock() + self._patience.seconds, ""
         self._station.world.cache.facts.clear()
-        while why := next(filter(None, obstacles()), ""):
+        while why := next(filter(None, reasons()), ""):
             if clock() >= until:
                 raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
             if why != said:
@@ -205,8 +208,8 @@ class Reboot:
             text = f"{playbook} has no task for {failure.host}; write `hosts: all`"
             unplayed = replace(failure, message=text)
             mon_errands.require_ok(self._station, replace(outcome, failures=(unplayed,)))
-        self._must(outcome)
+        self._require_ok(outcome)
 
-    def _must(self, outcome: Outcome | None) -> None:
+    def _require_ok(self, outcome: Outcome | None) -> None:
         if outcome:
             mon_errands.require_ok(self._station, outcome, GO_ON)

@@ -24,12 +24,12 @@ def follow(
 
     Between two runs nobody holds the cluster's lock, while Ceph moves the data.
     """
-    began = hopeful = patience.clock()
+    began = last_progress = patience.clock()
     while True:
         result, now = run(), patience.clock()
         if result.plan.steps or any(reason.transient for reason in result.plan.blocked):
-            hopeful = now
-        is_late = now - began >= patience.seconds or now - hopeful > STALLED_SECONDS
+            last_progress = now
+        is_late = now - began >= patience.seconds or now - last_progress > STALLED_SECONDS
         if is_late or result.failed or is_stuck(result.plan) or _has_ended(proposal, result):
             return result
         on_wait(result.plan)

@@ -22,7 +22,10 @@ _PAUSE_SECONDS = 3.0
 
 
 def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list[str]:
-    """Return the names in their order. Raise RefusedError for what would stay as a request."""
+    """Return the daemons in the order of their restarts.
+
+    Raise RefusedError if they may not restart, as the request would then stay pending.
+    """
     cluster = station.cluster
     objects = Objects(cluster=cluster, children=station.world.children(cluster))
     facts = planner.with_turns(objects, facts)
