@@ -16,11 +16,10 @@ from orchestrator.cli.common import ending, options
 from orchestrator.cli.common.folder import is_overruled
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable
 
     from orchestrator.backups.contents import Backup
     from orchestrator.model.names import ClusterKey
-    from orchestrator.workstation import on_hosts
 
 
 @click.group(invoke_without_command=True)
@@ -78,6 +77,7 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     """
     from orchestrator.backups import contents
     from orchestrator.model.formats.wording import pluralize
+    from orchestrator.workstation.procedures.backup import read_cluster
 
     save = _saver(target) if _names_cluster(target) else None
     try:
@@ -88,7 +88,7 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
         if save is None:
             click.echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
             sys.exit(ending.CONVERGED)
-        present = _read_cluster(save)
+        present = read_cluster(save)
     except BackupError as error:
         _refuse(file, str(error))
     if present.fsid != saved.fsid:
@@ -104,9 +104,10 @@ def list_what_is_newer(saved: Backup, target: options.Target) -> None:
     """Say after a recovery what the cluster has kept, although the backup lacks it."""
     from orchestrator.backups import contents
     from orchestrator.stores import StoreError
+    from orchestrator.workstation.procedures.backup import read_cluster
 
     try:
-        since = contents.differences(saved, _read_cluster(_saver(target)))
+        since = contents.differences(saved, read_cluster(_saver(target)))
     except (click.ClickException, StoreError) as error:
         click.echo(f"note: the cluster could not be compared with the backup: {error}")
         return
@@ -136,19 +137,9 @@ def _public_keys(given: str) -> list[str]:
         raise click.UsageError(str(error)) from error
 
 
-def _read_cluster(save: Callable[..., ClusterKey]) -> Backup:
-    """Make a backup for a key that only this process has, so that Ansible never sees a secret."""
-    from orchestrator.ansible import private
-    from orchestrator.backups import contents
-
-    identity, recipient = age.new_key()
-    with private.directory() as folder:
-        save(folder / "backup", [recipient], recorded=False)
-        return contents.read(age.decrypt(folder / "backup", identity))
-
-
 def _saver(target: options.Target) -> Callable[..., ClusterKey]:
     from orchestrator.cli.common import kubernetes, reading, stations
+    from orchestrator.workstation.procedures.backup import save_from_host
 
     if kubernetes.is_meant(target):
         kubernetes.refuse_options_for_hosts(target)
@@ -157,23 +148,4 @@ def _saver(target: options.Target) -> Callable[..., ClusterKey]:
 
         return partial(backup_kubernetes.save, target)
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    return partial(_save_from_host, station)
-
-
-def _save_from_host(
-    station: on_hosts.Workstation, file: Path, recipients: Sequence[str], *, recorded: bool
-) -> ClusterKey:
-    from orchestrator.workstation.procedures import mon_errands
-
-    extra = {
-        "backup_file": str(file.absolute()),
-        "backup_recipients": list(recipients),
-        "backup_recorded": recorded,
-    }
-    quick = mon_errands.run_on_last_host(station, "backup.yml", extra)
-    if quick and (quick.canceled or file.exists()):
-        mon_errands.require_ok(station, quick)
-    else:
-        text = "the mons do not answer; `orchestrator plan` says why"
-        mon_errands.run_after_look(station, "backup.yml", extra, without_quorum=text)
-    return station.cluster.key
+    return partial(save_from_host, station)
