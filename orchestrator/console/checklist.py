@@ -7,6 +7,7 @@ has it. If it sets up a daemon, that look must also show that the daemon serves.
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 
+from orchestrator.ansible.results.events import Progress
 from orchestrator.console.plans import verb
 from orchestrator.console.upgrades import duration_text
 from orchestrator.model import deltas
@@ -63,12 +64,17 @@ class Checklist:
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
-    def after_quorum(self, mons: Collection[str]) -> Iterator[str]:
-        """Tick off new mons at once, because the playbook of a new cluster goes on for long."""
-        joined = {Subject(DaemonType.MON, name) for name in mons}
-        for line in tuple(self._open.values()):
-            if line.change.action is Action.CREATE and line.change.subject in joined:
-                yield self._tick(line, [line.change.subject])
+    def after_task(self, task: Progress) -> Iterator[str]:
+        """Tick off new daemons when they come up, because their playbook may go on for long."""
+        up = {*(Subject(DaemonType.MON, name) for name in task.quorum), *task.ready}
+        for line in tuple(self._open.values()) if up else ():
+            change, disk = line.change, line.change.subject.of
+            if change.action is Action.CREATE and change.subject in up:
+                yield self._tick(line, [change.subject])
+            elif change.action is Action.PREPARE and disk and change.host == task.host:
+                names = [name for name, path in task.ready.items() if path == disk.name]
+                if osds := [Subject(DaemonType.OSD, name.removeprefix("osd.")) for name in names]:
+                    yield self._tick(line, osds)
 
     def after_pass(self, result: Result) -> Iterator[str]:
         """Yield a text for each line that the result proves to be done."""

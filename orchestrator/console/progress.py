@@ -92,7 +92,7 @@ class Plain:
         elif self._verbose and progress.changed:
             result = "would change" if self._check else "changed"
             self._say(f"{run}: {progress.host}: {result} ({progress.seconds:.1f} s)", "dim")
-        for line in self._checklist.after_quorum(progress.quorum) if progress.quorum else ():
+        for line in self._checklist.after_task(progress):
             self._say(line)
 
     @contextmanager

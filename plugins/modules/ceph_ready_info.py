@@ -38,6 +38,10 @@ options:
         description: The OSD's uuid. Another OSD with the same number does not count.
         type: str
         default: ""
+      path:
+        description: The OSD's device. It is only handed back, in RV(ready).
+        type: str
+        default: ""
       joined:
         description: Whether the OSD must also be C(in). An OSD that is being drained is C(out).
         type: bool
@@ -103,6 +107,11 @@ unknown_osds:
   type: list
   elements: dict
   sample: [{id: 7, uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11}]
+ready:
+  description: The mgrs and OSDs that the module has waited for with success. An OSD has its path.
+  returned: when the mons answer
+  type: dict
+  sample: {mgr.a: "", osd.0: /dev/sdb}
 missing:
   description: Daemons that are not ready.
   returned: success
@@ -207,7 +216,14 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
             longer += _wait_for_peering(client, restarted, min(left - longer, _PEERING_SECONDS))
     for osd in look.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
+    look.found["ready"] = _ready(parameters, look) if seconds and not look.missing else {}
     return look, waited + longer
+
+
+def _ready(parameters: Mapping[str, Any], look: Look) -> dict[str, str]:
+    known = {osd["id"] for osd in look.found["osds"]}
+    osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
+    return {**{f"mgr.{name}": "" for name in parameters["mgrs"]}, **osds}
 
 
 def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> float:
@@ -237,6 +253,7 @@ def main() -> None:
     osd = {
         "id": {"type": "int", "required": True},
         "uuid": {"type": "str", "default": ""},
+        "path": {"type": "str", "default": ""},
         "joined": {"type": "bool", "default": False},
         "booted_after": {"type": "int", "default": -1},
     }

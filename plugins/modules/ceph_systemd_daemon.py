@@ -141,6 +141,12 @@ daemons:
   type: list
   elements: dict
   sample: [{name: mgr.a, unit: ceph-mgr@a.service, active: true, restarted: false}]
+serving:
+  description: Daemons that were seen to serve, with O(serve_wait).
+  returned: always
+  type: list
+  elements: str
+  sample: [rgw.objects.a]
 waiting:
   description: Daemons that need a restart that is not allowed now.
   returned: always
@@ -171,7 +177,7 @@ from ..module_utils.daemon import (
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_LISTS = ("actions", "daemons", "diff")
+_LISTS = ("actions", "daemons", "serving", "diff")
 _STEP = {
     "argv": {"type": "list", "elements": "str", "required": True},
     "creates": {"type": "path", "required": True},
@@ -300,6 +306,7 @@ def _ensure_daemons(
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
+    serving: list[str] = []
     if not module.check_mode:
         began = time.time()
         for place in (one.place for one in daemons if one.unit in outdated):
@@ -307,7 +314,7 @@ def _ensure_daemons(
         daemon_setup.apply(changes, daemons, module.params["wait"])
         daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
         if module.params["serve_wait"]:
-            serving_setup.wait(daemons, module.params["serve_wait"], began)
+            serving = serving_setup.wait(daemons, module.params["serve_wait"], began)
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
     return {
@@ -322,6 +329,7 @@ def _ensure_daemons(
             }
             for one in daemons
         ],
+        "serving": serving,
         "waiting": [one.name for one in waiting],
         "diff": shown,
     }

@@ -20,6 +20,7 @@ from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
 READY_MODULE = "ceph_ready_info"
+DAEMON_MODULE = "ceph_systemd_daemon"
 LOCK_MODULE = "ceph_lock"
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
 _WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
@@ -46,6 +47,8 @@ class Progress:
     seconds: float = 0.0
     quorum: tuple[str, ...] = ()
     """The mons that the task has seen in quorum."""
+    ready: Mapping[str, str] = field(default_factory=dict, hash=False)
+    """The other daemons that it has seen to serve. An OSD has the path of its device."""
 
 
 KINDS = {
@@ -155,8 +158,8 @@ class Fold:
 
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
         result = data.get("res") or {}
-        has_waited = str(data.get("task_action", "")).rpartition(".")[2] == READY_MODULE
-        mons = result.get("mons", ()) if has_waited else ()
+        module = str(data.get("task_action", "")).rpartition(".")[2]
+        seen = result if module in {READY_MODULE, DAEMON_MODULE} else {}
         return Progress(
             run=self.run,
             playbook=self.playbook,
@@ -166,7 +169,8 @@ class Fold:
             changed=bool(result.get("changed")),
             message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
-            quorum=tuple(mon["name"] for mon in mons if mon.get("in_quorum")),
+            quorum=tuple(mon["name"] for mon in seen.get("mons", ()) if mon.get("in_quorum")),
+            ready=seen.get("ready") or dict.fromkeys(seen.get("serving", ()), ""),
         )
 
     def outcome(self, *, rc: int, canceled: bool, seconds: float, output: str) -> Outcome:

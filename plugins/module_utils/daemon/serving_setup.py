@@ -49,8 +49,8 @@ def kill_if_unused(daemons: Sequence[Daemon]) -> None:
                 systemctl.run("stop", [gateway.unit])
 
 
-def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> None:
-    """Wait until the daemons serve, or raise HostError with what they have logged `since`."""
+def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> list[str]:
+    """Return the daemons' names once they serve, or raise HostError with their logs `since`."""
     until = time.monotonic() + seconds
     problems = [
         f"{daemon.name}: does not serve: {why}\n{systemctl.journal_tail(daemon.unit, since=since)}"
@@ -59,6 +59,7 @@ def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> None:
     ]
     if problems:
         raise HostError("; ".join(problems))
+    return [daemon.name for daemon in daemons if daemon.type in serving.TYPES]
 
 
 def _lasting_problem(daemon: Daemon, until: float) -> str:

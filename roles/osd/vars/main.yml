@@ -68,7 +68,7 @@ _osd_kept_keyring: {entity: "osd.{id}", path: "/var/lib/ceph/osd/ceph-{id}/keyri
 
 _osd_class: {id: "{id}", device_class: "{device_class}"}
 _osd_weight: {id: "{id}", initial_weight: "{initial_weight}", primary_affinity: "{primary_affinity}"}
-_osd_wait: {id: "{id}", uuid: "{uuid}", joined: "{new}", booted_after: "{booted_after}"}
+_osd_wait: {id: "{id}", uuid: "{uuid}", path: "{path}", joined: "{new}", booted_after: "{booted_after}"}
 
 # One description for all OSDs of a host. `{id}`, `{uuid}` and `{path}` are replaced by each OSD's own values.
 _osd_activate: /usr/local/libexec/ceph-orchestrator/ceph-osd-activate

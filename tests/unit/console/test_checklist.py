@@ -67,7 +67,17 @@ def test_a_new_mon_does_not_wait_for_the_end_of_its_playbook():
     task = {"task_action": "ceph_orchestrator.ceph.ceph_ready_info", "res": {"mons": mons}}
     progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
 
-    assert list(lines.after_quorum(progress.quorum)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
+    assert list(lines.after_task(progress)) == ["[1/2] mon.a on store-a: in quorum, 4 s"]
+
+
+def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
+    lines = run(
+        change(Action.CREATE, DaemonType.RGW, "a"), change(Action.RESTART, DaemonType.RGW, "b")
+    )
+    task = {"task_action": "ceph_systemd_daemon", "res": {"serving": ["rgw.a", "rgw.b"]}}
+    progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
+
+    assert list(lines.after_task(progress)) == ["[1/2] rgw.a on store-a: serves, 4 s"]
 
 
 def test_a_gateway_is_done_when_it_answers():
