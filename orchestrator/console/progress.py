@@ -39,7 +39,8 @@ class ProgressView(Protocol):
 class Plain:
     """Prints a line when a step begins, and one for each change when it is done.
 
-    With `verbose`, it also prints Ansible's tasks, and the hosts that each has changed.
+    With `verbose`, it also prints Ansible's tasks, the hosts that each has changed, and the
+    cause of a failure, which the end of the command prints anyway.
     """
 
     def __init__(
@@ -83,7 +84,8 @@ class Plain:
     def on_progress(self, progress: Progress) -> None:
         run = progress.playbook.removesuffix(".yml") + (" (check)" if self._check else "")
         if progress.message:
-            failure = f"{run}: {progress.host}: {progress.kind}: {_headline(progress)}"
+            why = f": {_headline(progress)}" if self._verbose else ""
+            failure = f"{run}: {progress.host}: {progress.kind}{why}"
             if failure not in self._failures and progress.task != SUMMARY_TASK:
                 self._say(failure, "red")
             self._failures.add(failure)

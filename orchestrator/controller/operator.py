@@ -20,7 +20,7 @@ from orchestrator.controller import logs, server
 from orchestrator.controller.announcements import Tell, announce_plan
 from orchestrator.controller.backups import Backups
 from orchestrator.controller.budget_loop import BudgetLoop
-from orchestrator.controller.guard import Beside, ClusterAnsible, Guarded, UntilCanceled
+from orchestrator.controller.guard import ChildRunner, ClusterAnsible, Guarded, UntilCanceled
 from orchestrator.controller.informers import RESYNC_SECONDS
 from orchestrator.controller.leadership import Leadership
 from orchestrator.controller.lease import Lease, Times
@@ -32,7 +32,7 @@ from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.server import Pages
 from orchestrator.controller.signals import Signals
-from orchestrator.controller.tokens import CanceledError, Rights
+from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
@@ -258,7 +258,7 @@ class ManagedClusters:
         applied = operator_settings.read(self.settings.environment).applied
         source = OneCluster(self.connection, key, uid, latest=dict(raw), with_settings=applied)
         statuses = StatusSubresource(self.connection, uid)
-        rights = Rights()
+        cancellation = Cancellation()
 
         def on_detection() -> None:
             if not world.memory.unusable_image:  # that error stays while the image is tried again
@@ -266,7 +266,7 @@ class ManagedClusters:
 
         callbacks = Callbacks(
             on_progress=self.listeners.on_progress,
-            canceled=rights.canceled,
+            canceled=cancellation.canceled,
             on_detection=on_detection,
         )
         ansible = self.ansible_for(source, callbacks)
@@ -278,30 +278,30 @@ class ManagedClusters:
 
         world = World(
             specs=source,
-            statuses=UntilCanceled(inner=statuses, canceled=rights.canceled),
+            statuses=UntilCanceled(inner=statuses, canceled=cancellation.canceled),
             identities=IdentityObjects(self.connection),
             ansible=Guarded(
                 inner=ansible,
-                may=rights.check,
+                may=cancellation.check,
                 sure=self._confirm_lease,
-                told=lambda outcome: self.listeners.ended(key, outcome),
+                on_outcome=lambda outcome: self.listeners.ended(key, outcome),
             ),
             now=_now,
             owner=_lock_owner(uid),
             on_step=on_step,
-            pause=rights.sleep,
+            pause=cancellation.sleep,
             at_work=ansible.at_work,
         )
         return ManagedCluster(
             source=source,
             statuses=statuses,
             world=world,
-            rights=rights,
-            beside=Beside(
+            cancellation=cancellation,
+            child_runner=ChildRunner(
                 namespace=key.namespace,
                 inner=ansible,
                 sure=self._confirm_lease,
-                told=lambda outcome: self.listeners.ended(key, outcome),
+                on_outcome=lambda outcome: self.listeners.ended(key, outcome),
             ),
             health=ansible.health,
         )
@@ -339,6 +339,7 @@ def log_and_metrics(metrics: Metrics) -> Listeners:
             changed=outcome.changed,
             seconds=round(outcome.seconds, 3),
             failures=[str(failure) for failure in outcome.failures],
+            failed_tasks=[failure.task for failure in outcome.failures],
         )
 
     return Listeners(on_step=_log_step_start, ended=ended)

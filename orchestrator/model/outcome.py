@@ -37,8 +37,7 @@ class Failure:
     causes: tuple[Cause, ...] = ()
 
     def __str__(self) -> str:
-        task = f'task "{self.task}": ' if self.task and not self.causes else ""
-        return f"{self.host}: {task}{self.message}"
+        return f"{self.host}: {self.message}"
 
 
 def causes_of(failures: Iterable[Failure]) -> tuple[Cause, ...]:

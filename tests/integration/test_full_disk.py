@@ -141,7 +141,7 @@ def test_failures_are_reported_on_a_full_disk(disk: Path, fake: type[FakeRunner]
     result = orchestrator(disk, "run")
 
     assert result.exit_code == 1
-    assert 'failed: store-3: task "Prepare": exit code 1: no space left' in result.stderr
+    assert "failed: store-3: exit code 1: no space left" in result.stderr
     assert "note: StateNotWritten: cannot write" in result.stderr
 
 

@@ -64,7 +64,7 @@ def test_a_run_that_fails_exits_with_1_and_says_where_to_read_on(orchestrator, f
 
     assert result.exit_code == 1
     assert result.stderr.splitlines() == [
-        'failed: store-1: task "cut": interrupted',
+        "failed: store-1: interrupted",
         (f"Ansible's own output: {tmp_path}/state/orchestrator/rook-ceph/test/runs/2/stdout"),
     ]
 

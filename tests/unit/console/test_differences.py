@@ -39,7 +39,7 @@ def test_each_step_has_its_differences():
         "+osd debug_ms = 2",
         "",
         "run 2: mgr",
-        'incomplete, because earlier steps have not run: store-b: task "Ask": no cluster yet',
+        "incomplete, because earlier steps have not run: store-b: no cluster yet",
     ]
 
 

@@ -98,12 +98,13 @@ def test_a_failure_is_told_once_for_each_step():
         view.on_progress(event("failed", host="store-2", message="busy"))
         view.on_progress(event("failed", host="store-2", message="busy"))
 
-    assert out.getvalue().count("store-2: failed: busy") == 2
+    assert out.getvalue().count("store-2: failed") == 2
+    assert "busy" not in out.getvalue()
 
 
 def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
     said = []
-    view = progress.Plain(said.append)
+    view = progress.Plain(said.append, verbose=True)
 
     view.on_progress(event("failed", host="a", message="no pool p"))
     view.on_progress(event("failed", host="a", message="no pool p2"))
@@ -121,12 +122,12 @@ def test_a_terminal_shows_the_step_and_what_failed():
         view.on_step(Plan(), step(1))
         view.on_progress(event("task"))
         view.on_progress(event("ok", host="store-1", changed=True, seconds=2.0))
-        view.on_progress(event("failed", host="store-2", message="[red]busy[/red]"))
+        view.on_progress(event("failed", host="[red]b[/red]", message="busy"))
 
     text = out.getvalue()
     assert "run osd: prepare osd 0 on store-0" in text
     assert "Make OSDs" not in text
-    assert "store-2: failed: [red]busy[/red]" in text
+    assert "[red]b[/red]: failed" in text
 
 
 def test_a_terminal_says_what_is_waited_for():

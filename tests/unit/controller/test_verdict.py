@@ -39,7 +39,7 @@ def test_a_failed_run_backs_off_and_says_why():
 
     found = judged(Result(plan=Plan(), outcome=outcome(ok=False, failures=(failure,))))
 
-    assert found == Verdict(ending=Ending.FAILED, backoff=True, text='n1: task "prepare": broken')
+    assert found == Verdict(ending=Ending.FAILED, backoff=True, text="n1: broken")
 
 
 def test_a_cancelled_run_is_no_failure():

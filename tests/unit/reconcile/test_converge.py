@@ -85,9 +85,7 @@ def test_a_failed_host_does_not_stop_the_work_on_the_others(the_world, machines)
     assert machines.runs == ["facts.yml", "site.yml", "facts.yml", "unlock.yml"]
     assert machines.lock is None
     assert len(machines.osds) == 2
-    assert [str(one) for one in result.outcome.failures] == [
-        'store-3: task "Prepare": exit code 1: no space left'
-    ]
+    assert [str(one) for one in result.outcome.failures] == ["store-3: exit code 1: no space left"]
     assert result.failed
     assert [(one.code, one.host) for one in result.plan.blocked] == [("HostFailed", "store-3")]
 
@@ -243,9 +241,7 @@ def test_a_refusal_of_ceph_is_named_at_the_end_and_the_rest_is_done(
     assert len(machines.osds) == 4
     assert machines.runs == ["facts.yml", "config.yml", "facts.yml", "osd.yml"]
     assert result.failed
-    assert [str(one) for one in result.outcome.failures] == [
-        'store-2: task "Keep the cluster\'s settings": EINVAL: unrecognized option'
-    ]
+    assert [str(one) for one in result.outcome.failures] == ["store-2: EINVAL: unrecognized option"]
 
 
 def test_a_failure_that_comes_again_with_the_next_step_ends_the_run(

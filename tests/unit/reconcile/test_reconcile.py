@@ -133,7 +133,7 @@ def test_after_a_failed_run_the_status_says_so_and_hosts_are_looked_at_again(the
     assert KEY not in the_world.cache.facts
     last = the_world.statuses.status
     assert (last["phase"], last["state"]) == ("Progressing", "Error")
-    assert last["message"] == 'store-1: task "cut": interrupted'
+    assert last["message"] == "store-1: interrupted"
     assert len(result.plan.steps) == 1
 
     assert not passes(the_world, 1)[0].failed

@@ -149,7 +149,7 @@ def test_each_step_has_rooks_message(step, message):
                     Failure(host="store-b", task="", message="gone", unreachable=True),
                 ),
             ),
-            'store-a: task "Make it": EACCES; store-b: gone',
+            "store-a: EACCES; store-b: gone",
         ),
         (Plan(), Outcome(ok=False, run="1", playbook="mon.yml", canceled=True), "canceled"),
         (Plan(blocked=(SILENT,)), None, "store-c: nothing is done: timed out"),
@@ -313,7 +313,7 @@ def test_a_blocked_deletion_says_why():
     failed = status.end_of_pass_condition(Plan(steps=(MON,)), outcome, deleting=True)
 
     assert held.message == "Deleting the CephCluster: store-c: nothing is done: timed out"
-    assert failed.message == 'Deleting the CephCluster: store-a: task "Clear": EIO'
+    assert failed.message == "Deleting the CephCluster: store-a: EIO"
     assert GONE.message == "Deleting the CephCluster"
 
 

@@ -88,9 +88,7 @@ def test_a_failure_has_cephs_own_words():
     )
 
     assert not found.ok
-    assert [str(failure) for failure in found.failures] == [
-        'store-a: task "Make the mon": mon.a: no quorum in 60 s'
-    ]
+    assert [str(failure) for failure in found.failures] == ["store-a: mon.a: no quorum in 60 s"]
 
 
 def test_the_rescues_message_takes_the_place_of_a_censored_failure():
