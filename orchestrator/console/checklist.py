@@ -40,7 +40,7 @@ class _Line:
     change: Change
     step: Step
     began: float
-    verb: Action
+    verb: str
     applied: bool = False
 
 
@@ -163,7 +163,7 @@ def _key(change: Change) -> tuple[str, Action]:
     return label(change), change.action
 
 
-def _participle(action: Action) -> str:
+def _participle(action: str) -> str:
     return action if action in {Action.SET, Action.UNSET} else f"{action.removesuffix('e')}ed"
 
 

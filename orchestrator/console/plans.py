@@ -5,9 +5,10 @@ from collections.abc import Iterable, Iterator
 from orchestrator.console import forecasts, links, upgrades
 from orchestrator.console.documents import playbook
 from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.derived import grouped
 from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.plan import Action, Change, Plan, Reason
+from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, RetirementStep
 from orchestrator.model.subjects import Noun, Subject
 
 
@@ -71,8 +72,14 @@ def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:
     return subjects, hosts
 
 
-def verb(change: Change, plan: Plan) -> Action:
+def verb(change: Change, plan: Plan) -> str:
     """Return the action for people: an update for which an OSD must stop is a restart."""
+    if change.action is Action.RELEASE:  # that is also the command that gives a cluster up
+        step = next((step for step in plan.steps if change in step.changes), None)
+        if isinstance(step, MoveStep):
+            return "backfill"
+        if isinstance(step, RetirementStep) and change.subject.noun is Noun.HOST:
+            return "return"
     is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
     stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting
     return Action.RESTART if stops else change.action
@@ -91,13 +98,19 @@ def warning_lines(changes: Iterable[Change]) -> list[str]:
 def _reason_lines(plan: Plan) -> Iterator[str]:
     if warnings := warning_lines(plan.changes):
         yield from ("", *warnings)
-    for title, reasons in (("blocked", plan.blocked), ("note", plan.notices)):
-        if reasons:
-            yield ""
-        for reason in reasons:
-            yield f"{title}: {reason_text(reason)}"
+    if plan.blocked:
+        yield from ("", *(f"blocked: {reason_text(reason)}" for reason in plan.blocked))
+    if plan.notices:
+        yield from ("", *note_lines(plan.notices))
     if plan.blocked or plan.notices:
         yield from ("", *links.help_lines((*plan.blocked, *plan.notices)))
+
+
+def note_lines(notices: Iterable[Reason]) -> Iterator[str]:
+    """Yield a line for each note. Equal notes about several hosts are one, with a list of them."""
+    for (code, message), equal in grouped(notices, lambda one: (one.code, one.message)).items():
+        hosts = ", ".join(dict.fromkeys(one.host for one in equal if one.host))
+        yield ": ".join(filter(None, ("note", code, hosts, message)))
 
 
 def reason_text(reason: Reason) -> str:

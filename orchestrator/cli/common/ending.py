@@ -128,7 +128,7 @@ def exit_code_and_messages(
 
     key = station.cluster.key
     unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
-    lacking = tuple(f"note: {plans.reason_text(one)}" for one in unwritten)
+    lacking = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = f"{key}: interrupted; nothing is undone, and the next run continues from here"
         return INTERRUPTED + station.interruption.number, (*lacking, text)
@@ -138,12 +138,12 @@ def exit_code_and_messages(
         held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
         blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
-    deleting = station.cluster.deleting or isinstance(station.world.memory.errand, ObjectDeletion)
+    deleting = station.cluster.deleting or isinstance(station.world.memory.mode, ObjectDeletion)
     answered = result.facts and result.facts.cluster
     checks = station.health_checks() if answered and not deleting else {}
     words = (
         *(f"health: {code}: {message}" for code, message in checks.items()),
-        *(f"note: {plans.reason_text(reason)}" for reason in result.plan.notices),
+        *plans.note_lines(result.plan.notices),
         *(f"blocked: {plans.reason_text(reason)}" for reason in result.plan.blocked),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
     )
@@ -156,10 +156,10 @@ def _success_lines(station: on_hosts.Workstation) -> list[str]:
     from orchestrator.kinds import leaving
     from orchestrator.reconcile.planner import ObjectDeletion, Release
 
-    key, errand = station.cluster.key, station.world.memory.errand
-    if isinstance(errand, ObjectDeletion):
-        return [f"{leaving.label(one)}: deleted" for one in errand.objects]
-    if isinstance(errand, Release):
+    key, mode = station.cluster.key, station.world.memory.mode
+    if isinstance(mode, ObjectDeletion):
+        return [f"{leaving.label(one)}: deleted" for one in mode.objects]
+    if isinstance(mode, Release):
         return [f"{key}: released"]
     if station.cluster.deleting:
         return [f"{key}: deleted"]

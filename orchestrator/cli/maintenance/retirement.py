@@ -19,7 +19,7 @@ from orchestrator.cli.maintenance.request_options import Invocation
 from orchestrator.console import documents, forecasts, plans
 from orchestrator.model.facts import Facts
 from orchestrator.model.outcome import REFUSED, causes_of
-from orchestrator.model.plan import Plan, RetirementStep
+from orchestrator.model.plan import Plan, Reason, RetirementStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.retirement import succession
@@ -83,6 +83,7 @@ class _Session:
 
     def __init__(self, call: Invocation, propose: Propose) -> None:
         self._call = call
+        self._waited_for: tuple[Reason, ...] = ()
         self._view = reading.progress_view(call.output)
         self.station: on_hosts.Workstation = stations.build_workstation(call.target, self._view)
         if self.station.cluster.deleting:
@@ -134,8 +135,9 @@ class _Session:
         for reason in [one for one in plan.blocked if one.transient] or plan.blocked:
             if self._call.output == "json":
                 self._view.on_wait(reason)
-            else:
+            elif reason not in self._waited_for:
                 self._call.say(f"waiting: {plans.reason_text(reason)}")
+        self._waited_for = plan.blocked
 
     def _run_or_look(self) -> Result:
         """Reconcile the cluster. If the cluster is busy, only compute the plan.
@@ -190,8 +192,8 @@ def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal
 
 
 def _print_reasons(plan: Plan) -> None:
-    for one in plan.notices:
-        ending.print_to_stderr(f"note: {plans.reason_text(one)}")
+    for line in plans.note_lines(plan.notices):
+        ending.print_to_stderr(line)
     for one in plan.blocked:
         ending.print_to_stderr(
             f"{'waiting' if one.transient else 'blocked'}: {plans.reason_text(one)}"

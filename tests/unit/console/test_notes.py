@@ -1,0 +1,13 @@
+"""Notes and commands are printed so that people can read and paste them."""
+
+from orchestrator.console import plans
+from orchestrator.model.plan import Reason
+
+
+def test_equal_notes_are_one_with_a_list_of_hosts():
+    notes = [Reason(code="Old", host=host, message="it is old") for host in ("a", "b", "a")]
+
+    assert list(plans.note_lines([*notes, Reason(code="Old", message="so is this")])) == [
+        "note: Old: a, b: it is old",
+        "note: Old: so is this",
+    ]
