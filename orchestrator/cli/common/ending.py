@@ -20,7 +20,9 @@ if TYPE_CHECKING:
 
 CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128
+_ADVICE = "orchestrator.if_interrupted"
 FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
+_LOCK_STAYS = "a task may still run on a host, so other workstations wait until the lock expires"
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -69,16 +71,31 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
             )
             sys.exit(FAILED)
         except KeyboardInterrupt:
-            sys.exit(INTERRUPTED + signal.SIGINT)
+            exit_interrupted(signal.SIGINT)
 
     return wrapped
 
 
+def if_interrupted(advice: str) -> None:
+    """Set what a Ctrl-C says from now on: what is left, and how to go on."""
+    click.get_current_context().meta[_ADVICE] = advice
+
+
+def _interrupted_text(default: str) -> str:
+    context = click.get_current_context(silent=True)
+    return f"interrupted; {context.meta.get(_ADVICE, default) if context else default}"
+
+
+def exit_interrupted(number: int, advice: str = "") -> NoReturn:
+    default = advice or "nothing is undone, and you can call the same command again"
+    stop(INTERRUPTED + number, _interrupted_text(default))
+
+
 def _exit_after(error: FailedError) -> NoReturn:
+    if error.outcome.canceled:
+        exit_interrupted(error.signal, str(error))
     if str(error):
         print_to_stderr(str(error))
-    if error.outcome.canceled:
-        sys.exit(INTERRUPTED + error.signal)
     stop(FAILED, failure_text(error.outcome))
 
 
@@ -130,8 +147,10 @@ def exit_code_and_messages(
     unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
     lacking = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
-        text = f"{key}: interrupted; nothing is undone, and the next run continues from here"
-        return INTERRUPTED + station.interruption.number, (*lacking, text)
+        text = _interrupted_text("nothing is undone, and the next run continues from here")
+        is_locked = key in station.world.cache.locks
+        left = (failure_text(result.outcome), *lacking, _LOCK_STAYS if is_locked else "")
+        return INTERRUPTED + station.interruption.number, (*filter(None, left), f"{key}: {text}")
     if result.failed and result.outcome:
         place = station.home.runs(key) / result.outcome.run / "stdout"
         output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()

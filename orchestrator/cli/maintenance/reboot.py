@@ -38,17 +38,10 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
     if check:
         sys.exit(ending.PENDING)
     retirement.confirm(yes=yes)
-    try:
-        with signals.temporary_handler((signal.SIGTERM,), _end):
-            reboot.carry_out(order)
-    except KeyboardInterrupt:
-        ending.print_to_stderr(f"interrupted; {GO_ON}")
-        raise
+    ending.if_interrupted(GO_ON)
+    with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
+        reboot.carry_out(order)
     click.echo("done")
-
-
-def _end(number: int) -> None:
-    ending.stop(ending.INTERRUPTED + number, f"interrupted; {GO_ON}")
 
 
 def _require_playbook(path: Path) -> None:

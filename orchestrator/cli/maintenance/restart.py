@@ -75,6 +75,7 @@ def restart(  # noqa: PLR0913 - one for each option
     mon_errands.require_ok(station, stored)
     if cancel:
         sys.exit(ending.CONVERGED)
+    ending.if_interrupted("`orchestrator run` or the operator restarts the rest")
     with view.showing():
         waiting = Patience(seconds=patience, sleep=time.sleep)
         own_lock = lock_seconds if target.inventories else None

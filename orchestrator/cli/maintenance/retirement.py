@@ -32,6 +32,10 @@ from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import requests
 
 Propose = Callable[[Facts], Proposal]
+_STORED = (
+    "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
+    "operator continues it, and `orchestrator plan` shows the progress"
+)
 
 
 def carry_out(call: Invocation, propose: Propose) -> NoReturn:
@@ -50,6 +54,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     if session.step or others:
         confirm(yes=call.yes)
     session.store()
+    ending.if_interrupted(_STORED)
     session.finish(session.work())
 
 
@@ -111,6 +116,7 @@ class _Session:
     def store(self) -> None:
         if self.step is None:
             return
+        ending.if_interrupted("`orchestrator status` shows whether the request was stored")
         with self._view.showing(check=self._call.check):
             outcome = self.station.request(self.step, check=self._call.check)
         for cause in causes_of(outcome.failures):
@@ -176,8 +182,7 @@ class _Session:
             ending.BLOCKED
             if self._call.wait or requests.is_stuck(result.plan)
             else ending.CONVERGED,
-            "the request is stored in the cluster; `orchestrator run`, `run --watch` or the "
-            "operator continues it, and `orchestrator plan` shows the progress",
+            _STORED,
         )
 
 

@@ -125,6 +125,7 @@ def test_ctrl_c_exits_with_130_and_says_that_nothing_is_lost(built, fake, comman
 
     assert result.exit_code == 130
     assert isinstance(result.exception, SystemExit)
+    assert "interrupted; nothing is undone, and " in result.stderr
     if command == "run":
         assert result.stderr == (
             "rook-ceph/test: interrupted; nothing is undone, and the next run continues from here\n"
