@@ -49,6 +49,6 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
         listing = replace(listing, smart=disks.health(shell, listing, daemons.look(station)))
     if output == "table":
         console = Console() if sys.stdout.isatty() else Console(width=daemons.WIDE)
-        console.print(device_lists.devices_table(listing))
+        console.print(device_lists.devices_table(listing), crop=False)
     else:
         click.echo(documents.dumps(device_lists.devices_document(listing), output))

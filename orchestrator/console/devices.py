@@ -12,6 +12,7 @@ from rich.table import Table
 from rich.text import Text
 
 from orchestrator.console import links
+from orchestrator.console.wrapping import Rows
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.disks.device_report import Listing, device_entry
 from orchestrator.model.disks.smart import Smart
@@ -36,11 +37,19 @@ def devices_table(listing: Listing) -> RenderableType:
             *(_smart_cells(listing.smart.get((one.host, one.disk.path))) if health else ()),
         )
         state = Text(one.standing, style=STYLES[one.state])
-        table.add_row(*map(Text, cells), state, one.code, Text(one.reason))
+        reason = "see below" if "`" in one.reason else one.reason
+        table.add_row(*map(Text, cells), state, one.code, Text(reason))
     others = (*listing.aside, *listing.unmatched)
     found = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
-    lines = [Text(_reason_line(reason)) for reason in others]
-    return Group(table, *lines, *(Text(line, overflow="fold") for line in found))
+    # A cell is too narrow for a command, which must stay on one line.
+    remedies = (
+        f"{one.host}:{one.disk.stable_path}: {one.reason}"
+        for one in listing.devices
+        if "`" in one.reason
+    )
+    return Group(
+        table, Rows([("", line) for line in (*remedies, *map(_reason_line, others), *found)])
+    )
 
 
 def devices_document(listing: Listing) -> dict[str, Any]:

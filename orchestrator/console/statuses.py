@@ -9,6 +9,7 @@ from rich.console import Group, RenderableType
 from rich.table import Table
 from rich.text import Text
 
+from orchestrator.console.wrapping import Rows
 from orchestrator.model.daemons import overview
 from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
@@ -37,15 +38,15 @@ def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
     )
     # Rook's message for a ready cluster is false after an adoption or a recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
-    return Group(table, Text(message and f"\n{message}\n"), *_details(ceph, status))
+    return Group(table, Rows([("", message and f"\n{message}\n")]), Rows(_details(ceph, status)))
 
 
 def _is_silent(ceph: Mapping[str, Any]) -> bool:
     return "error" in (ceph.get("details") or {})
 
 
-def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[RenderableType]:
-    rows = [
+def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[str, str]]:
+    return [
         *([("fsid", str(ceph["fsid"]))] if ceph.get("fsid") else []),
         *_daemons(ceph, status),
         *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
@@ -58,13 +59,6 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[Ren
         *_replication_rows(status),
         *_conditions(status),
     ]
-    if rows:
-        table = Table(box=None, show_header=False, pad_edge=False)
-        table.add_column(style="bold", no_wrap=True)
-        table.add_column(overflow="fold")
-        for name, value in rows:
-            table.add_row(name, Text(value))
-        yield table
 
 
 def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
@@ -74,13 +68,21 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
         count, seen = counts.get(kind, {}), versions.get(kind, {})
         text = ", ".join(f"{number} on {_version_number(name)}" for name, number in seen.items())
         if count:
-            wanted = f" of {count['wanted']}" if "wanted" in count else ""
             release = f"Ceph {_version_number(*seen)}" if len(seen) == 1 else text
-            text = f"{count.get('running', '?')}{wanted} {_AT_WORK.get(kind, 'serving')}"
+            text = _count_text(count, _AT_WORK.get(kind, "serving"))
             text += f", {release}" if release and count.get("running") else ""
         text = f"was {text}" if _is_silent(ceph) and "running" in count else text
         age = _as_of(count.get("lastChecked", ""), outdated=_is_silent(ceph))
         yield kind, "; ".join((text, *_missing(kind, count, status))) + age
+
+
+def _count_text(count: Mapping[str, Any], state: str) -> str:
+    running, wanted = count.get("running", "?"), count.get("wanted")
+    if wanted is None:
+        return f"{running} {state}"
+    if count.get("running", 0) > wanted:
+        return f"{running} {state}, {wanted or 'none'} in the manifest"
+    return f"{running} of {wanted} {state}"
 
 
 def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:

@@ -28,7 +28,7 @@ class Terminal(Plain):
         self._spinner = Spinner("dots")
 
     def _say(self, line: str, style: str = "") -> None:
-        self._console.print(Text(line, style=style))
+        self._console.print(Text(line, style=style), soft_wrap=True)
 
     def on_wait(self, reason: Reason) -> None:
         self._waiting = reason

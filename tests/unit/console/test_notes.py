@@ -1,6 +1,6 @@
 """Notes and commands are printed so that people can read and paste them."""
 
-from orchestrator.console import plans
+from orchestrator.console import plans, wrapping
 from orchestrator.model.plan import Reason
 
 
@@ -10,4 +10,12 @@ def test_equal_notes_are_one_with_a_list_of_hosts():
     assert list(plans.note_lines([*notes, Reason(code="Old", message="so is this")])) == [
         "note: Old: a, b: it is old",
         "note: Old: so is this",
+    ]
+
+
+def test_a_command_stays_whole_on_a_narrow_terminal():
+    assert list(wrapping.lines("to go on, call `orchestrator host return store-a` soon", 20)) == [
+        "to go on, call",
+        "`orchestrator host return store-a`",
+        "soon",
     ]

@@ -1,0 +1,35 @@
+"""Wraps text for the terminal, and keeps each `command` whole so that it can be pasted."""
+
+import textwrap
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from rich.console import Console, ConsoleOptions
+from rich.segment import Segment
+from rich.style import Style
+
+_GLUE = "\N{NO-BREAK SPACE}"
+_NARROWEST = 30
+
+
+def lines(text: str, width: int) -> Iterator[str]:
+    """A command or a word that is longer than `width` sticks out."""
+    for line in text.split("\n"):
+        parts = "".join(filter(str.isprintable, line.expandtabs())).split("`")
+        parts[1:-1:2] = [command.replace(" ", _GLUE) for command in parts[1:-1:2]]
+        rows = textwrap.wrap("`".join(parts), width, break_long_words=False, break_on_hyphens=False)
+        yield from (row.replace(_GLUE, " ") for row in rows or [""])
+
+
+@dataclass(frozen=True)
+class Rows:
+    """Texts, each behind its name if it has one. Print it with `crop=False`."""
+
+    rows: Sequence[tuple[str, str]]
+
+    def __rich_console__(self, _console: Console, options: ConsoleOptions) -> Iterator[Segment]:
+        indent = max((len(name) + 2 for name, _ in self.rows if name), default=0)
+        for name, text in self.rows:
+            for number, line in enumerate(lines(text, max(options.max_width - indent, _NARROWEST))):
+                yield Segment(("" if number else name).ljust(indent), Style(bold=True))
+                yield Segment(f"{line}\n")
