@@ -30,7 +30,7 @@ from orchestrator.cli import (
 )
 from orchestrator.cli.common import ending, options, repeats
 from orchestrator.cli.daily import bundle, daemons, logs, monitoring, tools
-from orchestrator.cli.maintenance import host, move, osd, restart, upgrade
+from orchestrator.cli.maintenance import dismiss, host, move, osd, restart, upgrade
 from orchestrator.cli.recovery import backup, recover
 
 
@@ -59,7 +59,14 @@ _BY_TASK: dict[str, tuple[click.Command, ...]] = {
         monitoring.monitoring,
     ),
     "Use it": (credentials.credentials, *tools.COMMANDS),
-    "Maintenance": (host.host, osd.osd, restart.restart, move.move, upgrade.upgrade),
+    "Maintenance": (
+        host.host,
+        osd.osd,
+        restart.restart,
+        move.move,
+        upgrade.upgrade,
+        dismiss.dismiss,
+    ),
     "Disaster recovery": (backup.backup, recover.recover),
     "In the pods of Kubernetes": (operator.operator, discover.discover),
 }

@@ -17,7 +17,7 @@ CODE = "NewAndEmpty"
 """The code of the notice, the type of the condition, and the reason of the Event."""
 DAYS = 7
 """How long plan and status tell of a loss."""
-_TOPIC = "lost/"
+TOPIC = "lost/"
 
 
 def mark(change: Change, cost: str = "what it held is lost") -> Change:
@@ -41,19 +41,24 @@ def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
     losses = (
         Loss(**{field: str(record.get(field, "")) for field in Loss.__dataclass_fields__})
         for name, record in intents.items()
-        if name.startswith(_TOPIC)
+        if name.startswith(TOPIC)
     )
     return grouped(losses, lambda loss: loss.owner)
 
 
 def notices(due: Sequence[Loss], earlier: Iterable[Loss] = ()) -> tuple[Reason, ...]:
-    """Return a notice for each thing that is still to be made again, and for each that was."""
+    """Return the notices of what is still to be made again, and of what was.
+
+    Losses with the same cost and time share one notice.
+    """
     missing = {_record_name(loss) for loss in due}
-    texts = (
-        *map(_before_the_run, due),
-        *(_after_the_run(loss) for loss in earlier if _record_name(loss) not in missing),
-    )
+    made = (loss for loss in earlier if _record_name(loss) not in missing)
+    texts = [*map(_before_the_run, _alike(due)), *map(_after_the_run, _alike(made))]
     return tuple(Reason(code=CODE, message=text) for text in texts)
+
+
+def _alike(losses: Iterable[Loss]) -> Iterable[Sequence[Loss]]:
+    return grouped(losses, lambda loss: (loss.cost, loss.written)).values()
 
 
 def condition(due: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, str, str, str] | None:
@@ -62,18 +67,20 @@ def condition(due: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, str, s
     return (CODE, "True", CODE, text) if text else None
 
 
-def _before_the_run(loss: Loss) -> str:
-    return f"{loss.subject} is gone from Ceph. It is made again, new and empty: {loss.cost}"
+def _before_the_run(alike: Sequence[Loss]) -> str:
+    names = ", ".join(loss.subject for loss in alike)
+    verb, which = ("are", "Each") if alike[1:] else ("is", "It")
+    return f"{names} {verb} gone from Ceph. {which} is made again, new and empty: {alike[0].cost}"
 
 
-def _after_the_run(loss: Loss) -> str:
+def _after_the_run(alike: Sequence[Loss]) -> str:
+    names = ", ".join(loss.subject for loss in alike)
+    verb, which = ("were", "each") if alike[1:] else ("was", "it")
     return (
-        f"{loss.subject} was gone from Ceph at {loss.written}, so it is new and empty: "
-        f"{loss.cost}. This note stays for {DAYS} days, or until you run "
-        f"`ceph config-key rm ceph-orchestrator/intents/{_record_name(loss)}`"
+        f"{names} {verb} gone from Ceph at {alike[0].written}, so {which} is new and empty: "
+        f"{alike[0].cost}. This note stays for {DAYS} days, or until `orchestrator dismiss {CODE}`"
     )
 
 
 def _record_name(loss: Loss) -> str:
-    """The name needs no quotes in a shell."""
-    return re.sub(r"[^\w./-]", "-", f"{_TOPIC}{loss.owner}/{loss.subject}")
+    return re.sub(r"[^\w./-]", "-", f"{TOPIC}{loss.owner}/{loss.subject}")

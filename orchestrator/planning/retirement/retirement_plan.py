@@ -1,5 +1,6 @@
 """Extends the cluster's plan with steps that take OSDs and hosts out of service."""
 
+import shlex
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import takewhile
@@ -71,6 +72,6 @@ def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]
     for key in retirement.unreadable_request_keys(facts):
         text = (
             f"the stored request {key} is not understood, so {held}; remove it with "
-            f"`ceph config-key rm ceph-orchestrator/intents/{key}`"
+            f"`orchestrator dismiss {shlex.quote(key)}`"
         )
         yield Reason(code="RequestUnreadable", message=text)

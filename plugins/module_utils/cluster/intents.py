@@ -8,6 +8,7 @@ continue the work.
 from __future__ import annotations
 
 import json
+import shlex
 import time
 from typing import TYPE_CHECKING, Any
 
@@ -73,5 +74,5 @@ def _parse_one(key: str, text: str) -> dict[str, Any]:
     try:
         return {**json.loads(text)}
     except (TypeError, ValueError):
-        problem = f"{key} is not a JSON object; remove it with `ceph config-key rm {key}`"
-        raise ValueError(problem) from None
+        remedy = f"orchestrator dismiss {shlex.quote(key[len(PREFIX) :])}"
+        raise ValueError(f"{key} is not a JSON object; remove it with `{remedy}`") from None

@@ -23,8 +23,7 @@ STEP = all_resources.merge_into_step(
 BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
 AFTER = (
     "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "
-    "is lost. This note stays for 7 days, or until you run "
-    "`ceph config-key rm ceph-orchestrator/intents/lost/CephBlockPool/images/pool-images`"
+    "is lost. This note stays for 7 days, or until `orchestrator dismiss NewAndEmpty`"
 )
 
 
@@ -73,3 +72,8 @@ def test_the_resource_has_the_condition_until_the_record_is_gone():
     waiting = states.State(phase=states.Phase.PROGRESSING)
     assert told(states.build_status(waiting, before, 1, NOON)) == AFTER
     assert told(states.build_status(ready(pools.stored(intents={})), before, 1, NOON)) is None
+
+
+def test_several_losses_are_one_note():
+    (note,) = losses.notices((LOSS, replace(LOSS, subject="pool b")))
+    assert note.message.startswith("pool images, pool b are gone from Ceph. Each is made again")

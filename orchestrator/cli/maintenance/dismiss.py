@@ -1,0 +1,22 @@
+"""`orchestrator dismiss`: ends a note, or removes a request that nobody can read."""
+
+import click
+
+from orchestrator.cli.common import ending, options
+
+
+@click.command()
+@click.argument("name")
+@options.target_options
+@ending.report_user_errors
+def dismiss(target: options.Target, name: str) -> None:
+    """End the note NewAndEmpty, or remove an unreadable request.
+
+    NAME is NewAndEmpty, or the name that RequestUnreadable gives, such as host/ceph-2.
+    """
+    from orchestrator.cli.common import reading, stations
+    from orchestrator.workstation.procedures import dismissal
+
+    station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
+    removed = dismissal.dismiss(station, name)
+    click.echo(f"{name}: {'dismissed' if removed else 'there is no such note'}")

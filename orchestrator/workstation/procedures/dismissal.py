@@ -1,0 +1,35 @@
+"""Removes notes and unreadable requests from the mons' store, for `orchestrator dismiss`."""
+
+from orchestrator.model.applications import losses
+from orchestrator.model.disks import retirement
+from orchestrator.model.facts import Cluster, Facts
+from orchestrator.workstation.on_hosts import Workstation
+from orchestrator.workstation.procedures import BlockedError, mon_errands
+
+_SILENT = "the mons do not list their records; `orchestrator plan` says why"
+
+
+def dismiss(station: Workstation, name: str) -> list[str]:
+    """Return the names of the records that were removed."""
+    facts, plan = mon_errands.look(station), station.plan()[0]
+    if facts.cluster is None or plan.admin_host is None:
+        raise BlockedError(f"Error: {_SILENT}")
+    if names := records(facts, facts.cluster, name):
+        mon_errands.require_ok(station, station.store_requests(plan, [], names))
+    return names
+
+
+def records(facts: Facts, cluster: Cluster, name: str) -> list[str]:
+    """A request that can be read is never among them: its own command also undoes its flags."""
+    if cluster.intents is None:
+        if any(f"/intents/{name} is not a JSON object" in error for error in cluster.errors):
+            return [name]
+        raise BlockedError(f"Error: {_SILENT}")
+    if name == losses.CODE:
+        return [key for key in cluster.intents if key.startswith(losses.TOPIC)]
+    if name in retirement.unreadable_request_keys(facts):
+        return [name]
+    raise BlockedError(
+        f"refused: {name} is neither {losses.CODE} nor an unreadable request; "
+        "`orchestrator status` names the command that stops each operation"
+    )

@@ -1,0 +1,31 @@
+"""`dismiss` removes notes and unreadable requests, and nothing else."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
+
+from orchestrator.workstation.procedures import BlockedError, dismissal
+from tests.fakes.retirement import cluster, in_ceph
+
+STORED = {"host/store-a": {"goal": "maintenance"}, "host/store-b": {"goal": "z"}, "lost/a/b": {}}
+
+
+def removed(name, **state):
+    facts = in_ceph(cluster(), **state)
+    return dismissal.records(facts, facts.cluster, name)
+
+
+def test_notes_and_unreadable_requests_go():
+    assert removed("NewAndEmpty", intents=STORED) == ["lost/a/b"]
+    assert removed("host/store-b", intents=STORED) == ["host/store-b"]
+
+
+@pytest.mark.parametrize("stored", [STORED, None])
+def test_a_request_that_may_be_in_use_stays(stored):
+    with pytest.raises(BlockedError):
+        removed("host/store-a", intents=stored)
+
+
+def test_a_record_that_is_no_json_goes_by_the_name_in_its_error():
+    with pytest.raises(ValueError, match="`orchestrator dismiss osd/3`") as error:
+        intents.parse({f"{intents.PREFIX}osd/3": "{"})
+    assert removed("osd/3", intents=None, errors=(str(error.value),)) == ["osd/3"]
