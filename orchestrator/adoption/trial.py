@@ -67,7 +67,7 @@ def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[st
 def _plan(facts: Facts, *documents: Document) -> Plan:
     manifest = parse(*documents)
     objects = Objects(cluster=manifest.cluster, children=manifest.children)
-    return planner.plan(objects, facts, planner.Memory(errand=planner.Adoption()))
+    return planner.plan(objects, facts, planner.Memory(mode=planner.Adoption()))
 
 
 def _is_harmless(change: Change) -> bool:

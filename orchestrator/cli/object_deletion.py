@@ -26,7 +26,7 @@ def plan(station: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     """
     known, seen = station.deletable()
     ending.exit_if_no_facts(station, seen)
-    station.world.memory.errand = ObjectDeletion(
+    station.world.memory.mode = ObjectDeletion(
         tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
     )
     found, _ = station.plan()

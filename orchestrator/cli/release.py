@@ -54,7 +54,7 @@ def release(  # noqa: PLR0913 - one for each option
         reading.quiet_progress_view() if check else view,
         given,
     )
-    station.world.memory.errand = Release()
+    station.world.memory.mode = Release()
     if check:
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)

@@ -58,7 +58,7 @@ class BudgetLoop:
 
         def before_step(plan: Plan, step: Step) -> None:
             nodes = frozenset(one.host for one in step.changes if one.stops and one.host)
-            self.managed.restarting = self.managed.rights.token, nodes
+            self.managed.restarting = self.managed.cancellation.token, nodes
             if any(name.startswith("osd.") for name in step.stops):
                 self.follow()  # the budgets may still leave the last drained node free
             on_step(plan, step)
@@ -95,7 +95,7 @@ class BudgetLoop:
                 self._spec = self._read_spec()
             if self._spec is None:
                 self._due = self._due or self.clock() + RESYNC_SECONDS
-            elif (pulse := self.managed.beside.inner.pulse()) is not None:
+            elif (pulse := self.managed.child_runner.inner.pulse()) is not None:
                 seen = _essence(pulse, self._spec)
                 if is_due or seen != self._seen:
                     self._due = 0.0
@@ -119,12 +119,12 @@ class BudgetLoop:
 
     def _write(self, spec: CephClusterSpec) -> float:
         """Return the seconds until the next look."""
-        beside = self.managed.beside
-        facts = beside.facts(Restarts(only_claims=()))
+        child_runner = self.managed.child_runner
+        facts = child_runner.facts(Restarts(only_claims=()))
         plan = budgets.plan(spec, facts)
         for step in plan.steps:
             log.info("the budgets change", why=step.changes[0].reason)
-            outcome = beside.apply(variables.for_step(step, facts, step.fsid or Fsid("")))
+            outcome = child_runner.apply(variables.for_step(step, facts, step.fsid or Fsid("")))
             if not outcome.ok:
                 why = "; ".join(map(str, outcome.failures))
                 text = f"the disruption budgets are outdated: {why}"

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
-from orchestrator.controller.tokens import Rights
+from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
@@ -73,13 +73,13 @@ class Guarded:
     - `may`: raises CanceledError if the pass was cancelled
     - `sure`: raises CanceledError if the Lease can't be confirmed. It is called before each
       run that changes something.
-    - `told`: receives the outcome of each run
+    - `on_outcome`: receives the outcome of each run
     """
 
     inner: ClusterAnsible
     may: Callable[[], None]
     sure: Callable[[], None]
-    told: Callable[[Outcome], None]
+    on_outcome: Callable[[Outcome], None]
 
     def members(self) -> tuple[Member, ...]:
         return self.inner.members()
@@ -99,37 +99,37 @@ class Guarded:
         return self.inner.release(variables)
 
     def _report_outcome(self, outcome: Outcome) -> Outcome:
-        self.told(outcome)
+        self.on_outcome(outcome)
         return outcome
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Beside:
+class ChildRunner:
     """Runs the playbooks for child resources, such as CephBlockPools.
 
     These playbooks may run while the CephCluster itself is being reconciled. They have their
-    own cancellation token (`rights`), so an edit of the CephCluster does not cancel them.
+    own cancellation token (`cancellation`), so an edit of the CephCluster does not cancel them.
     """
 
     inner: ClusterAnsible
     sure: Callable[[], None]
-    told: Callable[[Outcome], None]
+    on_outcome: Callable[[Outcome], None]
     namespace: str
-    rights: Rights = field(default_factory=Rights)
+    cancellation: Cancellation = field(default_factory=Cancellation)
 
     def facts(self, restarts: Restarts = NO_RESTARTS) -> Facts:
         """Return the current facts from the API server and from Ceph."""
-        self.rights.check()
-        seen = self.inner.glance(self.rights.canceled, restarts)
+        self.cancellation.check()
+        seen = self.inner.glance(self.cancellation.canceled, restarts)
         return replace(answers.build_facts(self.inner.members(), seen), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""
-        self.rights.check()
+        self.cancellation.check()
         self.sure()
-        outcome = self.inner.beside(variables, self.rights.canceled, check=check)
-        self.told(outcome)
-        self.rights.check()
+        outcome = self.inner.beside(variables, self.cancellation.canceled, check=check)
+        self.on_outcome(outcome)
+        self.cancellation.check()
         return outcome
 
 

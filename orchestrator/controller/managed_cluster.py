@@ -5,9 +5,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.controller.guard import Beside
+from orchestrator.controller.guard import ChildRunner
 from orchestrator.controller.object_changes import cluster_view, must_cancel_pass
-from orchestrator.controller.tokens import Rights, Token
+from orchestrator.controller.tokens import Cancellation, Token
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.one_pass import World
@@ -26,8 +26,8 @@ class ManagedCluster:
     statuses: StatusSubresource
     world: World
     health: Callable[[], Mapping[str, Any] | None]
-    rights: Rights
-    beside: Beside
+    cancellation: Cancellation
+    child_runner: ChildRunner
     stopped: threading.Event = field(default_factory=threading.Event)
     restarting: tuple[Token, frozenset[str]] = field(default_factory=lambda: (Token(), frozenset()))
     """The pass whose last step restarts daemons, and their nodes."""
@@ -48,7 +48,7 @@ class ManagedCluster:
         read = self.source.latest
         outdated = bool(read) and must_cancel_pass(cluster_view(read), cluster_view(raw))
         if outdated:
-            self.rights.token.cancel("the CephCluster was edited")
+            self.cancellation.token.cancel("the CephCluster was edited")
         return outdated
 
     def cordoned(self, node: str) -> None:
@@ -63,5 +63,5 @@ class ManagedCluster:
         This is called when the CephCluster is gone or the operator stops.
         """
         self.stopped.set()
-        self.rights.end(reason)
-        self.beside.rights.end(reason)
+        self.cancellation.end(reason)
+        self.child_runner.cancellation.end(reason)

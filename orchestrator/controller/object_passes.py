@@ -228,8 +228,8 @@ class ObjectPasses:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
-        managed.beside.inner.use_secrets(beside.secret_names(wanted.children))
-        seen = managed.beside.facts(self.look)
+        managed.child_runner.inner.use_secrets(beside.secret_names(wanted.children))
+        seen = managed.child_runner.facts(self.look)
         facts = upgrading.mark_daemons(wanted, seen)
         _write_replication(managed, replicated.collect(wanted, facts))
         plan, free = self._plan_what_may_go(managed, wanted, free, seen)
@@ -246,9 +246,9 @@ class ObjectPasses:
             self._warn_of_risks(managed, step)
             self._warn_of_losses(valid, own)
             fsid, before = step.fsid or Fsid(""), facts.upgrade
-            outcome = managed.beside.apply(variables.for_step(step, facts, fsid))
+            outcome = managed.child_runner.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
-            seen = managed.beside.facts(self.look)
+            seen = managed.child_runner.facts(self.look)
             facts = upgrading.mark_daemons(wanted, seen)
             changed = [*(one for one in valid if own[one.child.key].changes), *free]
             valid, free = self._with_fresh_context(cluster, changed, valid, free)
@@ -298,11 +298,11 @@ class ObjectPasses:
         self, managed: ManagedCluster, wanted: Objects, deleted: Sequence[Found], facts: Facts
     ) -> Plan:
         """Ask Ceph for a forecast if the plan moves data."""
-        memory = Memory(errand=planner.Resources(tuple(one.child for one in deleted)))
+        memory = Memory(mode=planner.Resources(tuple(one.child for one in deleted)))
         plan = planner.plan(wanted, facts, memory)
         if not plan.edits:
             return plan
-        told = managed.beside.facts(replace(self.look, question=consequences.question(plan)))
+        told = managed.child_runner.facts(replace(self.look, question=consequences.question(plan)))
         return planner.plan(
             wanted, consequences.with_answer(facts, plan.edits, told.cluster), memory
         )
@@ -343,7 +343,7 @@ class ObjectPasses:
                 admin_host=known.admin_host,
                 roles=plan.checks,
             )
-            outcome = managed.beside.apply(
+            outcome = managed.child_runner.apply(
                 variables.for_step(step, facts, step.fsid or Fsid("")), check=True
             )
             if not outcome.ok:

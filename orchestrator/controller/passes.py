@@ -260,7 +260,7 @@ class Passes:
             source.unchecked_image, memory.unusable_image = image, None
         if not image or is_being_deleted(raw):
             return
-        why = managed.beside.inner.image_trouble(image)
+        why = managed.child_runner.inner.image_trouble(image)
         token.check()
         if why:
             text = f"{why}. Meanwhile the cluster keeps {running_image(raw)}"

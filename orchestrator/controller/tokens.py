@@ -42,7 +42,7 @@ class Token:
 
 
 @dataclass(slots=True)
-class Rights:
+class Cancellation:
     """Creates a cancellation token for each reconcile pass of one cluster.
 
     `token` belongs to the most recent pass.

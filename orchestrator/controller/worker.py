@@ -132,7 +132,7 @@ class Worker:
         if not self.turns.taken(key):
             return Verdict(ending=Ending.BLOCKED, again=BUSY_SECONDS, text="a pass still ends")
         try:
-            return self.make_pass(managed, managed.rights.begin())
+            return self.make_pass(managed, managed.cancellation.begin())
         except CanceledError as error:
             return Verdict(ending=Ending.CANCELED, text=str(error))
         except (StoreError, OSError) as error:

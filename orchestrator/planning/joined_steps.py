@@ -52,12 +52,12 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
     because it waits for an active mgr. An OSD restart needs its own run, because it waits for `ceph
     osd ok-to-stop`.
     """
-    told = (step.fsid, step.mons, step.admin_host) == (
+    same_cluster = (step.fsid, step.mons, step.admin_host) == (
         previous.fsid,
         previous.mons,
         previous.admin_host,
     )
-    if not told or ORDER.index(type(step)) <= ORDER.index(type(previous)):
+    if not same_cluster or ORDER.index(type(step)) <= ORDER.index(type(previous)):
         return False
     if isinstance(step, MgrStep):
         return step.dashboard is None

@@ -21,7 +21,10 @@ CODE = "RestartWaits"
 
 
 def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
-    """Of each type, those that do not serve are first. Who is in charge hands over only once."""
+    """Sort daemons for a restart: by type, and within a type those that do not serve first.
+
+    The active daemon is last, so that it fails over only once.
+    """
     rows = {row.name: (bool(row.serves), place) for place, row in enumerate(roster.rows(facts))}
 
     def rank(placed: tuple[Host, Daemon]) -> tuple[int, bool, bool, int]:

@@ -441,7 +441,7 @@ def _end_failed_pass(
 
 
 def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
-    if (cluster.deleting or isinstance(world.memory.errand, Release)) and result.plan.converged:
+    if (cluster.deleting or isinstance(world.memory.mode, Release)) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
     _write_status(cluster, world, result.facts, condition, result.plan.devices)
@@ -463,7 +463,7 @@ def _write_status(
     condition: Condition,
     devices: Sequence[Decision] = (),
 ) -> None:
-    if world.memory.errand:
+    if world.memory.mode:
         return  # the plan says nothing about the rest of the cluster
     now, since = world.now(), world.cache.refused.get(cluster.key)
 

@@ -73,7 +73,7 @@ class Resources:
 class Memory:
     """What a run knows, and neither the manifests nor the hosts can tell.
 
-    - `errand`: a special task that replaces the normal plan. No status is written for it.
+    - `mode`: a special task that replaces the normal plan. No status is written for it.
     - `failed_hosts`: hosts that are skipped because a task failed there
     - `given_up`: changes that are not tried again, and why
     - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
@@ -81,7 +81,7 @@ class Memory:
     - `has_budget_loop`: the operator keeps the disruption budgets in a loop of its own
     """
 
-    errand: Adoption | ObjectDeletion | Release | Resources | Restarts | None = None
+    mode: Adoption | ObjectDeletion | Release | Resources | Restarts | None = None
     failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
     given_up: dict[ChangeKey, str] = field(default_factory=dict)
     wiped: StoredIdentity | None = None
@@ -91,9 +91,9 @@ class Memory:
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     """Plan all work: packages and images first, then the cluster, then its resources."""
-    if isinstance(memory.errand, Resources):
-        return _plan_resources(objects, with_turns(objects, facts), memory.errand)
-    if isinstance(memory.errand, Adoption):
+    if isinstance(memory.mode, Resources):
+        return _plan_resources(objects, with_turns(objects, facts), memory.mode)
+    if isinstance(memory.mode, Adoption):
         return _plan_adoption(objects, facts)
     objects = images.with_default_image(addons.with_options(objects, facts), facts)
     cluster = objects.cluster
@@ -113,11 +113,11 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     whole = packages.prepend_to(pulls.prepend_to(whole))
     if not cluster.deleting:
         whole = _with_resources(whole, objects, facts, memory)
-    if not (cluster.deleting or memory.errand or memory.has_budget_loop):
+    if not (cluster.deleting or memory.mode or memory.has_budget_loop):
         whole = budgets.prepend_to(whole, cluster.spec, facts)
     whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
     whole = gate.admit(whole, cluster.spec, facts)
-    return whole if memory.errand else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
+    return whole if memory.mode else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
 
 
 def with_turns(objects: Objects, facts: Facts) -> Facts:
@@ -131,7 +131,7 @@ def _plan_adoption(objects: Objects, facts: Facts) -> Plan:
     return planning.plan(objects.cluster.spec, facts)
 
 
-def _plan_resources(objects: Objects, facts: Facts, errand: Resources) -> Plan:
+def _plan_resources(objects: Objects, facts: Facts, mode: Resources) -> Plan:
     """The plan has no admin host while the resources must wait for the cluster.
 
     What holds up the CephCluster's own work does not hold them up.
@@ -148,7 +148,7 @@ def _plan_resources(objects: Objects, facts: Facts, errand: Resources) -> Plan:
     admin_host = cluster_plan.admin_host or next(iter(facts.hosts), None)
     place = Plan(fsid=facts.cluster.fsid, mons=cluster_plan.mons, admin_host=admin_host)
     facts = in_service.without_leavers(facts)
-    return gate.admit(resources.plan_alone(objects, errand.deleted, facts, place), spec, facts)
+    return gate.admit(resources.plan_alone(objects, mode.deleted, facts, place), spec, facts)
 
 
 def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
@@ -172,21 +172,21 @@ def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason
     # Without these steps, the rest would fight with cephadm or lack its programs.
     needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
     yield from _failures(memory, *needed)
-    if isinstance(memory.errand, Release):
+    if isinstance(memory.mode, Release):
         if facts.cluster and facts.cluster.move:
             yield gentle.UNFINISHED
         return
     yield from shared_conf.refusals(facts)
     avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
-    if (memory.errand or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
+    if (memory.mode or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
         yield from_cephadm.STILL_ON
-    elif not (memory.errand or cluster.deleting):
+    elif not (memory.mode or cluster.deleting):
         yield from from_cephadm.refusals(facts)
         yield from images.refusals(cluster.spec, facts)
 
 
 def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
-    if objects.cluster.deleting or memory.errand:
+    if objects.cluster.deleting or memory.mode:
         return images.ImagePlan()
     if memory.unusable_image:
         return images.ImagePlan(blocked=(memory.unusable_image,))
@@ -197,7 +197,7 @@ def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> im
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
     failed = _failures(memory, PackageStep)
-    if objects.cluster.deleting or memory.errand or facts.platform.has_one_image or failed:
+    if objects.cluster.deleting or memory.mode or facts.platform.has_one_image or failed:
         return PackagePlan()
     if _failures(memory, ImageStep):
         return PackagePlan(stops_upgrade=True)
@@ -205,12 +205,12 @@ def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
 
 
 def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    if isinstance(memory.errand, Release):
+    if isinstance(memory.mode, Release):
         return release.plan(cluster_plan, facts, operations.unfinished(objects.cluster.spec, facts))
     facts = in_service.without_leavers(facts)
-    if isinstance(memory.errand, ObjectDeletion):
-        return leaving.plan_deletion(memory.errand.objects, objects, facts, cluster_plan)
-    if isinstance(memory.errand, Restarts):
+    if isinstance(memory.mode, ObjectDeletion):
+        return leaving.plan_deletion(memory.mode.objects, objects, facts, cluster_plan)
+    if isinstance(memory.mode, Restarts):
         blocked = () if facts.cluster and cluster_plan.admin_host else cluster_plan.blocked
         bare = replace(cluster_plan, steps=(), later=(), notices=(), asks=False, blocked=blocked)
         return requested_restarts.add_to_plan(objects.cluster.spec, bare, facts)

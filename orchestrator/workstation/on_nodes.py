@@ -141,7 +141,7 @@ class Station(Workstation):
         del lock_seconds  # the Lease is renewed in fixed intervals
         passes = replace(self.passes, patience_seconds=patience_seconds)
         self.world.children = lambda _cluster: ()  # `_reconcile_children` reconciles them later
-        token = self.managed.rights.token
+        token = self.managed.cancellation.token
         with self.interruption.noticed(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
@@ -186,7 +186,7 @@ class Station(Workstation):
         If the playbook succeeds, update an annotation of the CephCluster. This makes the
         operator reconcile the cluster. In check mode, the annotation is not updated.
         """
-        outcome = self.managed.beside.inner.apply(found, check=check)
+        outcome = self.managed.child_runner.inner.apply(found, check=check)
         if outcome.ok and not check:
             annotate(
                 self.passes.connection, self.cluster.key, REQUESTED, self.world.now().isoformat()
@@ -230,14 +230,14 @@ def build_station(
     )
     drivers = client_profiles(settings, connection)
     managed = clusters.managed(raw)
-    managed.rights.token = managed.beside.rights.token = Token(interruption.event)
+    managed.cancellation.token = managed.child_runner.cancellation.token = Token(interruption.event)
     managed.world.children = partial(
         children.list_valid_resources, connection, settings=of_operator
     )
     if selection.preview:
         managed.world.specs = files.OneSpec(cluster)
         managed.world.children = _merged_children_lister(managed.world.children, selection.children)
-    managed.beside.inner.use_secrets(secret_names(managed.world.children(cluster)))
+    managed.child_runner.inner.use_secrets(secret_names(managed.world.children(cluster)))
     managed.world.on_step = recorder.on_step  # without Events, because `--check` writes nothing
     managed.world.on_result = view.on_result
     managed.world.on_wait = view.on_wait

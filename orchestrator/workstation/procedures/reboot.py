@@ -49,7 +49,7 @@ class Reboot:
         self, station: Workstation, wishes: Wishes, patience: Patience, say: Callable[[str], None]
     ) -> None:
         self._station, self._wishes, self._patience, self._say = station, wishes, patience, say
-        station.world.memory.errand = planner.Restarts()  # edits of the manifest wait
+        station.world.memory.mode = planner.Restarts()  # edits of the manifest wait
 
     @property
     def _facts(self) -> Facts:

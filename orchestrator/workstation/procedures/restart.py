@@ -52,7 +52,7 @@ def follow(
     station: Workstation, names: Collection[str], patience: Patience, lock_seconds: float | None
 ) -> Result:
     """See the stored requests carried out. Without `lock_seconds`, the operator does the work."""
-    station.world.memory.errand = planner.Restarts()
+    station.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # then that run does it
             result = station.run(patience_seconds=patience.seconds, lock_seconds=lock_seconds)

@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.controller.budget_loop import BudgetLoop
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.tokens import Rights
+from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.planning import budgets
@@ -30,10 +30,10 @@ class Scene:
             key=ClusterKey("ns", "c"),
             uid="1",
             world=self.world,
-            rights=Rights(),
+            cancellation=Cancellation(),
             stopped=SimpleNamespace(is_set=lambda: True),
             source=SimpleNamespace(connection=self, latest={}),
-            beside=SimpleNamespace(inner=self, facts=self.facts, apply=self.apply),
+            child_runner=SimpleNamespace(inner=self, facts=self.facts, apply=self.apply),
         )
         self.loop = BudgetLoop(
             managed=managed, tell=lambda *told: self.events.append(told), clock=lambda: self.now
@@ -127,9 +127,9 @@ def test_a_cordon_cancels_only_the_restart_of_a_daemon_on_that_node(scene):
     change = SimpleNamespace(stops="mon.c", host="store-c")
     scene.world.on_step(None, SimpleNamespace(stops=("mon.c",), changes=(change,)))
     ManagedCluster.cordoned(managed, "store-a")
-    assert not managed.rights.canceled()
+    assert not managed.cancellation.canceled()
     ManagedCluster.cordoned(managed, "store-c")
-    assert managed.rights.token.reason == "the node store-c was cordoned"
+    assert managed.cancellation.token.reason == "the node store-c was cordoned"
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.controller.guard import Guarded, UntilCanceled
-from orchestrator.controller.tokens import CanceledError, Rights
+from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from tests.fakes.stores import Statuses
@@ -48,17 +48,17 @@ def inner():
 
 
 @pytest.fixture
-def rights():
-    return Rights()
+def cancellation():
+    return Cancellation()
 
 
-def guarded(inner, rights, *, sure=lambda: None, told=lambda _outcome: None):
-    return Guarded(inner=inner, may=rights.check, sure=sure, told=told)
+def guarded(inner, cancellation, *, sure=lambda: None, on_outcome=lambda _outcome: None):
+    return Guarded(inner=inner, may=cancellation.check, sure=sure, on_outcome=on_outcome)
 
 
-def test_runs_are_passed_on_and_reported(inner, rights):
+def test_runs_are_passed_on_and_reported(inner, cancellation):
     seen = []
-    ansible = guarded(inner, rights, told=seen.append)
+    ansible = guarded(inner, cancellation, on_outcome=seen.append)
 
     assert ansible.observe().run == "1"
     assert ansible.apply(VARIABLES).run == "2"
@@ -66,9 +66,9 @@ def test_runs_are_passed_on_and_reported(inner, rights):
     assert [one.playbook for one in seen] == ["facts.yml", "osd.yml"]
 
 
-def test_a_cancelled_pass_starts_no_playbook(inner, rights):
-    rights.token.cancel("edited")
-    ansible = guarded(inner, rights)
+def test_a_cancelled_pass_starts_no_playbook(inner, cancellation):
+    cancellation.token.cancel("edited")
+    ansible = guarded(inner, cancellation)
 
     for run in (ansible.observe, lambda: ansible.apply(VARIABLES)):
         with pytest.raises(CanceledError, match="edited"):
@@ -76,8 +76,8 @@ def test_a_cancelled_pass_starts_no_playbook(inner, rights):
     assert inner.asked == []
 
 
-def test_without_the_lease_only_looks_are_allowed(inner, rights):
-    ansible = guarded(inner, rights, sure=no_lease)
+def test_without_the_lease_only_looks_are_allowed(inner, cancellation):
+    ansible = guarded(inner, cancellation, sure=no_lease)
 
     ansible.observe()
     with pytest.raises(CanceledError, match="Lease"):
@@ -85,19 +85,19 @@ def test_without_the_lease_only_looks_are_allowed(inner, rights):
     assert inner.asked == ["observe"]
 
 
-def test_a_lock_can_always_be_released(inner, rights):
-    rights.token.cancel("edited")
+def test_a_lock_can_always_be_released(inner, cancellation):
+    cancellation.token.cancel("edited")
 
-    guarded(inner, rights, sure=no_lease).release(VARIABLES)
+    guarded(inner, cancellation, sure=no_lease).release(VARIABLES)
 
     assert inner.asked == ["release"]
 
 
-def test_a_cancelled_pass_writes_no_status(rights):
+def test_a_cancelled_pass_writes_no_status(cancellation):
     inner = Statuses(status={"phase": "Ready"})
-    statuses = UntilCanceled(inner=inner, canceled=rights.canceled)
+    statuses = UntilCanceled(inner=inner, canceled=cancellation.canceled)
     statuses.put(KEY, {"phase": "Progressing"})
-    rights.token.cancel("edited")
+    cancellation.token.cancel("edited")
     statuses.put(KEY, {"phase": "Progressing", "state": "Error", "message": "canceled"})
 
     assert statuses.get(KEY) == {"phase": "Progressing"}

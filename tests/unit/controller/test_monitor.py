@@ -5,12 +5,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller.guard import Beside
+from orchestrator.controller.guard import ChildRunner
 from orchestrator.controller.intervals import Intervals
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
-from orchestrator.controller.tokens import Rights
+from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 from tests.fakes.clusters import cluster, room
@@ -85,8 +85,10 @@ def monitor(ceph, statuses, woken, clock):
         source=SimpleNamespace(key=KEY, uid="u1", latest={}),
         statuses=statuses,
         world=world(cluster(), room()),
-        rights=Rights(),
-        beside=Beside(inner=ceph, namespace="a", sure=lambda: None, told=lambda _outcome: None),
+        cancellation=Cancellation(),
+        child_runner=ChildRunner(
+            inner=ceph, namespace="a", sure=lambda: None, on_outcome=lambda _outcome: None
+        ),
         health=ceph.health,
     )
     return Monitor(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.controller.tokens import CanceledError, Rights, Token
+from orchestrator.controller.tokens import CanceledError, Cancellation, Token
 
 
 def test_the_first_reason_counts():
@@ -25,30 +25,30 @@ def test_a_cancel_ends_a_sleep():
 
 
 def test_a_new_pass_has_a_new_token():
-    rights = Rights()
-    first = rights.begin()
+    cancellation = Cancellation()
+    first = cancellation.begin()
     first.cancel("edited")
-    assert rights.canceled()
+    assert cancellation.canceled()
 
-    second = rights.begin()
+    second = cancellation.begin()
 
-    assert not rights.canceled()
+    assert not cancellation.canceled()
     assert first.canceled
-    rights.check()
-    assert second is rights.token
+    cancellation.check()
+    assert second is cancellation.token
 
 
 def test_once_all_have_ended_no_pass_begins():
-    rights = Rights()
-    rights.end("the operator ends")
+    cancellation = Cancellation()
+    cancellation.end("the operator ends")
 
-    assert rights.begin().canceled
+    assert cancellation.begin().canceled
     with pytest.raises(CanceledError, match="the operator ends"):
-        rights.check()
+        cancellation.check()
 
 
 def test_cancelling_one_cluster_stops_no_other():
-    first, second = Rights(), Rights()
+    first, second = Cancellation(), Cancellation()
     first.begin()
     second.begin()
     first.token.cancel("edited")

@@ -10,7 +10,7 @@ import pytest
 
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.queue import Backoff, WorkQueue
-from orchestrator.controller.tokens import CanceledError, Rights
+from orchestrator.controller.tokens import CanceledError, Cancellation
 from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.controller.worker import Turns, Worker
 from orchestrator.model.names import ClusterKey
@@ -22,7 +22,9 @@ SECONDS = 20
 
 
 def a_worker(make_pass, **more):
-    managed_clusters = {key: SimpleNamespace(key=key, rights=Rights()) for key in (A, B)}
+    managed_clusters = {
+        key: SimpleNamespace(key=key, cancellation=Cancellation()) for key in (A, B)
+    }
     return Worker(
         queue=WorkQueue(),
         make_pass=make_pass,
@@ -157,7 +159,7 @@ def test_a_cluster_deleted_during_a_pass_leaves_no_metric():
     This happens when somebody removes the finalizers by hand. Then `forget` is called
     before the pass has ended.
     """
-    managed_clusters = {A: SimpleNamespace(key=A, rights=Rights())}
+    managed_clusters = {A: SimpleNamespace(key=A, cancellation=Cancellation())}
 
     def make(managed, token):
         managed_clusters.clear()

@@ -124,7 +124,7 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
     assert gate.objection_to_monmap(["d"], ["a"]) is None
 
 
-@pytest.mark.parametrize("errand", [None, planner.Restarts()])
+@pytest.mark.parametrize("mode", [None, planner.Restarts()])
 @pytest.mark.parametrize("name", ["mon.a", "osd.0"])
 @pytest.mark.parametrize(
     ("found", "why"),
@@ -134,12 +134,12 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
         (in_ceph(cluster(), intents={"host/store-c": {"goal": "zzz"}}), "RequestUnreadable"),
     ],
 )
-def test_a_requested_restart_passes_the_gate_too(found, why, name, errand):
+def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     queue = requested_restarts.in_order({name}, found)
     assert requested_restarts.refusal(Gate(spec=facts.spec(), facts=found), queue)
     seen = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
     wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
-    planned = planner.plan(wanted, seen, planner.Memory(errand=errand))
+    planned = planner.plan(wanted, seen, planner.Memory(mode=mode))
     assert not [step for step in planned.steps if step.stops]
     assert [reason.code for reason in planned.blocked].count(why) == 1
 

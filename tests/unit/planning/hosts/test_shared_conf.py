@@ -41,6 +41,6 @@ def test_own_files_and_one_machine_with_two_names_are_no_shared_file(found):
 
 
 def test_an_adoption_can_still_be_undone():
-    memory = planner.Memory(errand=planner.Release())
+    memory = planner.Memory(mode=planner.Release())
     plan = planner.plan(Objects(cluster=cluster(), children=()), marked("proxmox"), memory)
     assert "SharedConf" not in [reason.code for reason in plan.blocked]

@@ -158,7 +158,7 @@ def test_without_the_annotations_the_rest_is_sent():
 
 
 def test_a_cluster_is_not_released_during_a_move():
-    planned = plan(moving(filled()), memory=planner.Memory(errand=planner.Release()))
+    planned = plan(moving(filled()), memory=planner.Memory(mode=planner.Release()))
     assert codes(planned.blocked) == {"DataHeld": False}
 
 

@@ -147,7 +147,7 @@ def test_nothing_comes_before_or_without_the_take_over():
         (of_cephadm("an upgrade is under way"), {}, "an upgrade is under way"),
         (of_cephadm(hosts=(*ALL, "store-d")), {}, "lacks store-d"),
         (of_cephadm(), {"deleting": True}, "cephadm manages"),
-        (of_cephadm(), {"errand": planner.Restarts()}, "cephadm manages"),
+        (of_cephadm(), {"mode": planner.Restarts()}, "cephadm manages"),
     ],
 )
 def test_cephadm_keeps_its_cluster(facts, more, words):
