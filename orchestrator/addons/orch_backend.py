@@ -97,7 +97,7 @@ def snapshot(
 ) -> dict[str, Any]:
     """Return records by name. A host that does not answer gets none, and so keeps its last one."""
     rows, disks = (
-        grouped([*roster.rows(facts), *roster.addons(facts)], lambda row: row.host),
+        grouped([*roster.rows(facts), *roster.beside_daemons(facts)], lambda row: row.host),
         grouped(devices, lambda one: one.host),
     )
     hosts = {

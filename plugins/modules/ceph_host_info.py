@@ -486,6 +486,8 @@ host:
           installed: true
           active: active
           enabled: true
+          unit: ceph-crash.service
+          uptime: 3600.0
           keyring: true
           record: 5f1d0c2a
           described: {memory_limit: 2 GiB}

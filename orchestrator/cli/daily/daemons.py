@@ -49,7 +49,7 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
     facts = look(station := quiet_station(target))
     with opened_shell(target, station) as shell:
         own = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
-    rows = [*own, *(() if types else roster.addons(facts))]
+    rows = [*own, *(() if types else roster.beside_daemons(facts))]
     if output == "table":
         Console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
     else:
@@ -92,7 +92,7 @@ def look(station: on_hosts.Workstation) -> Facts:
     key, facts = station.cluster.key, mon_errands.look(station)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
-        station.home, key, daemons=[*names, *(one.name for one in roster.addons(facts))]
+        station.home, key, daemons=[*names, *(one.name for one in roster.beside_daemons(facts))]
     )
     return facts
 

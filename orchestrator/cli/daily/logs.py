@@ -73,7 +73,9 @@ def logs(  # noqa: PLR0913 - one for each option
 
     station = daemons.quiet_station(target)
     facts = daemons.look(station)
-    row, *others = rows = daemons.named([*roster.rows(facts), *roster.addons(facts)], daemon)
+    row, *others = rows = daemons.named(
+        [*roster.rows(facts), *roster.beside_daemons(facts)], daemon
+    )
     if any(other.name != row.name for other in others):
         raise click.UsageError(f"name one of {', '.join(one.name for one in rows)}")
     if tail is None:

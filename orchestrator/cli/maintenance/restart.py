@@ -99,7 +99,9 @@ def _choose(
     from orchestrator.planning.retirement.proposal import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
-    for addon in (one for one in roster.addons(facts) if {one.name, one.service} & {*names}):
+    for addon in (
+        one for one in roster.beside_daemons(facts) if {one.name, one.service} & {*names}
+    ):
         command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
     rows = roster.rows(facts)

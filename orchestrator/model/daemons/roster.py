@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from orchestrator.model import addon_requests
 from orchestrator.model.daemons import overview, supervisor
 from orchestrator.model.daemons.containers import OtherContainer
+from orchestrator.model.daemons.supervised import Supervised
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.formats.wording import join_limited
@@ -103,13 +104,36 @@ def addons(facts: Facts) -> list[Process]:
     return sorted((*found, *others), key=lambda one: one.name)
 
 
+def beside_daemons(facts: Facts) -> list[Process]:
+    """Return the crash collectors of hosts and the add-ons, for lists."""
+    collectors = (
+        Process(
+            type=one.name,
+            id=host.name,
+            host=host.name,
+            state=_state(one),
+            serves=one.running,
+            age_seconds=int(one.uptime) if one.uptime >= 0 else None,
+            unit=one.unit,
+        )
+        for host in facts.hosts.values()
+        for one in host.services
+        if one.name == "crash" and one.unit and (one.running or one.record)
+    )
+    return [*collectors, *addons(facts)]
+
+
+def _state(unit: Supervised) -> str:
+    return "running" if unit.running else "stopped" if unit.stopped else unit.active
+
+
 def _container(host: Host, other: OtherContainer) -> Process:
     kind, _, rest = other.name.partition(".")
     return Process(
         type=kind,
         id=rest,
         host=host.name,
-        state="running" if other.running else "stopped" if other.stopped else other.active,
+        state=_state(other),
         serves=None if other.running else False,
         detail="not managed",
         age_seconds=int(other.uptime) if other.uptime >= 0 else None,
@@ -125,7 +149,7 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
         type=program,
         id=rest,
         host=host.name,
-        state="running" if addon.running else "stopped" if addon.stopped else addon.active,
+        state=_state(addon),
         serves=addon.running and not addon.not_serving,
         detail=addon.not_serving or (f"has {address}" if holds else ""),
         ports=addon.ports,

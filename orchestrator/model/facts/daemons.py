@@ -184,6 +184,8 @@ class Service(Supervised):
     installed: bool = False
     active: str = ""
     enabled: bool = False
+    unit: str = ""
+    uptime: float = field(default=-1.0, compare=False)
     keyring: bool = False
     lost_secrets: tuple[str, ...] = ()
     record: str = ""

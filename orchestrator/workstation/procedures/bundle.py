@@ -68,7 +68,7 @@ def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts)
         "plan": documents.plan_document(plan),
         "status": station.world.statuses.get(key),
         "daemons": daemon_lists.document(
-            [*shell.completed(roster.rows(facts)), *roster.addons(facts)], facts
+            [*shell.completed(roster.rows(facts)), *roster.beside_daemons(facts)], facts
         ),
         "devices": devices.devices_document(station.devices()[0]),
         "versions": {

@@ -29,6 +29,8 @@ class Service:
     installed: bool
     active: str
     enabled: bool
+    unit: str = ""
+    uptime: float = -1.0
     keyring: bool = False
     record: str = ""
     described: dict[str, str] = field(default_factory=dict)
@@ -65,6 +67,8 @@ def _service(name: str, unit: Mapping[str, str]) -> Service:
         installed=unit.get("LoadState") == "loaded" or _has_program(name),
         active=unit.get("ActiveState", ""),
         enabled=unit.get("UnitFileState", "").startswith("enabled"),
+        unit=unit.get("Id", ""),
+        uptime=unit_states.as_unit(dict(unit)).running_seconds(),
         keyring=keyring,
         record=record.text,
         described=record.described,

@@ -16,6 +16,7 @@ from tests.waiting import eventually
 def test_daemons_are_listed_and_one_restarts(admin):
     before, began = admin.daemons(), time.monotonic()
     assert {row["serves"] for row in before.values()} == {True}
+    assert before["crash.ceph-1"]["state"] == "running"
     assert before["mon.a"]["ports"] == [3300, 6789]
     assert before["osd.0"]["memory_bytes"] > 10 << 20
     admin("restart osd.0")
