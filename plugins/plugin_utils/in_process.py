@@ -31,16 +31,10 @@ _PROFILE = "legacy"
 _CLIENTS = {True: "kubernetes.dynamic", False: "rados"}
 
 
-def action(name: str) -> type[Normal]:
-    """Return the action plugin class for the module `name`.
-
-    If CEPH_ORCHESTRATOR_IN_PROCESS is not set, the plugin runs the module in Ansible's usual way.
-    """
-    return type(
-        "ActionModule",
-        (_Action,),
-        {"code": _import_module(name) if _is_in_process_enabled() else None},
-    )
+def action(name: str) -> type[InProcess]:
+    """Return the base class for a module's own action plugin, which Ansible loads before a fork."""
+    InProcess.load(name)
+    return InProcess
 
 
 def _is_in_process_enabled() -> bool:
@@ -49,18 +43,20 @@ def _is_in_process_enabled() -> bool:
     return wanted and str(release.__version__).startswith(TESTED)
 
 
-def _import_module(name: str) -> Any:  # noqa: ANN401 - a module
-    with contextlib.suppress(ImportError):  # the module itself reports a missing package
-        importlib.import_module(_CLIENTS[name.startswith("ceph_kubernetes_")])
-    return importlib.import_module(f"{_MODULES}.{name}")
-
-
-class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
-    code: Any = None
+class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
+    @staticmethod
+    def load(task_action: str) -> Any:  # noqa: ANN401 - a module
+        """Import a task's module and its client. Return None if modules run in the usual way."""
+        if not _is_in_process_enabled():
+            return None
+        name = task_action.rpartition(".")[2]
+        with contextlib.suppress(ImportError):  # the module itself reports a missing package
+            importlib.import_module(_CLIENTS[name.startswith("ceph_kubernetes_")])
+        return importlib.import_module(f"{_MODULES}.{name}")
 
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
         elsewhere = options.get("wrap_async") or self._connection.transport != "local"
-        if self.code is None or elsewhere:
+        if elsewhere or not _is_in_process_enabled():
             found: dict[str, Any] = super()._execute_module(*args, **options)
             return found
         given = dict(options.get("module_args") or self._task.args)
@@ -83,5 +79,5 @@ class _Action(Normal):  # type: ignore[misc]  # Ansible has no types
         vars(basic).update(_ANSIBLE_ARGS=text.encode(), _ANSIBLE_PROFILE=_PROFILE)
         said = io.StringIO()
         with contextlib.redirect_stdout(said), contextlib.suppress(SystemExit):
-            self.code.main()
+            self.load(self._task.action).main()
         return said.getvalue()

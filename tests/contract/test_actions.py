@@ -1,4 +1,4 @@
-"""Each action plugin of the collection runs the module with the same name."""
+"""Each action plugin of the collection runs the task's module."""
 
 import importlib
 
@@ -8,18 +8,18 @@ import yaml
 from tests.contract.paths import ROOT
 
 PLUGINS = "ansible_collections.ceph_orchestrator.ceph.plugins"
-NAMES = sorted(path.stem for path in (ROOT / "plugins" / "action").glob("*.py"))
+ROUTES = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["plugin_routing"]["modules"]
+NAMES = [*ROUTES, *(path.stem for path in ROOT.glob("plugins/action/ceph_*.py"))]
 LOOK = "ceph_host_info"  # it always runs in a process of its own
 
 
 @pytest.mark.parametrize("name", sorted(set(NAMES) - {LOOK}))
-def test_an_action_runs_the_module_that_it_is_named_after(
-    name: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_action_runs_the_module_of_its_task(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     in_process = importlib.import_module(f"{PLUGINS}.plugin_utils.in_process")
     monkeypatch.setenv(in_process.VARIABLE, "1")
-    found = importlib.import_module(f"{PLUGINS}.action.{name}")
-    assert importlib.reload(found).ActionModule.code.__name__ == f"{PLUGINS}.modules.{name}"
+    action = ROUTES[name]["action_plugin"].rpartition(".")[2] if name in ROUTES else name
+    found = importlib.import_module(f"{PLUGINS}.action.{action}").ActionModule
+    assert found.load(f"ceph_orchestrator.ceph.{name}").__name__ == f"{PLUGINS}.modules.{name}"
 
 
 def test_there_are_actions() -> None:

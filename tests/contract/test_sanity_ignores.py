@@ -23,6 +23,7 @@ def wanted() -> set[str]:
     programs = (one for one in ROOT.glob("roles/*/files/*.py") if one.read_text().startswith("#!"))
     return {
         "examples/demo.yaml yamllint!skip  # a manifest may have several documents",
+        "plugins/action/in_process.py action-plugin-docs  # it serves many modules",
         *(
             f"{path.relative_to(ROOT)} validate-modules:missing-gplv3-license  # {LICENCE}"
             for path in modules

@@ -72,6 +72,15 @@ def test_results_are_the_same_and_secrets_stay_hidden(
     assert not [text for text in said if KEYRING["key"] in text]
 
 
+def test_a_client_is_imported_once_for_all_workers(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    imports = tmp_path / "imports"
+    (tmp_path / "rados.py").write_text(f"with open('{imports}', 'a') as file: file.write('once')")
+    played(tmp_path, monkeypatch, "/no/python", {IN_PROCESS: "1", "PYTHONPATH": str(tmp_path)})
+    assert imports.read_text() == "once"
+
+
 def test_both_sides_use_the_same_variable() -> None:
     text = (ROOT / "plugins" / "plugin_utils" / "in_process.py").read_text()
     assert f'VARIABLE = "{IN_PROCESS}"' in text

@@ -25,6 +25,7 @@ _MODULES = (
     "ansible.module_utils._internal._json._profiles._module_legacy_c2m",
     "ansible.module_utils._internal._json._profiles._module_legacy_m2c",
 )
+_IN_PROCESS = "ceph_orchestrator.ceph.in_process"
 _OWN_SYNTAX = "#jinja2:"
 _NAME = re.compile(r"[A-Za-z_]\w*")
 
@@ -44,6 +45,18 @@ def load_plugins() -> None:
     with suppress(ImportError):
         for name in _MODULES:
             importlib.import_module(name)
+
+
+def load_module(name: str) -> None:
+    """Load the action plugin that `meta/runtime.yml` gives a module, and let it load the module.
+
+    Ansible itself loads an action before the fork only if it has the module's name.
+    """
+    from ansible.plugins import loader  # noqa: PLC0415 - only Ansible's process has it ready
+
+    with suppress(Exception):
+        if loader.module_loader.find_plugin_with_context(name).action_plugin == _IN_PROCESS:
+            loader.action_loader.get(_IN_PROCESS, class_only=True).load(name)
 
 
 def precompile() -> "Templates | None":

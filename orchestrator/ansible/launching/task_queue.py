@@ -30,9 +30,11 @@ def _preload() -> None:
     """Patch Ansible to load plugins and compile templates before it forks a worker."""
     usual = StrategyBase._queue_task
     load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
+    load_module = cache(preloading.load_module)
 
     def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
         load_plugins()
+        load_module(given[1].action)
         if compiler := templates():
             compiler.prepare(*given[1:3])
         holding.wait()
