@@ -182,9 +182,10 @@ def _blocking_reasons(
     found = known.pools(facts.cluster).get(pool)
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
-        yield Reason(
-            code="RadosNamespaceWaits", message=f"{text}name {pool}, or correct blockPoolName"
-        )
+        text += f"name {pool}, or correct blockPoolName"
+        if facts.platform.stores_objects:
+            text += "; that is immutable, so delete this object and apply it again"
+        yield Reason(code="RadosNamespaceWaits", message=text)
     elif parent.spec.name or parent.spec.is_erasure_coded or (found and found.erasure_coded):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"
         yield Reason(code="RadosNamespaceImpossible", message=text)

@@ -66,6 +66,7 @@ def _flatten(name: str, value: object) -> Iterator[tuple[str, str]]:
 
 def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, ...]:
     """Compare two results of `as_texts`. If nothing was stored, all that is wanted may be new."""
+    wanted, was = _with_whole_probes(wanted, was), _with_whole_probes(was, wanted)
     return tuple(
         Delta(name, "(secret)", None)
         if option_values.is_secret(name)
@@ -73,6 +74,19 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
         for name in {**wanted, **was}
         if wanted.get(name) != was.get(name) and (was or name not in _IDENTITY)
     )
+
+
+def _with_whole_probes(own: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
+    """Make one entry of a probe that `other` lacks, as its many fields have a whole program."""
+    shared = set(map(_probe_of, other))
+    return dict(
+        (probe, "on") if (probe := _probe_of(name)) and probe not in shared else (name, text)
+        for name, text in own.items()
+    )
+
+
+def _probe_of(name: str) -> str:
+    return name.partition("probes.")[2].partition(".")[0]
 
 
 def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, ...]]:

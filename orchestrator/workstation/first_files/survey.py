@@ -26,6 +26,8 @@ from orchestrator.workstation.first_files.checks import Check
 from orchestrator.workstation.procedures import mon_errands
 from orchestrator.workstation.shells import ssh_shell
 
+_TOO_SMALL = f"is too small: an OSD needs {wording.format_bytes(refusals.MINIMUM_BYTES)}"
+
 Variables = Mapping[str, object]
 Disks = Mapping[str, Sequence[tuple[Device, str]]]
 """The disks of each host, and why each is not taken."""
@@ -89,7 +91,7 @@ def _disks(host: Host) -> list[tuple[Device, str]]:
     return [
         (disk, next((text for _, text in refusals.refusals(disk, tree, None)), small))
         for disk in host.devices
-        for small in ["is too small" if disk.size < refusals.MINIMUM_BYTES else ""]
+        for small in [_TOO_SMALL if disk.size < refusals.MINIMUM_BYTES else ""]
         if disk.type in types and disk.size
     ]
 

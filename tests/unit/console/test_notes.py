@@ -2,6 +2,7 @@
 
 from orchestrator.console import plans, wrapping
 from orchestrator.model.plan import Reason
+from orchestrator.planning.options import records
 
 
 def test_equal_notes_are_one_with_a_list_of_hosts():
@@ -19,3 +20,9 @@ def test_a_command_stays_whole_on_a_narrow_terminal():
         "`orchestrator host return store-a`",
         "soon",
     ]
+
+
+def test_a_removed_probe_is_named_without_its_program():
+    was = records.as_texts({"probes": {"livenessProbe": {"exec": {"command": ["python3", "x"]}}}})
+
+    assert list(map(str, records.between({}, was))) == ["livenessProbe unset, was on"]

@@ -6,6 +6,7 @@ A pool that still has images, snapshots or images in the trash is not removed.
 from __future__ import annotations
 
 import json
+import shlex
 from typing import TYPE_CHECKING, Any
 
 from ...common import program
@@ -75,10 +76,16 @@ def describe_remaining_objects(pool: str) -> str:
     """
     lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
+    if count := sum(one.startswith(_DATA) for one in listed):  # a purge would take these too
+        return f"{pluralize(count, 'object')} of images that are listed in other pools"
     if others := sum(not one.startswith(_KNOWN) for one in listed):
-        return f"{pluralize(others, 'object that is', 'objects that are')} not part of images"
-    count = sum(one.startswith(_DATA) for one in listed)
-    return f"{pluralize(count, 'object')} of images that are listed in other pools" if count else ""
+        found = pluralize(others, "object that is", "objects that are")
+        remedy = f"orchestrator rados -- purge {shlex.quote(pool)} --yes-i-really-really-mean-it"
+        return (
+            f"{found} not part of images. No forced deletion removes such data; "
+            f"if nobody needs it: `{remedy}`"
+        )
+    return ""
 
 
 def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:

@@ -88,7 +88,11 @@ def test_what_is_left_in_a_pool_is_named_and_nothing_is_deleted(run, ceph, answe
 def test_objects_of_other_applications_keep_their_pool(run, ceph, answers):
     answers["images"] = ["csi.volumes.default", "photos.of.s3"]
     result = run(ceph_pool, removed=["images"])
-    assert result["msg"] == ("pool images: it is not empty: 1 object that is not part of images")
+    assert result["msg"] == (
+        "pool images: it is not empty: 1 object that is not part of images. No forced deletion "
+        "removes such data; if nobody needs it: "
+        "`orchestrator rados -- purge images --yes-i-really-really-mean-it`"
+    )
     assert sent(ceph) == []
 
 
