@@ -65,9 +65,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             name: config_keys.get(client, f"{intents.PREFIX}{name}")
             for name in (*wanted, *module.params["removed"])
         }
-        keys = intents.dump(client) if module.params["removed"] else ()
         written = [name for name in wanted if stored[name] != wanted[name]]
-        removed = [name for name in module.params["removed"] if f"{intents.PREFIX}{name}" in keys]
+        removed = [name for name in module.params["removed"] if stored[name] is not None]
         if days and wanted:  # this parses them all, so it fails beside a broken one
             removed += [name for name in intents.expired(client) if name not in stored]
         if not module.check_mode:

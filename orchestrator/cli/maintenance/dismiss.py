@@ -6,10 +6,10 @@ from orchestrator.cli.common import ending, options
 
 
 @click.command()
-@click.argument("name")
+@click.argument("record", metavar="NAME")
 @options.target_options
 @ending.report_user_errors
-def dismiss(target: options.Target, name: str) -> None:
+def dismiss(target: options.Target, record: str) -> None:
     """End the note NewAndEmpty, or remove an unreadable request.
 
     NAME is NewAndEmpty, or the name that RequestUnreadable gives, such as host/ceph-2.
@@ -18,5 +18,5 @@ def dismiss(target: options.Target, name: str) -> None:
     from orchestrator.workstation.procedures import dismissal
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    removed = dismissal.dismiss(station, name)
-    click.echo(f"{name}: {'dismissed' if removed else 'there is no such note'}")
+    removed = dismissal.dismiss(station, record)
+    click.echo(f"{record}: {'dismissed' if removed else 'there is no such note'}")

@@ -6,7 +6,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 from orchestrator.workstation.procedures import BlockedError, dismissal
 from tests.fakes.retirement import cluster, in_ceph
 
-STORED = {"host/store-a": {"goal": "maintenance"}, "host/store-b": {"goal": "z"}, "lost/a/b": {}}
+STORED = {
+    "host/store-a": {"goal": "maintenance", "host": "store-a"},
+    "host/store-b": {"goal": "z"},
+    "lost/a/b": {},
+}
 
 
 def removed(name, **state):

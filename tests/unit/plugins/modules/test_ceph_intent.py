@@ -34,7 +34,7 @@ def test_other_keys_are_no_intents():
 
 @pytest.mark.parametrize("text", ["drain", "[]", "3"])
 def test_a_damaged_intent_is_named_with_its_remedy(text):
-    with pytest.raises(ValueError, match=f"ceph config-key rm {KEY}"):
+    with pytest.raises(ValueError, match="`orchestrator dismiss osd/3`"):
         intents.parse({KEY: text})
 
 
