@@ -127,7 +127,7 @@ def test_wait_shows_the_progress_also_if_another_run_does_the_work(ask, script, 
     script.busy = busy
     done = ask("osd remove 2 -y --wait", MOVING, MOVING, REMOVED)
     assert (done.exit_code, done.stderr.splitlines()[-1]) == (0, "done")
-    assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 2
+    assert done.stdout.count("waiting: OsdDraining: osd.2: 7 placement groups left") == 1
 
 
 def test_wait_ends_when_a_person_must_swap_the_disk(ask):

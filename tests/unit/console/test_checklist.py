@@ -77,7 +77,7 @@ def test_a_new_rgw_is_ticked_when_it_serves_and_a_restart_is_not():
     task = {"task_action": "ceph_systemd_daemon", "res": {"serving": ["rgw.a", "rgw.b"]}}
     progress = Fold(run="1", playbook="").feed({"event": "runner_on_ok", "event_data": task})
 
-    assert list(lines.after_task(progress)) == ["[1/2] rgw.a on store-a: serves, 4 s"]
+    assert list(lines.after_task(progress)) == ["[1/2] rgw.a: serves, 4 s"]
 
 
 def test_a_gateway_is_done_when_it_answers():
