@@ -26,7 +26,7 @@ from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Interruption, Workstation
 from orchestrator.workstation.procedures import BlockedError, FailedError
-from orchestrator.workstation.procedures.reboot import Reboot, Wishes
+from orchestrator.workstation.procedures.reboot import Reboot, RebootOptions
 from orchestrator.workstation.procedures.recovery_on_hosts import Recover
 from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
@@ -178,8 +178,10 @@ class Life:
         )
 
     def _rebooting(self, *names):
-        wishes = Wishes(names=names, before=None, after=None, if_needed=False, force=False)
-        return Reboot(self.workstation(), wishes, self._patience(), say=self.ceph.acts.append)
+        arguments = RebootOptions(
+            names=names, before=None, after=None, if_needed=False, force=False
+        )
+        return Reboot(self.workstation(), arguments, self._patience(), say=self.ceph.acts.append)
 
     def _reboot(self, *names):
         with suppress(BlockedError, FailedError, RefusedError):

@@ -113,10 +113,10 @@ A plan lists the reasons why some work is blocked. After a failure, we print onl
 
 def exit_if_no_facts(station: on_hosts.Workstation, outcome: Outcome | None) -> None:
     """Exit if the gathering of facts was cancelled, or if Ansible itself failed."""
-    from orchestrator.workstation.procedures import FailedError, mon_errands
+    from orchestrator.workstation.procedures import FailedError, mon_playbooks
 
     try:
-        mon_errands.require_facts(station, outcome)
+        mon_playbooks.require_facts(station, outcome)
     except FailedError as error:
         _exit_after(error)
 

@@ -87,9 +87,9 @@ def opened_shell(target: options.Target, station: on_hosts.Workstation) -> Itera
 def look(station: on_hosts.Workstation) -> Facts:
     from orchestrator.model.daemons import roster
     from orchestrator.stores import files
-    from orchestrator.workstation.procedures import mon_errands
+    from orchestrator.workstation.procedures import mon_playbooks
 
-    key, facts = station.cluster.key, mon_errands.look(station)
+    key, facts = station.cluster.key, mon_playbooks.look(station)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
         station.home, key, daemons=[*names, *(one.name for one in roster.beside_daemons(facts))]

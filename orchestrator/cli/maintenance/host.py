@@ -90,21 +90,21 @@ def reboot(
     yes: bool,
     check: bool,
     cancel: bool,
-    **wishes: Any,  # noqa: ANN401 - the fields of Wishes
+    **arguments: Any,  # noqa: ANN401 - the fields of RebootOptions
 ) -> None:
     """Reboot hosts, one failure domain at a time, while clients are served.
 
     It stops at the first host that does not come back, and goes on when it is called again.
     """
     from orchestrator.cli.maintenance import reboot as rebooting
-    from orchestrator.workstation.procedures.reboot import Wishes
+    from orchestrator.workstation.procedures.reboot import RebootOptions
 
     if cancel and check:
         raise click.UsageError("--cancel has no --check")
-    if not cancel and bool(wishes["names"]) == every:
+    if not cancel and bool(arguments["names"]) == every:
         raise click.UsageError("name hosts, or use --all")
-    timeout = wishes.pop("timeout")
-    call = rebooting.build(target, Wishes(**wishes), timeout)
+    timeout = arguments.pop("timeout")
+    call = rebooting.build(target, RebootOptions(**arguments), timeout)
     if cancel:
         call.cancel()
     else:

@@ -45,11 +45,11 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
     from orchestrator.planning.moves import gentle
-    from orchestrator.workstation.procedures import mon_errands
+    from orchestrator.workstation.procedures import mon_playbooks
 
     station = stations.build_workstation(target, reading.quiet_progress_view())
     given = {"object_roles": ["move"], "move_action": wish, "facts_hosts": []}
-    if target.inventories and mon_errands.has_braked(station, "objects.yml", given):
+    if target.inventories and mon_playbooks.store_on_last_host(station, "objects.yml", given):
         ending.stop(ending.CONVERGED, last_words)
     cluster, plan = daemons.look(station).cluster, station.plan()[0]
     if not (cluster and plan.admin_host) or cluster.intents is None:
@@ -58,5 +58,5 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
         ending.print_to_stderr("no gentle move is under way, so nothing was changed")
         sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "move of data"), reason=wish)
-    mon_errands.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
+    mon_playbooks.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
     ending.stop(ending.CONVERGED, last_words)

@@ -14,16 +14,16 @@ from orchestrator.cli.maintenance import retirement
 from orchestrator.console import signals
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
 from orchestrator.reconcile.converge import Patience
-from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, Wishes
+from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, RebootOptions
 
 
-def build(target: options.Target, wishes: Wishes, timeout: float) -> Reboot:
-    for path in filter(None, (wishes.before, wishes.after)):
+def build(target: options.Target, arguments: RebootOptions, timeout: float) -> Reboot:
+    for path in filter(None, (arguments.before, arguments.after)):
         _require_playbook(path)
     station = stations.build_workstation(target, reading.quiet_progress_view())
     if daemons.look(station).platform.places_daemons:
         raise click.UsageError("use `kubectl drain` for nodes; the disruption budgets guard it")
-    return Reboot(station, wishes, Patience(seconds=timeout, sleep=time.sleep), click.echo)
+    return Reboot(station, arguments, Patience(seconds=timeout, sleep=time.sleep), click.echo)
 
 
 def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:

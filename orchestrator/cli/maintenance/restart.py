@@ -50,7 +50,7 @@ def restart(  # noqa: PLR0913 - one for each option
     from orchestrator.console import documents
     from orchestrator.planning import requested_restarts
     from orchestrator.reconcile.converge import Patience
-    from orchestrator.workstation.procedures import mon_errands
+    from orchestrator.workstation.procedures import mon_playbooks
     from orchestrator.workstation.procedures import restart as restarting
 
     if bool(names or types) == cancel:
@@ -72,7 +72,7 @@ def restart(  # noqa: PLR0913 - one for each option
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
     stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
-    mon_errands.require_ok(station, stored)
+    mon_playbooks.require_ok(station, stored)
     if cancel:
         sys.exit(ending.CONVERGED)
     ending.if_interrupted("`orchestrator run` or the operator restarts the rest")

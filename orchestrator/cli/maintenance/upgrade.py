@@ -103,14 +103,14 @@ def resume(target: options.Target) -> None:
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:
     from orchestrator.cli.common import reading, stations
-    from orchestrator.workstation.procedures import mon_errands
+    from orchestrator.workstation.procedures import mon_playbooks
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     given = {"upgrade_paused": paused, "upgrade_pause_before": before}
-    if not mon_errands.has_braked(station, "upgrade_pause.yml", given):
+    if not mon_playbooks.store_on_last_host(station, "upgrade_pause.yml", given):
         why = (
             "the pause is stored in the mons, and they do not answer; try again, or use the "
             f"annotation {PAUSE_ANNOTATION}"
         )
-        mon_errands.run_after_look(station, "upgrade_pause.yml", given, without_quorum=why)
+        mon_playbooks.run_after_look(station, "upgrade_pause.yml", given, without_quorum=why)
     return station.cluster

@@ -23,7 +23,7 @@ from orchestrator.stores import files
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.first_files import INVENTORY, MANIFESTS, checks
 from orchestrator.workstation.first_files.checks import Check
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 from orchestrator.workstation.shells import ssh_shell
 
 _TOO_SMALL = f"is too small: an OSD needs {wording.format_bytes(refusals.MINIMUM_BYTES)}"
@@ -69,7 +69,7 @@ def _station(
 def _look(station: on_hosts.Workstation) -> Facts:
     with station.interruption.noticed():
         facts, seen = one_pass.get_or_gather_facts(station.cluster.key, station.world, None)
-    mon_errands.require_facts(station, seen)
+    mon_playbooks.require_facts(station, seen)
     # A run refuses a machine that has another name than in the inventory. We ask for its name.
     reports = seen.reports if seen else {}
     hosts = {

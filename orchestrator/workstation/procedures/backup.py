@@ -8,7 +8,7 @@ from orchestrator.backups import age, contents
 from orchestrator.backups.contents import Backup
 from orchestrator.model.names import ClusterKey
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 
 def save_from_host(
@@ -19,12 +19,12 @@ def save_from_host(
         "backup_recipients": list(recipients),
         "backup_recorded": recorded,
     }
-    quick = mon_errands.run_on_last_host(station, "backup.yml", extra)
+    quick = mon_playbooks.run_on_last_host(station, "backup.yml", extra)
     if quick and (quick.canceled or file.exists()):
-        mon_errands.require_ok(station, quick)
+        mon_playbooks.require_ok(station, quick)
     else:
         text = "the mons do not answer; `orchestrator plan` says why"
-        mon_errands.run_after_look(station, "backup.yml", extra, without_quorum=text)
+        mon_playbooks.run_after_look(station, "backup.yml", extra, without_quorum=text)
     return station.cluster.key
 
 

@@ -4,18 +4,18 @@ from orchestrator.model.applications import losses
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.workstation.on_hosts import Workstation
-from orchestrator.workstation.procedures import BlockedError, mon_errands
+from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 _SILENT = "the mons do not list their records; `orchestrator plan` says why"
 
 
 def dismiss(station: Workstation, name: str) -> list[str]:
     """Return the names of the records that were removed."""
-    facts, plan = mon_errands.look(station), station.plan()[0]
+    facts, plan = mon_playbooks.look(station), station.plan()[0]
     if facts.cluster is None or plan.admin_host is None:
         raise BlockedError(f"Error: {_SILENT}")
     if names := records(facts, facts.cluster, name):
-        mon_errands.require_ok(station, station.store_requests(plan, [], names))
+        mon_playbooks.require_ok(station, station.store_requests(plan, [], names))
     return names
 
 

@@ -19,7 +19,7 @@ from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.converge import Patience
 from orchestrator.workstation.on_hosts import Workstation
-from orchestrator.workstation.procedures import BlockedError, mon_errands
+from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
 _PAUSE_SECONDS = 3.0
 _OPEN_DAYS, _REMEMBERED_DAYS = 14, 400
@@ -27,7 +27,7 @@ GO_ON = "no other host was touched since; the same command goes on, and --cancel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wishes:
+class RebootOptions:
     """The arguments of the command."""
 
     names: tuple[HostName, ...]
@@ -46,14 +46,23 @@ class Reboot:
     """Takes one group of hosts after the other through maintenance, playbooks and the reboot."""
 
     def __init__(
-        self, station: Workstation, wishes: Wishes, patience: Patience, say: Callable[[str], None]
+        self,
+        station: Workstation,
+        arguments: RebootOptions,
+        patience: Patience,
+        say: Callable[[str], None],
     ) -> None:
-        self._station, self._wishes, self._patience, self._say = station, wishes, patience, say
+        self._station, self._arguments, self._patience, self._say = (
+            station,
+            arguments,
+            patience,
+            say,
+        )
         station.world.memory.mode = planner.Restarts()  # edits of the manifest wait
 
     @property
     def _facts(self) -> Facts:
-        return mon_errands.look(self._station)
+        return mon_playbooks.look(self._station)
 
     def cancel(self) -> None:
         left = reboots.requests(self._facts)
@@ -67,11 +76,11 @@ class Reboot:
 
     def propose(self) -> list[Group]:
         """Say what would be done, and return the rounds. Raises NotFoundError or RefusedError."""
-        facts, wishes = self._facts, self._wishes
-        only_asking = wishes.if_needed and not wishes.before
-        names = reboots.choose(facts, wishes.names, only_asking=only_asking)
+        facts, arguments = self._facts, self._arguments
+        only_asking = arguments.if_needed and not arguments.before
+        names = reboots.choose(facts, arguments.names, only_asking=only_asking)
         for request in reboots.requests(facts).values():
-            for hook in {*request.get("hooks", ())} - {*wishes.record["hooks"]}:
+            for hook in {*request.get("hooks", ())} - {*arguments.record["hooks"]}:
                 raise RefusedError(
                     f"this reboot began with --{hook}; give it again, or use --cancel"
                 )
@@ -86,19 +95,19 @@ class Reboot:
 
     def carry_out(self, order: Sequence[Group]) -> None:
         if not reboots.requests(self._facts):
-            self._store({name: self._wishes.record for group in order for name in group})
+            self._store({name: self._arguments.record for group in order for name in group})
         for group in order:
             self._reboot_group(group)
 
     def _reboot_group(self, group: Group) -> None:
-        began, wishes, names = self._patience.clock(), self._wishes, ", ".join(group)
+        began, arguments, names = self._patience.clock(), self._arguments, ", ".join(group)
         if is_resumed := reboots.has_begun(self._facts, group[0]):
             down = {name: reboots.requests(self._facts)[name] for name in group}
         else:
             down = self._bring_down(group)
         self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
-        if wishes.after:
-            self._play(wishes.after, group)
+        if arguments.after:
+            self._play(arguments.after, group)
             self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
         self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
         self._require_ok(self._order(reboots.return_to_service(self._facts, group)))
@@ -110,27 +119,27 @@ class Reboot:
         self._say(f"{names}: {'back and serving' if down else 'needs no reboot'}")
 
     def _bring_down(self, group: Group) -> dict[HostName, Mapping[str, Any]]:
-        wishes, why = self._wishes, f"{', '.join(group)} may not stop"
+        arguments, why = self._arguments, f"{', '.join(group)} may not stop"
         self._wait(why, lambda: self._try_maintenance(group))
         served = {name: reboots.serving(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
             self._require_ok(self._order(reboots.hand_over(self._facts, group)))
-        if wishes.before:
+        if arguments.before:
             self._wait(why, lambda: reboots.unsettled_reasons(self._facts))
-            self._play(wishes.before, group)
-        if active or wishes.before:
+            self._play(arguments.before, group)
+        if active or arguments.before:
             self._wait(why, lambda: self._try_maintenance(group))
         hosts = (self._facts.hosts[name] for name in group)
         down: dict[HostName, Mapping[str, Any]] = {
             host.name: {
-                **wishes.record,
+                **arguments.record,
                 reboots.MARKS: True,
                 "boot": reboots.boot_of(host),
                 "daemons": served[host.name],
             }
             for host in hosts
-            if host.wants_reboot or not wishes.if_needed
+            if host.wants_reboot or not arguments.if_needed
         }
         if down:
             self._store(down)
@@ -143,7 +152,7 @@ class Reboot:
 
         If there is none, the last check begins the maintenance, unless Ceph objects.
         """
-        facts, force = self._facts, self._wishes.force
+        facts, force = self._facts, self._arguments.force
         yield from reboots.unsettled_reasons(facts)
         yield from (reason.message for reason in locks.foreign_lock_reasons(facts))
         if not reboots.requests(facts).keys() >= {*group}:
@@ -161,7 +170,7 @@ class Reboot:
 
     def _refusals(self, group: Group) -> Iterator[str]:
         facts = self._facts
-        if not self._wishes.force:
+        if not self._arguments.force:
             gate = Gate(spec=self._station.cluster.spec, facts=facts, own_hosts=group)
             placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
             yield from (requested_restarts.refusal(gate, [one]) for one in placed)
@@ -194,7 +203,7 @@ class Reboot:
     ) -> None:
         given = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
         why = f"the mons have no quorum; {GO_ON}"
-        mon_errands.run_after_look(self._station, "request.yml", given, without_quorum=why)
+        mon_playbooks.run_after_look(self._station, "request.yml", given, without_quorum=why)
 
     def _play(self, playbook: Path, group: Group) -> None:
         self._say(f"{', '.join(group)}: running {playbook}")
@@ -207,9 +216,9 @@ class Reboot:
         for failure in (x for x in outcome.failures if x.host in group and not x.task):
             text = f"{playbook} has no task for {failure.host}; write `hosts: all`"
             unplayed = replace(failure, message=text)
-            mon_errands.require_ok(self._station, replace(outcome, failures=(unplayed,)))
+            mon_playbooks.require_ok(self._station, replace(outcome, failures=(unplayed,)))
         self._require_ok(outcome)
 
     def _require_ok(self, outcome: Outcome | None) -> None:
         if outcome:
-            mon_errands.require_ok(self._station, outcome, GO_ON)
+            mon_playbooks.require_ok(self._station, outcome, GO_ON)

@@ -18,7 +18,7 @@ from orchestrator.planning.recovery import census, membership, on_hosts
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.reconcile.one_pass import Result
 from orchestrator.workstation.on_hosts import Workstation
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 _GOES_ON = "the same command goes on"
 
@@ -103,7 +103,7 @@ class Recover:
 
     def _facts(self) -> Facts:
         self.station.world.cache.facts.clear()
-        return mon_errands.look(self.station)
+        return mon_playbooks.look(self.station)
 
     def _require_ok(self, outcome: Outcome) -> None:
         for host, answer in outcome.recovery.items():
@@ -116,4 +116,4 @@ class Recover:
         advice = (
             f"interrupted; {_GOES_ON}" if outcome.canceled else f"a step has failed; {_GOES_ON}"
         )
-        mon_errands.require_ok(self.station, outcome, advice)
+        mon_playbooks.require_ok(self.station, outcome, advice)

@@ -9,7 +9,7 @@ from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Plan
 from orchestrator.planning import stop_consent
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 _PAUSE_SECONDS = 10.0
 _ACTIVE = r"\bactive\b"
@@ -24,7 +24,7 @@ def until_served(
     while True:
         station.world.cache.facts.clear()
         plan, seen = station.plan()
-        mon_errands.require_facts(station, seen)
+        mon_playbooks.require_facts(station, seen)
         missing = dict(_missing(plan, station.world.cache.facts[station.cluster.key]))
         if missing and tuple(missing) not in known:
             known.add(tuple(missing))

@@ -16,7 +16,7 @@ from orchestrator.reconcile.converge import Patience
 from orchestrator.reconcile.one_pass import Result
 from orchestrator.stores import BusyError
 from orchestrator.workstation.on_hosts import Workstation
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 _PAUSE_SECONDS = 3.0
 
@@ -41,7 +41,7 @@ def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
     cache, key = station.world.cache, station.cluster.key
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
-    cluster = mon_errands.look(station).cluster
+    cluster = mon_playbooks.look(station).cluster
     del cache.restarts[key]
     for answer in (cluster and cluster.ok_to_stop) or ():
         if not answer.ok:
@@ -64,7 +64,7 @@ def follow(
 def _await(station: Workstation, names: Collection[str], patience: Patience) -> Result:
     """Wait until each has restarted and serves. The time begins again with each one."""
     fewest, until = len(names) + 1, 0.0
-    while left := _unfinished(mon_errands.look(station), names):
+    while left := _unfinished(mon_playbooks.look(station), names):
         waits = Reason(code="RestartWaits", message=f"not back yet: {', '.join(left)}")
         if len(left) < fewest:
             fewest, until = len(left), patience.clock() + patience.seconds

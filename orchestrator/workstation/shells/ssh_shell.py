@@ -14,7 +14,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.daemons.roster import Process, Row
 from orchestrator.model.names import HostName
 from orchestrator.workstation import on_hosts, shells
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 _PLAYBOOK = "connect.yml"
 _FIND = (
@@ -43,7 +43,7 @@ class SshShell:
         with self.station.interruption.noticed():
             outcome = self.station.world.ansible.apply(variables)
         if outcome.canceled:
-            mon_errands.require_ok(self.station, outcome)
+            mon_playbooks.require_ok(self.station, outcome)
         self.failures |= {failure.host: failure.message for failure in outcome.failures}
 
     def on_host(self, host: HostName, words: Sequence[str], *, as_root: bool = True) -> list[str]:
@@ -58,13 +58,13 @@ class SshShell:
     @cached_property
     def _admin(self) -> Path:
         extra = {"connect_folder": str(self.folder), "connect_name": "last"}
-        quick = mon_errands.run_on_last_host(self.station, _PLAYBOOK, extra)
+        quick = mon_playbooks.run_on_last_host(self.station, _PLAYBOOK, extra)
         if quick and (quick.ok or quick.canceled):
-            mon_errands.require_ok(self.station, quick)
+            mon_playbooks.require_ok(self.station, quick)
         else:
             extra["connect_name"] = "mon"
             text = "the mons do not answer; `orchestrator plan` says why"
-            mon_errands.run_after_look(self.station, _PLAYBOOK, extra, without_quorum=text)
+            mon_playbooks.run_after_look(self.station, _PLAYBOOK, extra, without_quorum=text)
         return self.folder / extra["connect_name"]
 
     def log(self, daemon: Process, *, since: int, tail: int, follow: bool) -> list[str]:

@@ -7,7 +7,7 @@ from orchestrator.backups import BackupError, automatic
 from orchestrator.reconcile.one_pass import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.procedures import mon_errands
+from orchestrator.workstation.procedures import mon_playbooks
 
 
 def after_run(station: on_hosts.Workstation, result: Result) -> str:
@@ -19,7 +19,7 @@ def after_run(station: on_hosts.Workstation, result: Result) -> str:
         if wanted is None:
             return ""
         extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}
-        outcome = mon_errands.run(station, result.facts, "backup.yml", extra)
+        outcome = mon_playbooks.run(station, result.facts, "backup.yml", extra)
     except (BackupError, InventoryError, StoreError, OSError) as error:
         return f"Warning: BackupFailed: {error}"
     if outcome is None or outcome.ok or outcome.canceled:  # the run has told of a lost quorum

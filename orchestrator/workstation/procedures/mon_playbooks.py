@@ -85,7 +85,7 @@ def run_on_last_host(
         return station.world.ansible.apply(variables)
 
 
-def has_braked(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
+def store_on_last_host(station: Workstation, playbook: str, extra: Mapping[str, object]) -> bool:
     """Store a request such as a pause through the host that answered last.
 
     Return whether it is known to be stored. Only a change proves that.
