@@ -14,7 +14,7 @@ from lab.kubernetes import binaries, demo, kubectl, operator_image, pods
 from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
 from orchestrator.ansible.kubernetes import jobs
-from orchestrator.model.formats import kube_names
+from orchestrator.shared import kube_names
 
 OPERATOR = Path(__file__).parent / "by-hand"
 COLLECTION = Path("ansible_collections", "kubernetes", "core")

@@ -99,11 +99,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph import config_dump, config_removal, config_value, owned
+from ..module_utils.ceph import config_dump, config_removal, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
 from ..module_utils.common import redact
 from ..module_utils.common.failure import Failure
+from ..module_utils.shared import config_value
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

@@ -123,6 +123,7 @@ from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintena
 from ..module_utils.kubernetes.updates import privileges
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
+from ..module_utils.shared import kube_names
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -178,7 +179,7 @@ class Keeper:
         return kubernetes_versions.labels(self._cluster.image, detected)
 
     def _conf_map_name(self) -> str:
-        name = kubernetes_cluster.object_name(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
+        name = kube_names.object_name(kubernetes_pod.CONF_MAP_OF_NODE, self._node)
         there = [name] if self._api.get("ConfigMap", name) else []
         return kubernetes_pod.conf_map_name(self._node, there)
 

@@ -12,6 +12,7 @@ LINKS = {
     "deploy/helm/ceph-orchestrator/admission.yaml": "deploy/admission.yaml",
     "deploy/helm/ceph-orchestrator/crds": "deploy/crds",
     "deploy/helm/ceph-orchestrator/rbac": "deploy/rbac",
+    "orchestrator/shared": "plugins/module_utils/shared",
     "tests/kubernetes/manifests/toolbox.yaml": "examples/toolbox.yaml",
 }
 

@@ -12,10 +12,10 @@ from orchestrator.ansible.kubernetes.discovery import Discovered
 from orchestrator.ansible.kubernetes.disk_notes import Basis, Note
 from orchestrator.ansible.kubernetes.jobs import Purpose
 from orchestrator.model import ownership
-from orchestrator.model.formats import kube_names
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.shared import kube_names
 from orchestrator.stores import StoreError
 
 NOTES = "ceph-orchestrator-devices-{}"

@@ -13,8 +13,8 @@ from typing import Any
 from orchestrator.ansible.kubernetes import mon_folders
 from orchestrator.ansible.kubernetes.inventory import CONTAINER
 from orchestrator.model import ownership
-from orchestrator.model.formats import kube_names
 from orchestrator.model.operator_settings import HOSTNAME
+from orchestrator.shared import kube_names
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -21,6 +21,7 @@ from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure
+from orchestrator.shared import kube_objects
 
 USUAL = OperatorSettings()
 NODE_CLASS = "osd.rook.io/device-class"
@@ -53,8 +54,8 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
     info = status.get("nodeInfo") or {}
     return Node(
         member=Member(
-            name=HostName(labels.get(settings.hostname_label) or str(metadata["name"])),
-            address=_address(status),
+            name=HostName(kube_objects.hostname(raw, settings.hostname_label)),
+            address=kube_objects.internal_address(raw),
             labels=labels,
             taints=_taints(raw),
             allow_loop_devices=settings.allow_loop_devices,
@@ -65,13 +66,6 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
         memory_bytes=quantities.whole(str((status.get("capacity") or {}).get("memory") or "0")),
         boot=f"{metadata.get('uid', '')} {info.get('bootID', '')}",
     )
-
-
-def _address(status: Raw) -> str:
-    """Return the node's internal address, or else its external address, as Rook does."""
-    listed = status.get("addresses") or ()
-    found = {str(one["type"]): str(one["address"]) for one in reversed(listed)}
-    return found.get("InternalIP") or found.get("ExternalIP") or ""
 
 
 def _taints(raw: Raw) -> tuple[Taint, ...]:

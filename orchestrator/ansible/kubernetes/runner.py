@@ -25,7 +25,6 @@ from orchestrator.ansible.kubernetes import (
     reports,
 )
 from orchestrator.ansible.kubernetes.api import Api
-from orchestrator.ansible.kubernetes.certificates import certificates
 from orchestrator.ansible.kubernetes.client_pod import ClientPod
 from orchestrator.ansible.kubernetes.disk_notes import Basis
 from orchestrator.ansible.kubernetes.disks import Disks
@@ -54,6 +53,7 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
+from orchestrator.shared.certificates import certificates
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import Connection
 

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from orchestrator.kinds.clients.spec import ClientSpec
-from orchestrator.model.formats import kube_names
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.planning.users import caps
+from orchestrator.shared import kube_names
 
 SERVICES = ("mds", "mgr", "mon", "osd")
 """The services of Ceph for which a user can have caps."""

@@ -16,12 +16,12 @@ from orchestrator.model.applications import losses
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats import kube_names
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared import kube_names
 
 KIND = "CephObjectStoreAccount"
 ROLE = "object_users"

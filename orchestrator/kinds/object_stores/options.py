@@ -12,8 +12,9 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, 
 from orchestrator.kinds.sites import Site
 from orchestrator.model.formats.option_spelling import with_underscores
 from orchestrator.model.names import ObjectKey
+from orchestrator.shared import rgw_frontends
 
-FRONTENDS = "rgw_frontends"
+FRONTENDS = rgw_frontends.OPTION
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
 """If a Service has this annotation, OpenShift creates a Secret with a certificate for it."""
 
@@ -109,12 +110,9 @@ def has_https_on_hosts(spec: ObjectStoreSpec) -> bool:
 
 
 def _frontends_on_hosts(spec: ObjectStoreSpec) -> str:
-    plain = f"beast port={spec.gateway.port}"
-    secure = (
-        f"ssl_port={spec.gateway.secure_port} ssl_certificate={FILES_ON_HOSTS}certificate "
-        f"ssl_private_key={FILES_ON_HOSTS}key {tls_settings(spec)}"
-    )
-    return f"{plain} {secure}".strip() if has_https_on_hosts(spec) else plain
+    tls_port = spec.gateway.secure_port if has_https_on_hosts(spec) else None
+    certificate, key = f"{FILES_ON_HOSTS}certificate", f"{FILES_ON_HOSTS}key"
+    return rgw_frontends.build(spec.gateway.port, tls_port, certificate, key, tls_settings(spec))
 
 
 def _options_at_start(spec: ObjectStoreSpec, files: str, log: str) -> Iterator[tuple[str, str]]:

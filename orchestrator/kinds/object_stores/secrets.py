@@ -16,8 +16,8 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_spec import ObjectStoreUserSpec
 from orchestrator.kinds.user_secrets import SecretChanges, Wanted
 from orchestrator.model.facts import Facts, UserSecret
-from orchestrator.model.formats import kube_names
 from orchestrator.model.objects import Child
+from orchestrator.shared import kube_names
 
 
 def secret_name(user: Child[ObjectStoreUserSpec]) -> str:

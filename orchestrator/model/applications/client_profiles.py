@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.model.formats import kube_names
+from orchestrator.shared import kube_names
 
 IMPLICIT = "<implicit>"
 """A special `spec.name` for a CephBlockPoolRadosNamespace. It means the default namespace."""

@@ -7,7 +7,7 @@ Ceph stores values in its own form. For example, the size `4G` becomes 429496729
 import hashlib
 import re
 
-from orchestrator.planning.options import config_value
+from orchestrator.shared import config_value
 
 TRUE, FALSE = config_value.TRUE, config_value.FALSE
 DIGEST = "sha256:"

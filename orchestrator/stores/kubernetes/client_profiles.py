@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from orchestrator.model.applications.client_profiles import ClientProfile
-from orchestrator.model.formats import kube_names
+from orchestrator.shared import kube_names
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, metadata, uid_of
 from orchestrator.stores.kubernetes.connection import Connection, Kind, Object, retry_on_conflict

@@ -17,6 +17,7 @@ from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.crush import topology
 from orchestrator.planning.network.network_options import MAP_OPTIONS
 from orchestrator.planning.services import read_affinity
+from orchestrator.shared.kube_objects import parse_mount_options
 from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
 
 _CLIENTS = ("global", "client")
@@ -75,14 +76,9 @@ def client_profile_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, 
         kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
     given = zip(MOUNTING, (kernel, spec.csi.cephfs.fuse_mount_options), strict=True)
     sections = {name: secrets(namespace, name) for name in SECRETS}
-    mounting = {name: _parse_mount_options(text) for name, text in given if text}
+    mounting = {name: parse_mount_options(text) for name, text in given if text}
     return {
         "cephConnectionRef": {"name": namespace},
         **sections,
         "cephFs": {**sections["cephFs"], **mounting},
     }
-
-
-def _parse_mount_options(text: str) -> dict[str, str]:
-    words = (word.partition("=") for word in text.split(","))
-    return {name.strip(): value.strip() for name, sign, value in words if sign}

@@ -14,6 +14,7 @@ from typing import Any
 from orchestrator.model import ownership
 from orchestrator.model.facts import Cluster
 from orchestrator.model.spec import CephCluster
+from orchestrator.shared import kube_objects
 from orchestrator.stores.kubernetes.clusters import metadata, uid_of
 from orchestrator.stores.kubernetes.connection import (
     SERVICE,
@@ -27,8 +28,6 @@ ENDPOINTS = Kind("v1", "Endpoints")
 
 NAME, MONITOR = "rook-ceph-mgr-external", "rook-ceph-mgr"
 PORT_NAME = "http-external-metrics"
-INTERVAL = "10s"
-MANAGED_BY = "rook.io/managedBy"
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,18 +126,8 @@ def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
 def service_monitor(cluster: CephCluster) -> Object:
     """Build the ServiceMonitor. It is named rook-ceph-mgr, as for a managed cluster."""
     theirs = dict(cluster.spec.labels.get("monitoring") or {})
-    managed = theirs.get(MANAGED_BY)
-    told = {"cluster": cluster.key.namespace, **({"managedBy": managed} if managed else {})}
-    found = {
-        "port": PORT_NAME,
-        "path": "/metrics",
-        "interval": cluster.spec.monitoring.interval or INTERVAL,
-        # Ceph's alerts and dashboards need Ceph's own labels and the label `cluster`.
-        "honorLabels": True,
-        "relabelings": [
-            {"targetLabel": label, "replacement": value} for label, value in told.items()
-        ],
-    }
+    interval = cluster.spec.monitoring.interval
+    found = kube_objects.metrics_endpoint(cluster.key.namespace, PORT_NAME, interval, theirs)
     labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **theirs}
     return {
         "metadata": {"name": MONITOR, "labels": labels},

@@ -10,7 +10,7 @@ import json
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from ..ceph import config_value
+from ..shared import config_value
 from . import intents
 
 if TYPE_CHECKING:

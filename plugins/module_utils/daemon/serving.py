@@ -15,6 +15,7 @@ from ..common import daemon_types, layout, managed_file
 from ..common.managed_file import HostError
 from ..conf import ceph_conf
 from ..host import probes
+from ..shared import rgw_frontends
 from ..systemd import systemctl
 from . import endpoints, running_options
 
@@ -104,23 +105,23 @@ def _judge_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
     return Verdict()
 
 
-def _endpoints(process: Process) -> list[endpoints.Endpoint]:
+def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
     """Prefer what a gateway says: its frontends may be from the mons, or from an older file."""
     if process.type == "rgw":
-        answer = _ask(process, prefix="config get", var=endpoints.FRONTENDS)
-        if endpoints.FRONTENDS in answer:
-            return endpoints.of_frontends(answer[endpoints.FRONTENDS])
+        answer = _ask(process, prefix="config get", var=rgw_frontends.OPTION)
+        if rgw_frontends.OPTION in answer:
+            return rgw_frontends.parse(answer[rgw_frontends.OPTION])
     return endpoints.configured(process.type, process.id, process.data_dir)
 
 
-def _as_bound(endpoint: endpoints.Endpoint, own: Sequence[HeldPort]) -> endpoints.Endpoint:
+def _as_bound(endpoint: rgw_frontends.Endpoint, own: Sequence[HeldPort]) -> rgw_frontends.Endpoint:
     """Prefer the kernel's address: the configuration may have a host name, or a scope of IPv6."""
     bound = [held.address for held in own if held.port == endpoint.port]
     differs = bound and endpoint.address not in bound
     return endpoint._replace(address=bound[0]) if differs else endpoint
 
 
-def _probe(process: Process, endpoint: endpoints.Endpoint) -> str:
+def _probe(process: Process, endpoint: rgw_frontends.Endpoint) -> str:
     def ask(address: str) -> str:
         if process.type == "nfs":
             return probes.nfs_problem(address, endpoint.port)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from ..common.managed_file import HostError
 from ..host import listeners
+from ..shared import rgw_frontends
 from ..systemd import systemctl
 from . import endpoints, serving
 
@@ -24,7 +25,7 @@ _PAUSE = 0.5
 def check_certificates(daemons: Sequence[Daemon]) -> None:
     """Raise HostError if a gateway would start without the files of its certificate."""
     for daemon in daemons:
-        if paths := endpoints.missing_files(dict(daemon.settings).get(endpoints.FRONTENDS, "")):
+        if paths := endpoints.missing_files(dict(daemon.settings).get(rgw_frontends.OPTION, "")):
             raise HostError(
                 f"{daemon.name}: rgw_frontends names {', '.join(paths)}, which this host lacks, so "
                 "the gateway was left as it is. Copy the file here, or correct the path"

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..common import layout
+from ..shared.rgw_frontends import plain_address
 from ..systemd import unit_states
 
 if TYPE_CHECKING:
@@ -109,11 +110,3 @@ def _daemon_name(process: Path, units: dict[str, str]) -> str:
     groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
     names = [units[process.name]] if process.name in units else groups
     return ".".join(next(filter(None, map(layout.parse_unit_name, names)), ()))
-
-
-def plain_address(address: str) -> str:
-    """Return an IP in its shortest form, or "" for one that stands for all addresses."""
-    bare = address.strip("[]").lower()
-    with contextlib.suppress(ValueError):  # civetweb takes host names too
-        bare = str(ipaddress.ip_address(bare))
-    return bare if bare.strip("0.:") else ""

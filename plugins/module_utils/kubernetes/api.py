@@ -10,12 +10,13 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file
 from ..common.failure import Failure, report
+from ..shared.kube_objects import hostname, internal_address
 from . import cluster as kubernetes_cluster
 from .updates import drift as kubernetes_drift
 from .updates import merging as kubernetes_merging
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable
 
     from ansible.module_utils.basic import AnsibleModule
 
@@ -244,19 +245,6 @@ class Api:
         # Without the prefix, the client would query every API group.
         place = {} if "/" in version else {"prefix": "api"}
         return self._client.resources.get(api_version=version, kind=kind, **place)
-
-
-def hostname(node: Mapping[str, Any], label: str) -> str:
-    """Return the name that manifests and nodeSelectors use for this node."""
-    labels = node["metadata"].get("labels") or {}
-    return str(labels.get(label) or node["metadata"]["name"])
-
-
-def internal_address(node: Mapping[str, Any]) -> str:
-    """Return the node's InternalIP, or else its ExternalIP, as Rook does."""
-    listed = (node.get("status") or {}).get("addresses") or []
-    found = {one["type"]: str(one["address"]) for one in reversed(listed)}
-    return found.get("InternalIP") or found.get("ExternalIP") or ""
 
 
 def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ..shared import kube_names
 from . import cluster as kubernetes_cluster
 from . import report as kubernetes_report
 from .pods import mon as kubernetes_mon
@@ -84,7 +85,7 @@ def _name(level: str, domain: str) -> str:
     If the domain's name is not valid in a Kubernetes name, its hash is used instead.
     """
     low, template = domain.lower(), f"{DEFAULT}-{level}-{{}}"
-    return kubernetes_cluster.object_name(template, low, _LONGEST)
+    return kube_names.object_name(template, low, _LONGEST)
 
 
 def is_osd_budget(name: str) -> bool:

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
-import re
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
@@ -58,10 +56,6 @@ OF_OBJECTS = ("mds", "rgw", "rbd-mirror", "fs-mirror", "nfs")
 """The daemon types that belong to a resource such as a CephFilesystem, not to the CephCluster."""
 
 _PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
-_NAME_LIMIT = 63
-_HASH_BYTES = 16
-_PART = "[a-z0-9]([-a-z0-9]*[a-z0-9])?"
-_VALID = re.compile(rf"{_PART}(\.{_PART})*")
 _TIME = "%Y-%m-%dT%H:%M:%S%z"
 _MANAGER = "rook-ceph-operator"
 
@@ -287,18 +281,6 @@ def container_name(kind: str) -> str:
 
 def deployment_name(kind: str, daemon_id: str) -> str:
     return daemon_types.by_name(kind).deployment(daemon_id)
-
-
-def object_name(template: str, node: str, limit: int = _NAME_LIMIT) -> str:
-    """Build the name of a Kubernetes object by inserting `node` into `template`.
-
-    The result may be too long or invalid, for example if `node` contains capitals or
-    underscores. In that case, insert a hash of `node` instead, as Rook does.
-    """
-    name = template.format(node)
-    if len(name) <= limit and _VALID.fullmatch(name):
-        return name
-    return template.format(hashlib.sha256(node.encode()).digest()[:_HASH_BYTES].hex())
 
 
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:

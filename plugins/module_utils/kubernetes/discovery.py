@@ -17,7 +17,7 @@ import threading
 from typing import TYPE_CHECKING, Any
 
 from ..disk import sysfs, udev
-from . import cluster as kubernetes_cluster
+from ..shared import kube_names
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -112,7 +112,7 @@ def config_map(node: str, namespace: str, disks: Sequence[Mapping[str, Any]]) ->
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": {
-            "name": kubernetes_cluster.object_name("local-device-{}", node),
+            "name": kube_names.object_name("local-device-{}", node),
             "namespace": namespace,
             "labels": {"app": APP, "rook.io/node": node},
         },

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ..shared import kube_objects
 from . import cluster as kubernetes_cluster
 from . import report as kubernetes_report
 from .pods import services as kubernetes_services
@@ -25,9 +26,6 @@ MGR, EXPORTER = kubernetes_cluster.app("mgr"), kubernetes_services.APPS["exporte
 PORTS = {MGR: "http-metrics", EXPORTER: kubernetes_services.PORT_NAME}
 """Maps each Service to the name of its metrics port."""
 
-_INTERVAL = "10s"
-_MANAGED_BY = "rook.io/managedBy"
-
 
 def monitors(cluster: Cluster, record: str = "") -> list[Object]:
     """Return one ServiceMonitor for the mgrs and one for the metrics exporters."""
@@ -36,19 +34,8 @@ def monitors(cluster: Cluster, record: str = "") -> list[Object]:
 
 def _monitor(cluster: Cluster, name: str, port: str, record: str) -> Object:
     theirs = cluster.section("labels").get("monitoring") or {}
-    managed = theirs.get(_MANAGED_BY)
-    told = {"cluster": cluster.namespace, **({"managedBy": managed} if managed else {})}
-    endpoint = {
-        "port": port,
-        "path": "/metrics",
-        "interval": str(cluster.section("monitoring").get("interval") or _INTERVAL),
-        # Ceph's alerts and dashboards need the original labels of the metrics, and a label that
-        # names the cluster.
-        "honorLabels": True,
-        "relabelings": [
-            {"targetLabel": label, "replacement": value} for label, value in told.items()
-        ],
-    }
+    interval = cluster.section("monitoring").get("interval")
+    endpoint = kube_objects.metrics_endpoint(cluster.namespace, port, interval, theirs)
     labels = {"app": name, "rook_cluster": cluster.namespace}
     return {
         "apiVersion": VERSION,

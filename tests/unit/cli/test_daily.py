@@ -7,12 +7,12 @@ import click
 import pytest
 from click.testing import CliRunner
 
-from orchestrator.ansible.kubernetes.certificates import certificates
 from orchestrator.cli import cli
 from orchestrator.cli.daily import logs, zones
 from orchestrator.model.certificates import OF_GATEWAY, expiries
 from orchestrator.model.disks import smart
 from orchestrator.model.facts import Certificate, DaemonType
+from orchestrator.shared.certificates import certificates
 from orchestrator.workstation.first_files import checks
 from orchestrator.workstation.procedures import bundle
 from orchestrator.workstation.shells.programs import disk

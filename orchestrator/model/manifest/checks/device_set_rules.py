@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from orchestrator.model.disks import claim_templates
 from orchestrator.model.disks.volume_claims import DATA, METADATA, WAL
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.formats import kube_names
 from orchestrator.model.manifest.checks import osd_config, placement_rules, resource_rules
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.shared import kube_names
 
 LONGEST_NAMES = 46
 """The maximum length of a device set's name and a claim template's name together.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...ceph import config_value
+from ...shared import config_value
 from ..commands import Command
 from ..made_objects import NEW_POOL
 from .pools import OWNER

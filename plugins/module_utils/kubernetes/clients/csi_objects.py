@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...shared.kube_objects import parse_mount_options
 from .. import api as kubernetes_api
 from ..updates import drift as kubernetes_drift
 from . import csi as kubernetes_csi
@@ -164,7 +165,7 @@ def _profile(cluster: Cluster) -> Object:
         for kind, name in _PROVISIONERS.items()
     }
     mounting = {
-        name: _parse_mount_options(text)
+        name: parse_mount_options(text)
         for name, text in kubernetes_csi.mount_options(cluster).items()
     }
     spec = {
@@ -173,12 +174,6 @@ def _profile(cluster: Cluster) -> Object:
         "cephFs": {**secrets["cephFs"], **mounting},
     }
     return _object(cluster, PROFILE, spec)
-
-
-def _parse_mount_options(text: str) -> dict[str, str]:
-    """Read mount options such as `a=b,c=d`. As in Rook, options without a value are left out."""
-    words = (word.partition("=") for word in text.split(","))
-    return {name.strip(): value.strip() for name, sign, value in words if sign}
 
 
 def _object(cluster: Cluster, kind: str, spec: Object) -> Object:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared import kube_names
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from . import pod as kubernetes_pod
@@ -321,7 +322,7 @@ def status_map(
     cluster: Cluster, node: str, osds: Sequence[Mapping[str, Any]], message: str = ""
 ) -> Object:
     """Return the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
-    name = kubernetes_cluster.object_name("rook-ceph-osd-{}-status", node)
+    name = kube_names.object_name("rook-ceph-osd-{}-status", node)
     listed = [_status_entry(one, node) for one in osds]
     status = {
         "osds": listed,

@@ -9,6 +9,7 @@ import hashlib
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared import kube_names
 from .. import cluster as kubernetes_cluster
 from ..updates import drift as kubernetes_drift
 from ..updates import quantities as kubernetes_quantities
@@ -74,7 +75,7 @@ def conf_map_name(node: str, existing_names: Collection[str]) -> str:
     Use the node-specific ConfigMap if it exists, or else the cluster-wide
     `rook-config-override`. `existing_names` lists the names of the existing ConfigMaps.
     """
-    own = kubernetes_cluster.object_name(CONF_MAP_OF_NODE, node)
+    own = kube_names.object_name(CONF_MAP_OF_NODE, node)
     return own if own in existing_names else CONF_MAP
 
 

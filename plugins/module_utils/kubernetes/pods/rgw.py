@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...common import daemon_types
 from ...common.managed_file import HostError
+from ...shared import rgw_frontends
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import rgw_additions
@@ -37,7 +38,6 @@ CERTIFICATE_AND_KEY = "cert"
 _DATA, _MIME, _TLS = "ceph-daemon-data", "mime-types", "rook-ceph-rgw-cert"
 _CERTIFICATES = "/etc/ceph/private"
 _TLS_KEYS = ("tls.crt", "tls.key")
-_FRONTENDS = "rgw_frontends"
 _BUSY, _BROKEN = "503", "500"
 
 _ASK = """import socket, sys
@@ -112,7 +112,7 @@ def _container(
     cluster: Cluster, daemon: Mapping[str, Any], fsid: str, volume_mounts: list[Object]
 ) -> Object:
     gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
-    settings = {_FRONTENDS: _frontends(gateway, ports), **(daemon.get("settings") or {})}
+    settings = {rgw_frontends.OPTION: _frontends(gateway, ports), **(daemon.get("settings") or {})}
     own = [
         {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
         *(
@@ -164,15 +164,11 @@ def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
 
 
 def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
-    words = ["beast"]
-    if "http" in ports:
-        words.append(f"port={ports['http']}")
-    if "https" in ports:
-        words += [f"ssl_port={ports['https']}", f"ssl_certificate={_CERTIFICATES}/rgw-cert.pem"]
-        if gateway.get("certificate_type") != CERTIFICATE_AND_KEY:
-            words.append(f"ssl_private_key={_CERTIFICATES}/rgw-key.pem")
-        words += gateway.get("tls", "").split()
-    return " ".join(words)
+    certificate = f"{_CERTIFICATES}/rgw-cert.pem"
+    is_one_file = gateway.get("certificate_type") == CERTIFICATE_AND_KEY
+    key = "" if is_one_file else f"{_CERTIFICATES}/rgw-key.pem"
+    tls = " ".join((gateway.get("tls") or "").split())
+    return rgw_frontends.build(ports.get("http"), ports.get("https"), certificate, key, tls)
 
 
 def certificate_secret_name(daemon: Mapping[str, Any]) -> str:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...common import daemon_types
+from ...shared import kube_names
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from .. import report as kubernetes_report
@@ -64,11 +65,11 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
 
 
 def deployment_name(name: str, node: str) -> str:
-    return kubernetes_cluster.object_name(f"{APPS[name]}-{{}}", node)
+    return kube_names.object_name(f"{APPS[name]}-{{}}", node)
 
 
 def _selector(name: str, node: str) -> dict[str, str]:
-    label = kubernetes_cluster.object_name("{}", node)
+    label = kube_names.object_name("{}", node)
     return {kubernetes_cluster.HOSTNAME: label, "app": APPS[name], "node_name": label}
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...shared import kube_names
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from ..pods import osd as kubernetes_osd
@@ -30,12 +31,11 @@ APP = "rook-ceph-osd-prepare"
 RETRY_SECONDS = 300
 """Kubernetes deletes a finished Job after this time. A failed Job is then created again."""
 
-_NAME_LIMIT = 53
 _KEY = "prepareosd"
 
 
 def name(claim: str) -> str:
-    return kubernetes_cluster.object_name(f"{APP}-{{}}", claim, _NAME_LIMIT)
+    return kube_names.job_name(f"{APP}-{{}}", claim)
 
 
 def job(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.model.formats import kube_names
+from orchestrator.shared import kube_names
 
 PREPARE = "rook-ceph-osd-prepare-{}"
 LONG = "ip-10-20-130-244.eu-north-1.compute.internal"

@@ -4,10 +4,10 @@ In each pair, the left value has the form that Ceph stores.
 """
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 from orchestrator.planning.options import option_values
+from orchestrator.shared import config_value
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,5 @@
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph import config_value
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import config_value
 
 
 @pytest.mark.parametrize(

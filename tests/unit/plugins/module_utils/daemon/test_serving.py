@@ -16,6 +16,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.daemon impo
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import probes
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host.listeners import HeldPort
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import rgw_frontends
 
 from orchestrator.kinds.object_stores import frontends
 
@@ -82,7 +83,7 @@ def test_the_port_of_another_gateway_does_not_count(monkeypatch, seconds, journa
     ],
 )
 def test_host_and_planner_read_the_same_ports(text, expected):
-    assert endpoints.of_frontends(text) == frontends.endpoints(text) == expected
+    assert rgw_frontends.parse(text) == frontends.endpoints(text) == expected
 
 
 @pytest.fixture

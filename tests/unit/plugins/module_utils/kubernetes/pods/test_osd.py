@@ -7,9 +7,6 @@ import subprocess
 import time
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    cluster as kubernetes_cluster,
-)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
     osd as kubernetes_osd,
 )
@@ -23,8 +20,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
     drift,
     renewal,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import kube_names
 
-from orchestrator.model.formats import kube_names
 from tests.fakes.deployments import FSID, cluster, mon, osd, pod
 from tests.waiting import eventually
 
@@ -114,17 +111,17 @@ def test_resources_of_a_device_class_come_first():
 
 
 def test_node_names_of_any_length_keep_to_rooks_rule():
-    assert kubernetes_cluster.object_name("rook-ceph-osd-{}-status", "node-1") == (
+    assert kube_names.object_name("rook-ceph-osd-{}-status", "node-1") == (
         "rook-ceph-osd-node-1-status"
     )
-    name = kubernetes_cluster.object_name("rook-ceph-osd-{}-status", "n" * 60)
+    name = kube_names.object_name("rook-ceph-osd-{}-status", "n" * 60)
     assert name == "rook-ceph-osd-fb886b452111b2edc8985b277de18e68-status"
 
 
 @pytest.mark.parametrize("node", ["Server1", "rack_1", "a.-b", "a-"])
 def test_invalid_node_names_are_hashed_like_long_ones(node):
     hashed = hashlib.sha256(node.encode()).hexdigest()[:32]
-    assert kubernetes_cluster.object_name("local-device-{}", node) == f"local-device-{hashed}"
+    assert kube_names.object_name("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.object_name("local-device-{}", node) == f"local-device-{hashed}"
     assert kube_names.job_name("prepare-{}", node) == f"prepare-{hashed}"
 

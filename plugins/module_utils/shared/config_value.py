@@ -1,8 +1,4 @@
-"""Compares values of Ceph's options. For Ceph, `1G`, `1Gi` and 1073741824 can be the same value.
-
-The planner has a link to this file, so that it plans a change exactly if a module makes it.
-Import only Python's own library here.
-"""
+"""Compares values of Ceph's options. For Ceph, `1G`, `1Gi` and 1073741824 can be the same value."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Judges the certificates in secrets. The operator has a link to this file, so it stands alone."""
+"""Judges the certificates in secrets. Only the controller does that: hosts lack cryptography."""
 
 from __future__ import annotations
 

@@ -7,6 +7,8 @@ A hash also replaces a node name with invalid characters, such as capitals or un
 Such a name may come from a node label.
 """
 
+from __future__ import annotations
+
 import hashlib
 import re
 
@@ -24,23 +26,19 @@ HASH_BYTES = 16
 LABEL_LIMIT = 63
 
 
-def object_name(template: str, node: str) -> str:
+def object_name(template: str, node: str, limit: int = OBJECT_LIMIT) -> str:
     """Return the name of a node's Deployment, ConfigMap or similar object.
 
     In `template`, `{}` stands for the node name.
     """
-    return _name_within_limit(template, node, OBJECT_LIMIT)
+    name = template.format(node)
+    valid = len(name) <= limit and VALID.fullmatch(name)
+    return name if valid else template.format(short_hash(node))
 
 
 def job_name(template: str, node: str) -> str:
     """Return the name of a node's Job. In `template`, `{}` stands for the node name."""
-    return _name_within_limit(template, node, JOB_LIMIT)
-
-
-def _name_within_limit(template: str, node: str, limit: int) -> str:
-    name = template.format(node)
-    valid = len(name) <= limit and VALID.fullmatch(name)
-    return name if valid else template.format(short_hash(node))
+    return object_name(template, node, JOB_LIMIT)
 
 
 def short_hash(name: str) -> str:

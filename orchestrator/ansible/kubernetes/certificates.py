@@ -1,1 +1,0 @@
-../../../plugins/plugin_utils/certificates.py

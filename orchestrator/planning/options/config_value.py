@@ -1,1 +1,0 @@
-../../../plugins/module_utils/ceph/config_value.py

@@ -1,0 +1,43 @@
+"""The parts of Kubernetes objects that both the operator and the modules read or write."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+
+def hostname(node: Mapping[str, Any], label: str) -> str:
+    """Return the name that manifests and nodeSelectors use for this node."""
+    labels = node["metadata"].get("labels") or {}
+    return str(labels.get(label) or node["metadata"]["name"])
+
+
+def internal_address(node: Mapping[str, Any]) -> str:
+    """Return the node's InternalIP, or else its ExternalIP, as Rook does."""
+    listed = (node.get("status") or {}).get("addresses") or []
+    found = {one["type"]: str(one["address"]) for one in reversed(listed)}
+    return found.get("InternalIP") or found.get("ExternalIP") or ""
+
+
+def parse_mount_options(text: str) -> dict[str, str]:
+    """Read mount options such as `a=b,c=d`. As in Rook, options without a value are left out."""
+    words = (word.partition("=") for word in text.split(","))
+    return {name.strip(): value.strip() for name, sign, value in words if sign}
+
+
+def metrics_endpoint(
+    namespace: str, port: str, interval: str | None, labels: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the endpoint of a ServiceMonitor. `labels` are those in `spec.labels.monitoring`."""
+    manager = labels.get("rook.io/managedBy")
+    added = {"cluster": namespace, **({"managedBy": manager} if manager else {})}
+    return {
+        "port": port,
+        "path": "/metrics",
+        "interval": str(interval or "10s"),
+        # Ceph's alerts and dashboards need Ceph's own labels and the label `cluster`.
+        "honorLabels": True,
+        "relabelings": [{"targetLabel": key, "replacement": value} for key, value in added.items()],
+    }

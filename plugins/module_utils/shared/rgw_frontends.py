@@ -1,0 +1,59 @@
+"""Builds and parses the option `rgw_frontends`, which says where a gateway listens."""
+
+from __future__ import annotations
+
+import contextlib
+import ipaddress
+import re
+from typing import NamedTuple
+
+OPTION = "rgw_frontends"
+
+
+class Endpoint(NamedTuple):
+    """A TCP port. An empty `address` stands for all addresses of the host."""
+
+    port: int
+    address: str = ""
+    tls: bool = False
+
+    def overlaps(self, port: int, address: str) -> bool:
+        return port == self.port and (address == self.address or not (address and self.address))
+
+
+def build(port: int | None, tls_port: int | None, certificate: str, key: str, tls: str) -> str:
+    """Return the value for beast. `key` is empty if the certificate's file has the key too.
+
+    Any change of this text restarts the gateways of existing clusters.
+    """
+    words = ["beast"] if port is None else ["beast", f"port={port}"]
+    if tls_port:
+        words += [f"ssl_port={tls_port}", f"ssl_certificate={certificate}"]
+        words += [f"ssl_private_key={key}", tls] if key else [tls]
+    return " ".join(words).strip()
+
+
+def parse(frontends: str) -> list[Endpoint]:
+    """Return the endpoints in a value of `rgw_frontends`, for beast or civetweb."""
+    endpoints = []
+    for name, values in settings(frontends):
+        for value in values.split("+") if name.removeprefix("ssl_") in ("port", "endpoint") else ():
+            tls = name.startswith("ssl_") or value.endswith("s")
+            address, __, port = value.removesuffix("s").rpartition(":")
+            if name.endswith("endpoint") and not port.isdecimal():
+                address, port = value, "443" if tls else "80"
+            if re.fullmatch(r"[0-9]{1,5}", port):
+                endpoints.append(Endpoint(int(port), plain_address(address), tls))
+    return endpoints
+
+
+def settings(frontends: str) -> list[tuple[str, str]]:
+    return [word.partition("=")[::2] for word in frontends.replace(",", " ").split()]
+
+
+def plain_address(address: str) -> str:
+    """Return an IP in its shortest form, or "" for one that stands for all addresses."""
+    bare = address.strip("[]").lower()
+    with contextlib.suppress(ValueError):  # civetweb takes host names too
+        bare = str(ipaddress.ip_address(bare))
+    return bare if bare.strip("0.:") else ""
