@@ -123,6 +123,7 @@ from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.cephfs import filesystem_removal, filesystems
 from ..module_utils.cluster.pool import pools
 from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.shared import polling
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -253,10 +254,9 @@ def _contents(client: CephClient, existing: Mapping[str, Any], deadline: float |
     if not existing["active"] and deadline is not None:
         name = existing["name"]
         client.command("fs set", fs_name=name, var="joinable", val="true")
-        while not _observe_until(deadline, client)[name]["active"]:
-            if time.monotonic() > deadline:
-                raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
-            time.sleep(_PAUSE_SECONDS)
+        observe, left = partial(_observe_until, deadline, client), deadline - time.monotonic()
+        if not polling.wait_until(lambda: observe()[name]["active"], left, _PAUSE_SECONDS):
+            raise CephError(errno.ETIMEDOUT, "no MDS is active, which could tell what is in it")
     return filesystem_removal.describe_contents(client, existing["name"])
 
 
@@ -272,10 +272,12 @@ def _has_stopped_ranks(client: CephClient, name: str) -> bool:
 def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
     """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
     name = wanted["name"]
-    while why := filesystems.not_ready_reason(wanted, _observe_until(deadline, client).get(name)):
-        if time.monotonic() > deadline:
-            raise CephError(errno.ETIMEDOUT, why)
-        time.sleep(_PAUSE_SECONDS)
+
+    def obstacle() -> str:
+        return filesystems.not_ready_reason(wanted, _observe_until(deadline, client).get(name))
+
+    if why := polling.wait_while(obstacle, deadline - time.monotonic(), _PAUSE_SECONDS):
+        raise CephError(errno.ETIMEDOUT, why)
     if "volumes" in failed_modules.in_map(client.command("mgr dump")):
         return  # only CSI needs the group
     groups = _list_groups(client, name) or ()

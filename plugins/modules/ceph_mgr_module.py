@@ -96,6 +96,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
 from ..module_utils.cluster import cluster, earlier_values
+from ..module_utils.shared import polling
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -179,12 +180,12 @@ def wait_for_urls(client: CephClient, wanted: Sequence[Mapping[str, Any]]) -> Mo
 
     Some modules move to a new URL without a restart.
     """
-    until = time.monotonic() + _MOVING_SECONDS
-    current = observe(client)
-    while time.monotonic() < until and modules_to_restart(current, _without_forced_restart(wanted)):
-        time.sleep(_PAUSE)
-        current = observe(client)
-    return current
+    return polling.wait_until(
+        lambda: observe(client),
+        _MOVING_SECONDS,
+        _PAUSE,
+        done=lambda current: not modules_to_restart(current, _without_forced_restart(wanted)),
+    )
 
 
 def _without_forced_restart(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:

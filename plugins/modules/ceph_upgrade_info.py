@@ -65,6 +65,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, upgrade_checks
+from ..module_utils.shared import polling
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -83,9 +84,7 @@ def _wait(given: Mapping[str, Any], check: Callable[[CephClient], str], seconds:
     while True:
         try:
             with cluster.connect(given) as client:
-                while (problem := check(client)) and time.monotonic() < until:
-                    time.sleep(_PAUSE)
-                return problem
+                return polling.wait_while(lambda: check(client), until - time.monotonic(), _PAUSE)
         except CephError as error:
             if time.monotonic() >= until:
                 return error.message

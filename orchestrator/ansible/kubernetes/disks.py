@@ -15,7 +15,7 @@ from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
-from orchestrator.shared import kube_names
+from orchestrator.shared import kube_names, polling
 from orchestrator.stores import StoreError
 
 NOTES = "ceph-orchestrator-devices-{}"
@@ -148,12 +148,13 @@ class Disks:
 
     def _wait_until_running(self, pod_names: set[str]) -> bool:
         """Return whether all given pods are running. Wait a moment for pods that still start."""
-        until = time.monotonic() + REUSE_SECONDS
-        while True:
-            pods = [pod for pod in self._pods() if pod["metadata"]["name"] in pod_names]
-            if not any(map(_is_starting, pods)) or time.monotonic() >= until or self._canceled():
-                return sum(map(is_running, pods)) == len(pod_names)
-            time.sleep(PAUSE_SECONDS)
+        pods = polling.wait_until(
+            lambda: [pod for pod in self._pods() if pod["metadata"]["name"] in pod_names],
+            REUSE_SECONDS,
+            PAUSE_SECONDS,
+            done=lambda pods: not any(map(_is_starting, pods)) or self._canceled(),
+        )
+        return sum(map(is_running, pods)) == len(pod_names)
 
     def sweep(self) -> None:
         """Delete all Jobs and pods that give access to the cluster's disks.

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import errno
-import time
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..common import daemon_types
+from ..shared import polling
 from . import cluster, intents
 from .osds import stoppable
 
@@ -43,18 +43,16 @@ def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient
     The check is `obstacle(client)`. It returns the reason to keep waiting, or "" on success.
     Each attempt uses a new connection, because a mon election may be in progress.
     """
-    end = time.monotonic() + given["wait"]
-    while True:
+
+    def ask() -> str:
         try:
             with cluster.connect(given) as client:
-                why = obstacle(client)
+                return obstacle(client)
         except CephError as error:
-            why = error.message
-        if not why:
-            return
-        if time.monotonic() >= end:
-            raise CephError(errno.EBUSY, f"{failure}: {why}")
-        time.sleep(_PAUSE)
+            return error.message
+
+    if why := polling.wait_while(ask, given["wait"], _PAUSE):
+        raise CephError(errno.EBUSY, f"{failure}: {why}")
 
 
 def objection(client: CephClient, daemon: str) -> str:

@@ -21,6 +21,7 @@ import subprocess
 import time
 from typing import TYPE_CHECKING, Any
 
+from ..shared import polling
 from . import host_image
 
 if TYPE_CHECKING:
@@ -102,10 +103,8 @@ class Child:
         self.channel.close()
         with contextlib.suppress(ProcessLookupError):
             os.kill(self.pid, signal.SIGKILL)
-        until = time.monotonic() + _REAP_SECONDS
         with contextlib.suppress(ChildProcessError):
-            while os.waitpid(self.pid, os.WNOHANG) == (0, 0) and time.monotonic() < until:
-                time.sleep(0.002)
+            polling.wait_until(lambda: os.waitpid(self.pid, os.WNOHANG)[0], _REAP_SECONDS, 0.002)
 
 
 def _run_and_exit(work: Callable[[Channel], None], channel: Channel) -> None:

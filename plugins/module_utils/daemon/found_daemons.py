@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import errno
 import re
-import time
 from dataclasses import asdict, dataclass, field
 from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any
@@ -20,6 +19,7 @@ from ..common import daemon_types, host_image, layout, records
 from ..host import listeners
 from ..mon import mon_reach, monmap, store_problem
 from ..osd import osd_sizes
+from ..shared import polling
 from ..systemd import unit_states
 from ..systemd.supervisor import SUPERVISOR
 from . import container_facts, endpoints, running_version, serving
@@ -129,12 +129,12 @@ def _show_after_start(names: set[str]) -> dict[str, unit_states.Unit]:
     seconds after each start, and systemd restarts it. We can inspect the store only in the
     pause after a crash.
     """
-    limit = time.monotonic() + _STARTING_SECONDS
-    states = unit_states.show(names)
-    while any(map(_is_starting, states.items())) and time.monotonic() < limit:
-        time.sleep(_PAUSE)
-        states = unit_states.show(names)
-    return states
+    return polling.wait_until(
+        lambda: unit_states.show(names),
+        _STARTING_SECONDS,
+        _PAUSE,
+        done=lambda states: not any(map(_is_starting, states.items())),
+    )
 
 
 def _is_starting(name_and_unit: tuple[str, unit_states.Unit]) -> bool:

@@ -5,11 +5,11 @@ from __future__ import annotations
 import copy
 import json
 import os
-import time
 from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file
 from ..common.failure import Failure, report
+from ..shared import polling
 from ..shared.kube_objects import hostname, internal_address
 from . import cluster as kubernetes_cluster
 from .updates import drift as kubernetes_drift
@@ -288,12 +288,7 @@ def run_and_exit(module: AnsibleModule, reconcile: Callable[..., dict[str, Any]]
 
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:
     """Poll until the condition is true. Return False if the timeout expires first."""
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() >= end:
-            return False
-        time.sleep(_PAUSE)
-    return True
+    return polling.wait_until(condition, seconds, _PAUSE)
 
 
 def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's

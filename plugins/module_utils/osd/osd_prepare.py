@@ -9,7 +9,6 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import tempfile
-import time
 import uuid
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +21,7 @@ from ..common import managed_file
 from ..common.managed_file import HostError
 from ..common.wording import pluralize
 from ..disk import blank, bluestore_label, device_hold
+from ..shared import polling
 from . import (
     ceph_volume_commands,
     ceph_volume_run,
@@ -63,11 +63,8 @@ def hold_host_lock() -> Iterator[int]:
     child process that inherits the descriptor keeps the lock after this process exits.
     """
     with _LOCK.open("w", encoding="utf-8") as lock:
-        until = time.monotonic() + _LOCK_SECONDS
-        while not _try_lock(lock.fileno()):
-            if time.monotonic() > until:
-                raise HostError("another preparation of OSDs still runs on this host")
-            time.sleep(_LOCK_PAUSE)
+        if not polling.wait_until(lambda: _try_lock(lock.fileno()), _LOCK_SECONDS, _LOCK_PAUSE):
+            raise HostError("another preparation of OSDs still runs on this host")
         yield lock.fileno()
 
 

@@ -9,7 +9,6 @@ import json
 import os
 import shutil
 import sys
-import time
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
@@ -18,6 +17,7 @@ from ..ceph.ceph_client import CephError
 from ..common import program
 from ..common.managed_file import HostError
 from ..recovery import host_state, private_mon, stores
+from ..shared import polling
 from . import node_rebuild
 
 if TYPE_CHECKING:
@@ -85,11 +85,8 @@ def keys(mon: str) -> dict[str, Any]:
 
 def prepare(mon: str, copy: str, *, alone: bool) -> dict[str, Any]:
     """Copy the store of a stopped mon. With `alone`, take all other mons out of its monmap."""
-    deadline = time.monotonic() + _SECONDS
-    while _is_in_use(mon):
-        if time.monotonic() > deadline:
-            raise HostError(f"mon.{mon} still runs on its node; stop its process there")
-        time.sleep(0.5)
+    if polling.wait_while(lambda: _is_in_use(mon), _SECONDS, 0.5):
+        raise HostError(f"mon.{mon} still runs on its node; stop its process there")
     partial = _data(mon).with_name("unfinished-copy")
     shutil.rmtree(partial, ignore_errors=True)
     stores.snapshot(_data(mon), partial)

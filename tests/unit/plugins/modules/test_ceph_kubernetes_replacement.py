@@ -2,9 +2,6 @@
 
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    api as kubernetes_api,
-)
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     replacement as kubernetes_replacement,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_kubernetes_replacement
@@ -79,7 +76,7 @@ def test_an_osd_without_a_deployment_is_skipped(set_stage):
 def test_a_stop_waits_for_the_pod_of_this_osd_only(set_stage, server, monkeypatch):
     for osd in "34":
         server.put({"kind": "Pod", "metadata": {"name": osd, "labels": {"osd": osd}}})
-    monkeypatch.setattr(kubernetes_api.time, "sleep", lambda _: server.objects.pop(("Pod", "3")))
+    monkeypatch.setattr("time.sleep", lambda _: server.objects.pop(("Pod", "3")))
     set_stage("stopped")
     assert ("Pod", "3") not in server.objects
 

@@ -1,0 +1,30 @@
+"""Asks again and again, until the answer is right or the time is over."""
+
+from __future__ import annotations
+
+import operator
+import time
+from typing import TYPE_CHECKING, TypeVar
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+_Answer = TypeVar("_Answer")
+
+
+def wait_until(
+    ask: Callable[[], _Answer],
+    seconds: float,
+    pause: float,
+    done: Callable[[_Answer], object] = bool,
+) -> _Answer:
+    """Return the first answer that is `done`, or the last one. It asks at least once."""
+    deadline = time.monotonic() + seconds
+    while not done(answer := ask()) and time.monotonic() < deadline:
+        time.sleep(pause)
+    return answer
+
+
+def wait_while(obstacle: Callable[[], _Answer], seconds: float, pause: float) -> _Answer:
+    """Wait until there is no obstacle. Return the one that is left when the time is over."""
+    return wait_until(obstacle, seconds, pause, operator.not_)
