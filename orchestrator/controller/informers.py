@@ -26,7 +26,8 @@ from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
 from orchestrator.controller.logs import log
 from orchestrator.controller.object_changes import News, SeenObjects, View, identity_text
 from orchestrator.model.formats.raw import Raw
-from orchestrator.stores.kubernetes import answers, pages
+from orchestrator.shared import kube_requests
+from orchestrator.stores.kubernetes import answers
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,
     FORBIDDEN,
@@ -121,7 +122,7 @@ class Source:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
             return asked(allow_watch_bookmarks=True)
-        found = pages.read_all(lambda **piece: answers.decode(asked(**piece).data))
+        found = kube_requests.read_all(lambda **piece: answers.decode(asked(**piece).data))
         self.failures = 0
         return _listing(found)
 

@@ -25,8 +25,9 @@ from kubernetes.dynamic.exceptions import DynamicApiError, ResourceNotFoundError
 from urllib3.exceptions import HTTPError, MaxRetryError
 from yaml import YAMLError
 
+from orchestrator.shared import kube_requests
 from orchestrator.stores import AccessError, SilentError, StoreError
-from orchestrator.stores.kubernetes import answers, pages
+from orchestrator.stores.kubernetes import answers
 
 Object = dict[str, Any]
 
@@ -38,11 +39,6 @@ Each informer needs one open connection. Additional connections are closed after
 """
 
 FORBIDDEN, NOT_FOUND, CONFLICT, GONE, BROKEN = 403, 404, 409, 410, 500
-NO_CACHE = "/dev/null/none"
-"""An unusable path, which disables the discovery cache file of the dynamic client.
-
-The default path is easy to guess, so another user could put a forged file there.
-"""
 
 IN_A_POD = "KUBERNETES_SERVICE_HOST"
 MERGE = "application/merge-patch+json"
@@ -109,7 +105,7 @@ class Connection:
         """The dynamic Kubernetes client. The first use asks the API server which kinds it has."""
         with self._discovering:
             if self._dynamic is None:
-                self._dynamic = DynamicClient(self.api, cache_file=NO_CACHE)
+                self._dynamic = DynamicClient(self.api, cache_file=kube_requests.NO_CACHE)
             return self._dynamic
 
     def resource(self, kind: Kind) -> Any:  # noqa: ANN401 - the dynamic client has no types
@@ -152,7 +148,7 @@ class Connection:
         """Return all objects of a kind, in one namespace or in all namespaces."""
         wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
         with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
-            found = pages.read_all(partial(self._send_request, kind, "get", **wanted))
+            found = kube_requests.read_all(partial(self._send_request, kind, "get", **wanted))
             return list(found.get("items") or ())
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
@@ -238,22 +234,10 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
     settings.connection_pool_maxsize = MOST_CONNECTIONS
     settings.tcp_keepalive = True
     api = client.ApiClient(settings)
-    api.rest_client.request = with_default_timeout(api.rest_client.request)
+    api.rest_client.request = kube_requests.with_default_timeout(
+        api.rest_client.request, (CONNECT_SECONDS, ANSWER_SECONDS)
+    )
     return Connection(api)
-
-
-def with_default_timeout(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap the client's request function, so that every request has a timeout.
-
-    The kubernetes client sends its discovery requests without a timeout. If such a request got
-    lost, the client would wait for 15 minutes.
-    """
-
-    def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
-        limit = named.pop("_request_timeout", None) or (CONNECT_SECONDS, ANSWER_SECONDS)
-        return request(*arguments, _request_timeout=limit, **named)
-
-    return asked
 
 
 def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import managed_file
 from ..common.failure import Failure, report
-from ..shared import polling
+from ..shared import kube_requests, polling
 from ..shared.kube_objects import hostname, internal_address
 from . import cluster as kubernetes_cluster
 from .updates import drift as kubernetes_drift
@@ -32,11 +32,9 @@ FIELD_MANAGER = "ceph-orchestrator"
 
 _LIMITS = (5.0, 20.0)  # seconds to wait for a connection, and for an answer
 _PAUSE = 0.5
-_PAGE = 500  # the same as kubectl's
-_REFUSED, _GONE, _CONFLICT, _EXPIRED = 403, 404, 409, 410
+_REFUSED, _GONE, _CONFLICT = 403, 404, 409
 _TRIES = 5
 _LOG_BYTES = 20_000
-_NO_CACHE = "/dev/null/none"  # no cache: others could guess the file's name
 _VERSIONS = {
     "Deployment": "apps/v1",
     "Job": "batch/v1",
@@ -82,7 +80,7 @@ class Api:
         try:
             found = self._resource(kind).get(name=name, namespace=self._namespace)
         except Exception as error:
-            if _status(error) == _GONE:
+            if kube_requests.http_status(error) == _GONE:
                 return None
             raise _api_error(f"get {kind} {name}", error) from error
         return _as_dict(found)
@@ -111,7 +109,7 @@ class Api:
         try:
             answer = self._client.request("get", path, query_params=query, serialize=False)
         except Exception as error:
-            if _status(error) in (_REFUSED, _GONE):
+            if kube_requests.http_status(error) in (_REFUSED, _GONE):
                 return None
             raise _api_error(f"list {plural}", error) from error
         return list(json.loads(answer.data).get("items") or ())
@@ -146,7 +144,7 @@ class Api:
         try:
             self.create(body)
         except KubernetesError as error:
-            if _status(error.__cause__) != _CONFLICT:
+            if kube_requests.http_status(error.__cause__) != _CONFLICT:
                 raise
             return False
         return True
@@ -185,7 +183,7 @@ class Api:
         try:
             self._resource(kind).delete(name=name, namespace=self._namespace, body=options)
         except Exception as error:
-            if _status(error) == _GONE:
+            if kube_requests.http_status(error) == _GONE:
                 return False
             raise _api_error(f"delete {kind} {name}", error) from error
         return True
@@ -202,7 +200,7 @@ class Api:
             try:
                 return self._create_or_replace(live, marked, keep, check=check)
             except KubernetesError as error:
-                conflict = _status(error.__cause__) == _CONFLICT
+                conflict = kube_requests.http_status(error.__cause__) == _CONFLICT
                 if not conflict or attempt == _TRIES - 1:
                     raise
         raise AssertionError("the last attempt returns or raises")
@@ -248,24 +246,7 @@ class Api:
 
 
 def _fetch_all_pages(get: Callable[..., Any], **given: Any) -> Objects:  # noqa: ANN401 - the client's own
-    """Fetch a list from the API server page by page, and return all items.
-
-    If the continue token expires, read the whole list again in a single request.
-    """
-    found: Objects = []
-    mark = ""
-    while True:
-        try:
-            more = {"_continue": mark} if mark else {}
-            answer = _as_dict(get(limit=_PAGE, **more, **given))
-        except Exception as error:
-            if _status(error) != _EXPIRED or not mark:
-                raise
-            return list(_as_dict(get(**given))["items"])
-        found += answer["items"]
-        mark = str((answer.get("metadata") or {}).get("continue") or "")
-        if not mark:
-            return found
+    return list(kube_requests.read_all(lambda **page: _as_dict(get(**page, **given)))["items"])
 
 
 class ObjectsError(KubernetesError):
@@ -296,7 +277,7 @@ def _client() -> Any:  # noqa: ANN401 - kubernetes.dynamic's
     import kubernetes.dynamic  # noqa: PLC0415 - only where it is needed
 
     try:
-        return kubernetes.dynamic.DynamicClient(client, cache_file=_NO_CACHE)
+        return kubernetes.dynamic.DynamicClient(client, cache_file=kube_requests.NO_CACHE)
     except Exception as error:
         raise KubernetesError(f"the API server cannot be reached: {error}") from error
 
@@ -324,29 +305,14 @@ def plain_client() -> Any:  # noqa: ANN401 - the client's own
         client = library.client.ApiClient(settings)
     except Exception as error:
         raise KubernetesError(f"the API server cannot be reached: {error}") from error
-    client.rest_client.request = with_timeout(client.rest_client.request)
+    client.rest_client.request = kube_requests.with_default_timeout(
+        client.rest_client.request, _LIMITS
+    )
     return client
-
-
-def with_timeout(request: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap an HTTP request function so that every call has a timeout.
-
-    Without a timeout, the Kubernetes client would wait forever for a lost response.
-    """
-
-    def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
-        limit = named.pop("_request_timeout", None) or _LIMITS
-        return request(*arguments, _request_timeout=limit, **named)
-
-    return asked
 
 
 def _as_dict(response: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's
     return dict(response.to_dict())
-
-
-def _status(error: object) -> int:
-    return int(getattr(error, "status", 0) or 0)
 
 
 def _api_error(operation: str, error: Exception) -> KubernetesError:

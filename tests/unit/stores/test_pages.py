@@ -3,7 +3,7 @@
 import pytest
 from kubernetes.client.exceptions import ApiException
 
-from orchestrator.stores.kubernetes import pages
+from orchestrator.shared import kube_requests
 
 NAMES = ["a", "b", "c", "d", "e"]
 
@@ -29,21 +29,21 @@ class Server:
 
 def test_all_pieces_make_one_list():
     server = Server()
-    found = pages.read_all(server.list)
+    found = kube_requests.read_all(server.list)
     assert found == {"items": NAMES, "metadata": {"resourceVersion": "7"}}
     assert server.asked == [(500, ""), (500, "2"), (500, "4")]
 
 
 def test_where_the_server_forgot_the_place_everything_is_asked_for_at_once():
     server = Server(error=410)
-    assert pages.read_all(server.list)["items"] == NAMES
+    assert kube_requests.read_all(server.list)["items"] == NAMES
     assert server.asked == [(500, ""), (500, "2"), (None, "")]
 
 
 def test_other_errors_are_raised():
     with pytest.raises(ApiException, match="500"):
-        pages.read_all(Server(error=500).list)
+        kube_requests.read_all(Server(error=500).list)
 
 
 def test_a_list_that_is_null_is_an_empty_one():
-    assert pages.read_all(lambda **_: {"items": None})["items"] == []
+    assert kube_requests.read_all(lambda **_: {"items": None})["items"] == []

@@ -11,6 +11,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     drift as kubernetes_drift,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import kube_requests
 
 from tests.fakes import api_server
 
@@ -26,7 +27,9 @@ current-context: a
 
 @pytest.mark.parametrize(("given", "limit"), [(None, (5.0, 20.0)), (3, 3)])
 def test_every_request_has_a_time_limit(given, limit):
-    asked = kubernetes_api.with_timeout(lambda *words, **named: (words, named))
+    asked = kube_requests.with_default_timeout(
+        lambda *words, **named: (words, named), kubernetes_api._LIMITS
+    )
 
     assert asked("GET", "/x", body=1, _request_timeout=given) == (
         ("GET", "/x"),
@@ -84,7 +87,7 @@ def test_keys_of_others_in_a_secret_stay(monkeypatch):
 
 @pytest.mark.parametrize("expired", [False, True])
 def test_long_lists_are_read_in_pages(monkeypatch, expired):
-    monkeypatch.setattr(kubernetes_api, "_PAGE", 2)
+    monkeypatch.setattr(kube_requests, "PAGE_SIZE", 2)
     server = api_server.connect(monkeypatch, *(config_map(name) for name in "abcde"))
     server.expired = expired
 

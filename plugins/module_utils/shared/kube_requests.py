@@ -1,0 +1,55 @@
+"""What the operator and the modules both add to Python's client of Kubernetes."""
+
+from __future__ import annotations
+
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+PAGE_SIZE = 500  # the same as kubectl's
+NO_CACHE = "/dev/null/none"
+"""An unusable path, which disables the discovery cache file of the dynamic client.
+
+The default path is easy to guess, so another user could put a forged file there.
+"""
+
+
+def with_default_timeout(
+    request: Callable[..., Any], seconds: tuple[float, float]
+) -> Callable[..., Any]:
+    """Wrap the client's request function, so that every request has a timeout.
+
+    The kubernetes client sends its discovery requests without a timeout. If such a request got
+    lost, the client would wait for 15 minutes. `seconds` are for connecting and for the answer.
+    """
+
+    def asked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 - the client's own
+        limit = named.pop("_request_timeout", None) or seconds
+        return request(*arguments, _request_timeout=limit, **named)
+
+    return asked
+
+
+def read_all(ask: Callable[..., dict[str, Any]]) -> dict[str, Any]:
+    """Read all pages of a list from the API server, and return one list with all items.
+
+    `ask` is a function that sends one list request. `ask(limit=..., _continue=...)` must return one
+    page, and `ask()` must return the whole list.
+    """
+    found = ask(limit=PAGE_SIZE)
+    items = list(found.get("items") or ())
+    while mark := (found.get("metadata") or {}).get("continue"):
+        try:
+            found = ask(limit=PAGE_SIZE, _continue=mark)
+        except Exception as error:
+            if http_status(error) != HTTPStatus.GONE:
+                raise
+            return ask()  # the continue token has expired: list again without pagination
+        items += found.get("items") or ()
+    return {**found, "items": items}
+
+
+def http_status(error: object) -> int:
+    return int(getattr(error, "status", 0) or 0)
