@@ -1,7 +1,7 @@
 """Creates and manages Ceph clusters from Rook's manifests.
 
 Two programs start the work: `workstation`, behind the commands of `cli`, and the operator in
-`controller`. Both repeat the pass of `reconcile`:
+`controller`. Both repeat the round of `reconcile`:
 
 1. read: manifests from `stores` and facts from `ansible`, into the types of `model`
 2. plan: the cluster in `planning`, its resources in `kinds`, programs beside Ceph in `addons`

@@ -13,7 +13,7 @@ from orchestrator.cli.common import ending, options
 
 if TYPE_CHECKING:
     from orchestrator.console import progress
-    from orchestrator.reconcile.one_pass import Result
+    from orchestrator.reconcile.one_round import Result
     from orchestrator.workstation import on_hosts
 
 

@@ -23,7 +23,7 @@ from orchestrator.model import manifest
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.objects import Children
 from orchestrator.model.spec import CephCluster
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.watching import backups
 from orchestrator.workstation.watching.loop import Conclusion, UnusableError, Watch, Ways

@@ -25,7 +25,7 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
 _RENEWS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
@@ -76,7 +76,7 @@ class Checklist:
                 if osds := [Subject(DaemonType.OSD, name.removeprefix("osd.")) for name in names]:
                     yield self._tick(line, osds)
 
-    def after_pass(self, result: Result) -> Iterator[str]:
+    def after_round(self, result: Result) -> Iterator[str]:
         """Yield a text for each line that the result proves to be done."""
         for line in self._open.values():
             line.applied |= line.step is result.step and not result.failed

@@ -11,7 +11,7 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.console import forecasts, links
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.plan import Change, Plan, Reason, Step
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 # A subject and the hash of a daemon are texts with attributes.
 yaml.SafeDumper.add_multi_representer(str, lambda dumper, text: dumper.represent_str(str(text)))

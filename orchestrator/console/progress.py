@@ -11,7 +11,7 @@ from orchestrator.console.documents import event_line, playbook
 from orchestrator.console.plans import reason_text, verb, warning_lines
 from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 MOST_NAMES = 4
 """The maximum number of changes or hosts that are listed by name. The rest are only counted."""
@@ -73,7 +73,7 @@ class Plain:
             self._say(line, "bold yellow")
 
     def on_result(self, result: Result) -> None:
-        for line in self._checklist.after_pass(result):
+        for line in self._checklist.after_round(result):
             self._say(line)
 
     def on_wait(self, reason: Reason) -> None:

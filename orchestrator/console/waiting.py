@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager, nullcontext
 from orchestrator.ansible.results.events import Progress
 from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 PATIENCE_SECONDS = 10.0
 MOST_NAMES = 4

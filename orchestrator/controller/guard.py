@@ -15,7 +15,7 @@ from orchestrator.controller.tokens import Cancellation
 from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
-from orchestrator.reconcile.one_pass import Ansible
+from orchestrator.reconcile.one_round import Ansible
 from orchestrator.stores import StatusSink
 
 

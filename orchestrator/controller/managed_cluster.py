@@ -10,7 +10,7 @@ from orchestrator.controller.object_changes import cluster_view, must_cancel_pas
 from orchestrator.controller.tokens import Cancellation, Token
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
-from orchestrator.reconcile.one_pass import World
+from orchestrator.reconcile.one_round import World
 from orchestrator.stores.kubernetes.clusters import OneCluster
 from orchestrator.stores.kubernetes.statuses import StatusSubresource
 

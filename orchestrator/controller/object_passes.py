@@ -37,7 +37,7 @@ from orchestrator.model.subjects import Subject
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves import consequences
 from orchestrator.reconcile import planner
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.reconcile.planner import Memory
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects

@@ -39,7 +39,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.owner import Owner
 from orchestrator.model.plan import Plan, Step
-from orchestrator.reconcile.one_pass import World
+from orchestrator.reconcile.one_round import World
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError, files
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles

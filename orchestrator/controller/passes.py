@@ -32,7 +32,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.services.host_services import UNSERVED
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError

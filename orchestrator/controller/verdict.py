@@ -6,7 +6,7 @@ This module does no I/O.
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 RESYNC_SECONDS = 600.0
 """An up-to-date cluster is reconciled again after this time, even if nothing has changed."""

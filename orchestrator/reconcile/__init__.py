@@ -1,1 +1,1 @@
-"""The reconcile loop: `converge` repeats `one_pass`, which asks `planner` for the next step."""
+"""The reconcile loop: `converge` repeats `one_round`, which asks `planner` for the next step."""

@@ -1,4 +1,4 @@
-"""Repeats reconcile passes until nothing is left to do. `orchestrator run` uses this."""
+"""One pass, as `orchestrator run` makes it: repeats rounds until nothing is left to do."""
 
 import time
 from collections.abc import Callable, Sequence
@@ -8,7 +8,7 @@ from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure, Outcome, causes_of
 from orchestrator.model.plan import Action, Change, ConfigStep, MoveStep, ObjectStep, Step
 from orchestrator.planning import skipped_steps
-from orchestrator.reconcile.one_pass import Result, World, reconcile, release_lock
+from orchestrator.reconcile.one_round import Result, World, reconcile, release_lock
 
 PAUSE_SECONDS = 2.0
 
@@ -45,7 +45,7 @@ def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience
     world.memory.given_up.clear()
     failures: tuple[Failure, ...] = ()
     while True:
-        result = _repeat_passes(key, world, patience)
+        result = _repeat_rounds(key, world, patience)
         if not (result.failed and result.outcome):
             break
         known, failures = failures, (*failures, *result.outcome.failures)
@@ -124,10 +124,10 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
     return all(failure.task for failure in outcome.failures)
 
 
-def _repeat_passes(key: ClusterKey, world: World, patience: Patience) -> Result:
-    """Repeat reconcile passes until nothing is left to do.
+def _repeat_rounds(key: ClusterKey, world: World, patience: Patience) -> Result:
+    """Repeat rounds until nothing is left to do.
 
-    Stop early if a pass fails, or if there is a problem that waiting does not solve.
+    Stop early if a round fails, or if there is a problem that waiting does not solve.
     """
     waited = 0.0
     looked_again = False

@@ -18,7 +18,7 @@ from orchestrator.model.disks.forecast import OsdFill
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Reason
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 
 class Ending(StrEnum):

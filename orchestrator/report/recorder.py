@@ -14,7 +14,7 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.report import crush_tree
 from orchestrator.report.record import PlaybookRun, RunRecord, host_summaries, with_end
 from orchestrator.stores import StoreError

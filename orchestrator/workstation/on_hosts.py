@@ -43,7 +43,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.recovery import membership
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.report.record import RunRecord, document
 from orchestrator.report.recorder import Recorder
@@ -82,12 +82,12 @@ class Workstation:
 
     cluster: CephCluster
     home: files.Home
-    world: one_pass.World
+    world: one_round.World
     interruption: Interruption
     recorder: Recorder
     secrets: Secrets | None = None
 
-    def run(self, *, patience_seconds: float, lock_seconds: float) -> one_pass.Result:
+    def run(self, *, patience_seconds: float, lock_seconds: float) -> one_round.Result:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
         patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
@@ -100,7 +100,7 @@ class Workstation:
             result = self.recorder.end(converge(self.cluster.key, self.world, patience))
             return self._tell_orch_backend(result)
 
-    def _tell_orch_backend(self, result: one_pass.Result) -> one_pass.Result:
+    def _tell_orch_backend(self, result: one_round.Result) -> one_round.Result:
         facts, plan = result.facts, result.plan
         if (
             not (facts and plan.admin_host and orch_backend.is_on(facts))
@@ -139,8 +139,8 @@ class Workstation:
         Nothing is changed on the hosts.
         """
         with self.interruption.noticed():
-            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
-            _, wanted = one_pass.compute_plan(self.cluster, self.world, facts, all_steps=True)
+            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = one_round.compute_plan(self.cluster, self.world, facts, all_steps=True)
         if not wanted.steps:
             return planning.locks.block_if_locked(wanted, facts), seen
         notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)
@@ -183,14 +183,14 @@ class Workstation:
     def deletable(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
         return leaving.deletable_resources(objects, facts), seen
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
         """Do a dry run: run all steps in Ansible's check mode to show their changes."""
         with self.interruption.noticed():
-            found = one_pass.dry_run(self.cluster.key, self.world)
+            found = one_round.dry_run(self.cluster.key, self.world)
             return tuple((step, outcome) for _, step, outcome in found)
 
     def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
@@ -198,7 +198,7 @@ class Workstation:
 
         The explanation uses the facts that were gathered for the last plan.
         """
-        facts, _ = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+        facts, _ = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         return planning.explain(self.cluster.spec, facts, plan)
 
     def _clear_deleting_status(self) -> None:
@@ -213,7 +213,7 @@ class Workstation:
     def devices(self) -> tuple[Listing, Outcome | None]:
         """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)
@@ -227,8 +227,8 @@ class Workstation:
         Returns the credentials and the outcome of the last Ansible run.
         """
         with self.interruption.noticed():
-            facts, seen = one_pass.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
-            _, wanted = one_pass.compute_plan(self.cluster, self.world, facts)
+            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            _, wanted = one_round.compute_plan(self.cluster, self.world, facts)
             host = wanted.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
                 reasons = "; ".join(reason.message for reason in wanted.blocked)
@@ -259,7 +259,7 @@ class Workstation:
         with self.interruption.noticed():
             while True:
                 self.world.cache.facts.pop(self.cluster.key, None)
-                seen = one_pass.refresh_status(self.cluster.key, self.world)
+                seen = one_round.refresh_status(self.cluster.key, self.world)
                 late = time.monotonic() >= deadline or self.interruption.event.is_set()
                 if late or self.health() == "HEALTH_OK":
                     return seen
@@ -323,7 +323,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
             files.add_hints(home, cluster.key, mon_host=step.admin_host)
         recorder.on_step(plan, step)
 
-    world = one_pass.World(
+    world = one_round.World(
         specs=files.OneSpec(cluster),
         children=lambda _cluster: manifest.children,
         has_all_children=True,
@@ -336,7 +336,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
         on_result=view.on_result,
         on_wait=view.on_wait,
         pause=interruption.sleep,
-        cache=one_pass.Cache(facts=facts),
+        cache=one_round.Cache(facts=facts),
     )
     return Workstation(
         cluster=cluster,

@@ -42,7 +42,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.reconcile.converge import PAUSE_SECONDS
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError, files
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import annotate, key_of

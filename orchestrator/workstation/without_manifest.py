@@ -11,7 +11,7 @@ from orchestrator.ansible.run import Runner
 from orchestrator.console.progress import ProgressView
 from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.outcome import Outcome
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.first_files import INVENTORY
 from orchestrator.workstation.procedures import FailedError
@@ -42,7 +42,7 @@ class Hosts:
     def facts(self) -> Facts:
         seen = self.observe()
         members = self.runner.members()
-        if one_pass.failed_before_any_result(seen):
+        if one_round.failed_before_any_result(seen):
             raise FailedError(seen, self._interruption.number)
         return answers.build_facts(members, seen)
 

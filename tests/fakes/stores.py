@@ -9,7 +9,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey, Fsid
 from orchestrator.model.owner import Owner
 from orchestrator.model.spec import CephCluster
-from orchestrator.reconcile.one_pass import World
+from orchestrator.reconcile.one_round import World
 from tests.fakes.machines import Machines
 
 NOW = datetime(2030, 1, 2, 3, 4, 5, tzinfo=UTC)

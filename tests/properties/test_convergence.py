@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import Result, World, reconcile
+from orchestrator.reconcile.one_round import Result, World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from orchestrator.reconcile.converge import converge
-from orchestrator.reconcile.one_pass import World
+from orchestrator.reconcile.one_round import World
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk, Machines, Unit
 from tests.fakes.stores import Specs, world

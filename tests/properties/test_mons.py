@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from orchestrator import planning
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import Result, World, get_or_gather_facts
+from orchestrator.reconcile.one_round import Result, World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
 from tests.fakes.stores import NOW, world

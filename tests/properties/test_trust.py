@@ -9,7 +9,7 @@ from orchestrator import planning
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import World, get_or_gather_facts
+from orchestrator.reconcile.one_round import World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 

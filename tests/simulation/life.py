@@ -21,7 +21,7 @@ from orchestrator.model.owner import Owner
 from orchestrator.planning.recovery import choice
 from orchestrator.planning.retirement import host_requests, osd_requests
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Interruption, Workstation
@@ -101,7 +101,7 @@ class Life:
 
     def status(self, _number=0):
         world = self.world()
-        one_pass.refresh_status(world.specs.cluster.key, world)
+        one_round.refresh_status(world.specs.cluster.key, world)
         if world.cache.facts[world.specs.cluster.key].cluster:
             promises.check_status(self.ceph, world.statuses.status)
 
@@ -109,10 +109,10 @@ class Life:
         """Store a request as `orchestrator osd` and `host` do, unless they would refuse it."""
         world = self.world()
         cluster = world.specs.cluster
-        facts, _ = one_pass.get_or_gather_facts(cluster.key, world, cluster)
+        facts, _ = one_round.get_or_gather_facts(cluster.key, world, cluster)
         with suppress(NotFoundError, RefusedError):
             proposal = propose(facts)
-            plan = one_pass.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
+            plan = one_round.plan_for_predicted_facts(cluster, world, proposal.predict_facts(facts))
             step = plan.admin_host and not proposal.objection(plan) and proposal.step(plan, facts)
             if step:
                 self.ceph.apply(variables.for_step(step, facts, step.fsid))

@@ -169,11 +169,11 @@ def _of_manifest(target: options.Target) -> Source:
 
 
 def asker(station: on_hosts.Workstation) -> Ask:
-    from orchestrator.reconcile import one_pass
+    from orchestrator.reconcile import one_round
 
     def look(question: Mapping[str, Any]) -> Cluster | None:
         with station.interruption.noticed():
-            return one_pass.ask(station.world, question)
+            return one_round.ask(station.world, question)
 
     return lambda question: _patiently(look, question)
 

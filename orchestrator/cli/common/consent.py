@@ -15,7 +15,7 @@ from orchestrator.cli.common import ending, texts
 from orchestrator.cli.common.options import Target
 from orchestrator.console import plans
 from orchestrator.model.plan import Change, Plan, Reason
-from orchestrator.reconcile.one_pass import Result, World
+from orchestrator.reconcile.one_round import Result, World
 
 
 def has_terminal(target: Target) -> bool:

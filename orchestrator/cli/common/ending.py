@@ -14,7 +14,7 @@ import click
 if TYPE_CHECKING:
     from orchestrator.model.outcome import Outcome
     from orchestrator.model.plan import Plan
-    from orchestrator.reconcile.one_pass import Result
+    from orchestrator.reconcile.one_round import Result
     from orchestrator.workstation import on_hosts
     from orchestrator.workstation.procedures import FailedError
 

@@ -24,9 +24,9 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.retirement import succession
 from orchestrator.planning.retirement.proposal import NotFoundError, Proposal, RefusedError
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.reconcile.converge import Patience
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError, StoreError
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import requests
@@ -95,7 +95,7 @@ class _Session:
             ending.refuse("the cluster is being deleted")
         facts = self._look()[1]
         self._proposal = _proposal(propose, self.station.cluster.spec, facts)
-        self.plan = one_pass.plan_for_predicted_facts(
+        self.plan = one_round.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
         )
         if self.plan.admin_host is None:

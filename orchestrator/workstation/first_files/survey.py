@@ -18,7 +18,7 @@ from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.formats import wording
 from orchestrator.model.manifest import parse_files
 from orchestrator.planning.disks import refusals
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.stores import files
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.first_files import INVENTORY, MANIFESTS, checks
@@ -68,7 +68,7 @@ def _station(
 
 def _look(station: on_hosts.Workstation) -> Facts:
     with station.interruption.noticed():
-        facts, seen = one_pass.get_or_gather_facts(station.cluster.key, station.world, None)
+        facts, seen = one_round.get_or_gather_facts(station.cluster.key, station.world, None)
     mon_playbooks.require_facts(station, seen)
     # A run refuses a machine that has another name than in the inventory. We ask for its name.
     reports = seen.reports if seen else {}

@@ -15,7 +15,7 @@ from orchestrator.console import daemons as daemon_lists
 from orchestrator.console import devices, documents, plans
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.report import cleaning
 from orchestrator.workstation import on_hosts, shells
 
@@ -63,7 +63,7 @@ def gather(
 def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
     key, plan = station.cluster.key, station.plan()[0]
     if not facts.platform.stores_objects:  # else the operator writes the status
-        one_pass.refresh_status(key, station.world)
+        one_round.refresh_status(key, station.world)
     parts = {
         "plan": documents.plan_document(plan),
         "status": station.world.statuses.get(key),

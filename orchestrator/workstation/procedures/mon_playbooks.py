@@ -6,7 +6,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.outcome import Outcome
 from orchestrator.planning.recovery import membership
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, FailedError
@@ -15,7 +15,7 @@ from orchestrator.workstation.procedures import BlockedError, FailedError
 def look(station: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
     with station.interruption.noticed():
-        facts, seen = one_pass.get_or_gather_facts(
+        facts, seen = one_round.get_or_gather_facts(
             station.cluster.key, station.world, station.cluster
         )
     require_facts(station, seen)
@@ -24,7 +24,7 @@ def look(station: Workstation) -> Facts:
 
 def require_facts(station: Workstation, look: Outcome | None) -> None:
     """Raise FailedError if the look was cancelled, or if Ansible itself failed."""
-    if look and (look.canceled or one_pass.failed_before_any_result(look)):
+    if look and (look.canceled or one_round.failed_before_any_result(look)):
         raise FailedError(look, station.interruption.number)
 
 

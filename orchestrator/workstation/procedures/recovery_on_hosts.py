@@ -16,7 +16,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.planning import locks
 from orchestrator.planning.recovery import census, membership, on_hosts
 from orchestrator.planning.recovery.choice import RefusedError
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import mon_playbooks
 

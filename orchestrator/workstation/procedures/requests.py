@@ -5,7 +5,7 @@ from collections.abc import Callable
 from orchestrator.model.plan import Plan
 from orchestrator.planning.retirement.proposal import Proposal
 from orchestrator.reconcile.converge import Patience
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 SHORTEST_PAUSE, LONGEST_PAUSE = 2.0, 30.0
 STALLED_SECONDS = 120.0

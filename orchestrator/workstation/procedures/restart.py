@@ -13,7 +13,7 @@ from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement.proposal import RefusedError
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.converge import Patience
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import mon_playbooks

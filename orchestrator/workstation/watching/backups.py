@@ -4,7 +4,7 @@ import os
 
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.backups import BackupError, automatic
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks

@@ -17,7 +17,7 @@ from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.mons import mon_failover
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.watching.fingerprints import fingerprint, of_files

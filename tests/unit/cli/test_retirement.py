@@ -8,7 +8,7 @@ import pytest
 
 from orchestrator.cli.maintenance import retirement
 from orchestrator.model.outcome import REFUSED, Cause, Failure, Outcome
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 from orchestrator.stores import BusyError
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import requests
@@ -48,7 +48,7 @@ class Script:
         self.states = self.states[1:] or self.states
         if self.busy:
             raise BusyError("another run is at work")
-        return one_pass.Result(plan=self.plan(station)[0], facts=self.states[0])
+        return one_round.Result(plan=self.plan(station)[0], facts=self.states[0])
 
     def refresh(self, _station, **_limits):
         self.in_status = list(self.stored)

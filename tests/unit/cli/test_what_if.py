@@ -8,13 +8,13 @@ import pytest
 from orchestrator.cli import what_if
 from orchestrator.cli.audit import sources
 from orchestrator.model.disks.forecast import Forecast
-from orchestrator.reconcile import one_pass
+from orchestrator.reconcile import one_round
 
 SPLITTING = Forecast(error="PGs of pool images have not reported", transient=True)
 
 
 def ask(monkeypatch, *answers):
-    monkeypatch.setattr(one_pass, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
+    monkeypatch.setattr(one_round, "ask", Mock(side_effect=[Mock(forecast=x) for x in answers]))
     monkeypatch.setattr(sources, "time", Mock())
     return what_if.forecast(sources.asker(MagicMock()), [], 0)
 

@@ -14,7 +14,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Action, Change, ObjectStep, OsdStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from tests.fakes import facts, retirement
 
 HEALTHY = facts.healthy()
@@ -39,12 +39,12 @@ def run(*changes, ok=True):
     lines.begin(Plan(steps=(ran,)), ran)
     clock.now = 4
     outcome = Outcome(ok=ok, run="1", playbook="")
-    assert not list(lines.after_pass(Result(plan=Plan(), step=ran, outcome=outcome)))
+    assert not list(lines.after_round(Result(plan=Plan(), step=ran, outcome=outcome)))
     return lines
 
 
 def look(lines, seen=HEALTHY, **plan):
-    return list(lines.after_pass(Result(plan=Plan(**plan), facts=seen)))
+    return list(lines.after_round(Result(plan=Plan(**plan), facts=seen)))
 
 
 def test_a_mon_is_done_when_it_is_in_quorum():

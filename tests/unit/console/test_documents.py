@@ -8,7 +8,7 @@ from orchestrator.ansible.results.events import Progress
 from orchestrator.console import documents
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Action, Change, ConfigSetting, ConfigStep, Plan, Reason
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from tests.fakes.facts import MONS, OURS
 
 STEP = ConfigStep(

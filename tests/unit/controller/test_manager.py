@@ -16,7 +16,7 @@ from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 KEY = ClusterKey("ns", "c1")
 

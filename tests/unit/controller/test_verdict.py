@@ -8,7 +8,7 @@ from orchestrator.controller import verdict
 from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 
 
 def outcome(**more):

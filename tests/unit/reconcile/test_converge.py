@@ -10,7 +10,7 @@ from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Cause, Failure, Outcome
 from orchestrator.model.plan import Action, Change, CreationStep, Plan, Reason
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk, daemons
 from tests.fakes.stores import world

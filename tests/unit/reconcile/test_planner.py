@@ -9,7 +9,7 @@ from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import CreationStep
 from orchestrator.planning.skipped_steps import change_keys
 from orchestrator.reconcile import planner
-from orchestrator.reconcile.one_pass import get_or_gather_facts
+from orchestrator.reconcile.one_round import get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
 

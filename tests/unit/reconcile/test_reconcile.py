@@ -12,7 +12,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import CreationStep, MgrStep
-from orchestrator.reconcile.one_pass import (
+from orchestrator.reconcile.one_round import (
     GONE,
     dry_run,
     failed_before_any_result,

@@ -9,7 +9,7 @@ import pytest
 
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
-from orchestrator.reconcile.one_pass import compute_plan, get_or_gather_facts, reconcile
+from orchestrator.reconcile.one_round import compute_plan, get_or_gather_facts, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Disk
 from tests.fakes.stores import NOW, world

@@ -8,7 +8,7 @@ import pytest
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Mgr, MonMember, Osd
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import OsdStep, Plan, Reason
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.report.record import (
     Ending,
     PlaybookRun,

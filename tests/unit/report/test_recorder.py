@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from orchestrator.ansible.results.events import Progress
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import MgrStep, Plan
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.recorder import Recorder
 from tests.fakes import facts as fakes

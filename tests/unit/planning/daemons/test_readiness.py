@@ -8,7 +8,7 @@ from dataclasses import replace
 from orchestrator import planning
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import World, reconcile
+from orchestrator.reconcile.one_round import World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
 from tests.fakes.stores import world

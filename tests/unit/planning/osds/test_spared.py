@@ -12,7 +12,7 @@ from orchestrator import planning
 from orchestrator.model.facts import Outage, Service
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure
-from orchestrator.reconcile import one_pass, planner
+from orchestrator.reconcile import one_round, planner
 from orchestrator.reconcile.converge import Patience, converge
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world
@@ -35,7 +35,7 @@ def failed_after(drift, **cluster_view):
     """
     the_world = world(cluster(**SPEC), room(4, 1))
     converge(KEY, the_world, Patience(seconds=1, sleep=lambda _: None))
-    found, _ = one_pass.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
+    found, _ = one_round.get_or_gather_facts(KEY, the_world, cluster(**SPEC))
     host = found.hosts[ASIDE]
     drifted = replace(
         host,

@@ -5,7 +5,7 @@ import pytest
 from orchestrator.model.facts import AuthEntity, Owned
 from orchestrator.planning.users import bootstrap_users
 from orchestrator.reconcile.converge import Patience, converge
-from orchestrator.reconcile.one_pass import reconcile
+from orchestrator.reconcile.one_round import reconcile
 from tests.fakes import facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.stores import world

@@ -13,7 +13,7 @@ from orchestrator.model.facts import Outage
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
-from orchestrator.reconcile.one_pass import Result
+from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation.on_hosts import Interruption
 from orchestrator.workstation.watching import loop

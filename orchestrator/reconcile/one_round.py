@@ -1,7 +1,7 @@
-"""One reconcile pass: gather facts, plan, run the first step, and write the status.
+"""One round: gather facts, plan, run the first step, and write the status.
 
-A pass needs nothing from earlier passes except cached facts. If the cache is empty, the pass
-gathers the facts again. The caller decides when the next pass starts.
+A round needs nothing from earlier rounds except cached facts. If the cache is empty, the round
+gathers the facts again. The caller decides when the next round starts.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -47,7 +47,7 @@ from orchestrator.stores import IdentityStore, SpecSource, StatusSink
 
 
 class Ansible(Protocol):
-    """The Ansible operations that a reconcile pass uses.
+    """The Ansible operations that a round uses.
 
     `members` lists the inventory's hosts, `observe` gathers facts, `apply` runs a step, and
     `release` releases the cluster lock.
@@ -64,7 +64,7 @@ class Ansible(Protocol):
 
 @dataclass(slots=True, kw_only=True)
 class Cache:
-    """What one pass keeps for the next. Losing it only costs time.
+    """What one round keeps for the next. Losing it only costs time.
 
     - `looked`: when facts were last gathered
     - `refused`: when Ceph began to refuse all OSD restarts
@@ -80,11 +80,11 @@ class Cache:
 
 @dataclass(slots=True, kw_only=True)
 class World:
-    """The dependencies of a reconcile pass, such as the stores, Ansible and the clock.
+    """The dependencies of a round, such as the stores, Ansible and the clock.
 
-    Unit tests replace them. All that a pass changes is in `memory` and `cache`.
+    Unit tests replace them. All that a round changes is in `memory` and `cache`.
 
-    - `at_work`: returns a context manager. While it is open, reconcile passes reuse what
+    - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
     - `thorough`: each look reads everything, also what is otherwise read in turns
@@ -111,7 +111,7 @@ class World:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Result:
-    """The result of a reconcile pass. Its `plan` has the work that still remains.
+    """The result of a round. Its `plan` has the work that still remains.
 
     The flag `without_effect` means that the step succeeded, but the same work is needed again.
     """
@@ -141,11 +141,11 @@ def reconcile(key: ClusterKey, world: World) -> Result:
         return GONE
     facts, seen = get_or_gather_facts(key, world, cluster)
     if seen and (seen.canceled or failed_before_any_result(seen)):
-        return _end_failed_pass(cluster, world, seen)
+        return _end_failed_round(cluster, world, seen)
     facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
-        return _finish_pass(cluster, world, Result(plan=plan, facts=facts))
+        return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
 
 
@@ -347,15 +347,15 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     if outcome.holder:
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
-        return _end_pass_locked_out(cluster, world, plan, found, outcome.holder)
+        return _end_round_locked_out(cluster, world, plan, found, outcome.holder)
     if not outcome.ok:
-        return _end_failed_pass(cluster, world, outcome, step)
+        return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
         world.cache.refused[cluster.key] = None  # the waiting time starts again for each OSD
     facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
     after = planning.locks.block_if_locked(_plan(cluster, world, facts), facts)
     result = Result(plan=after, facts=facts, step=step, outcome=outcome)
-    return _finish_pass(cluster, world, result)
+    return _finish_round(cluster, world, result)
 
 
 def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Facts) -> Variables:
@@ -408,13 +408,13 @@ def release_lock(key: ClusterKey, world: World) -> None:
         world.ansible.release(locking.unlock_variables(found))
 
 
-def _end_pass_locked_out(
+def _end_round_locked_out(
     cluster: CephCluster, world: World, plan: Plan, run_variables: Variables, holder: Lock
 ) -> Result:
-    """End the reconcile pass as blocked, because somebody else holds the cluster lock.
+    """End the round as blocked, because somebody else holds the cluster lock.
 
     Locking the cluster means locking several hosts. We may have locked some hosts already. These
-    hosts are unlocked again, to avoid a deadlock with the other holder. The next pass gathers
+    hosts are unlocked again, to avoid a deadlock with the other holder. The next round gathers
     facts again.
     """
     if len(run_variables.extra["lock_renewal_hosts"]) > 1:
@@ -422,15 +422,15 @@ def _end_pass_locked_out(
     world.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
     held = replace(plan, steps=(), later=(), blocked=blocked)
-    return _finish_pass(cluster, world, Result(plan=held))
+    return _finish_round(cluster, world, Result(plan=held))
 
 
-def _end_failed_pass(
+def _end_failed_round(
     cluster: CephCluster, world: World, outcome: Outcome, step: Step | None = None
 ) -> Result:
-    """End a reconcile pass in which Ansible failed, and drop the cached facts.
+    """End a round in which Ansible failed, and drop the cached facts.
 
-    A failed run may have changed anything, so the next pass gathers facts again.
+    A failed run may have changed anything, so the next round gathers facts again.
     """
     world.cache.facts.pop(cluster.key, None)
     plan = Plan(steps=(step,) if step else ())
@@ -440,7 +440,7 @@ def _end_failed_pass(
     return Result(plan=plan, step=step, outcome=outcome)
 
 
-def _finish_pass(cluster: CephCluster, world: World, result: Result) -> Result:
+def _finish_round(cluster: CephCluster, world: World, result: Result) -> Result:
     if (cluster.deleting or isinstance(world.memory.mode, Release)) and result.plan.converged:
         return _forget_cluster(cluster, world, result)
     condition = status.end_of_pass_condition(result.plan, result.outcome, deleting=cluster.deleting)
