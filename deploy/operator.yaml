@@ -63,7 +63,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: rook-ceph-operator
-          image: localhost/ceph-orchestrator:0.2.0
+          image: localhost/ceph-orchestrator:0.3.0
           imagePullPolicy: IfNotPresent
           args: [operator]
           envFrom:

@@ -9,4 +9,4 @@ Two programs start the work: `workstation`, behind the commands of `cli`, and th
 4. report: `status`, which `console` prints and `report` makes a page of
 """
 
-__version__ = "0.2.0"
+__version__ = "0.3.0"

@@ -40,6 +40,7 @@ options:
         default: ""
       path:
         description: The OSD's device. It is only handed back, in RV(ready).
+        version_added: 0.3.0
         type: str
         default: ""
       joined:

@@ -99,7 +99,7 @@ def test_deployments_have_version_labels_and_pods_do_not(kept, server):
     kept(MON)
     made = server.find("Deployment", "rook-ceph-mon-a")
     labels = made["metadata"]["labels"]
-    assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.2.0")
+    assert (labels["ceph-version"], labels["rook-version"]) == ("20.2.4-0", "v0.3.0")
     assert not {"ceph-version", "rook-version"} & set(
         made["spec"]["template"]["metadata"]["labels"]
     )
