@@ -102,13 +102,13 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
 
 def list_what_is_newer(saved: Backup, target: options.Target) -> None:
     """Say after a recovery what the cluster has kept, although the backup lacks it."""
-    from orchestrator.backups import contents
+    from orchestrator.backups import BackupError, contents
     from orchestrator.stores import StoreError
     from orchestrator.workstation.procedures.backup import read_cluster
 
     try:
         since = contents.differences(saved, read_cluster(_saver(target)))
-    except (click.ClickException, StoreError) as error:
+    except (click.ClickException, BackupError, StoreError) as error:
         click.echo(f"note: the cluster could not be compared with the backup: {error}")
         return
     for item, how in since.items():
