@@ -39,7 +39,7 @@ EXIT_CODES = """
 | code | meaning |
 |---|---|
 | 0 | `run`, `delete`: done. `plan`: nothing to do |
-| 1 | a run failed; or nothing is known, as no host answered or there was no run yet |
+| 1 | a run failed; or nothing is known, as no host was reachable or there was no run yet |
 | 2 | a mistake in the options, the manifest or the inventory; no host was touched |
 | 3 | blocked: this cannot be done now, or Kubernetes refused it; the message has the reason |
 | 10 | `plan`, `run --check`: changes are pending |

@@ -126,7 +126,7 @@ spec:
                             - GSSAPI
                             - OAUTHBEARER
                           nullable: true
-                          description: How the gateway logs in. The default is PLAIN.
+                          description: How the RGW logs in. The default is PLAIN.
                         passwordSecretRef:
                           type: object
                           required:

@@ -29,7 +29,7 @@ spec:
           jsonPath: .metadata.creationTimestamp
       schema:
         openAPIV3Schema:
-          description: 'A user of Ceph for an application: its rights, and a key of its own.'
+          description: 'A user of Ceph for an application: its caps, and a key of its own.'
           type: object
           required:
             - metadata

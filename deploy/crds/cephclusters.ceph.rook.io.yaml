@@ -227,7 +227,7 @@ spec:
                         enabled:
                           type: boolean
                           nullable: true
-                          description: Lets the drivers read from the nearest copy instead of the primary
+                          description: Lets the drivers read from the nearest replica instead of the primary
                             OSD.
                       nullable: true
                       description: Reading from OSDs that are near the client.
@@ -778,7 +778,7 @@ spec:
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which copies are spread within a zone, such
+                          description: The CRUSH type over which replicas are spread within a zone, such
                             as `host`.
                         zones:
                           type: array
@@ -3813,7 +3813,7 @@ spec:
                                       type: string
                                       nullable: true
                                   nullable: true
-                            description: The claims of each OSD, named `data`, `metadata` or `wal`.
+                            description: The PVCs of each OSD, named `data`, `metadata` or `wal`.
                       nullable: true
                       description: Groups of OSDs on PersistentVolumeClaims.
                     store:
@@ -4014,7 +4014,7 @@ spec:
                           type: integer
                           format: int64
                           nullable: true
-                          description: The used bytes, with all copies.
+                          description: The used bytes, with all replicas.
                         lastUpdated:
                           type: string
                           nullable: true
@@ -4108,7 +4108,7 @@ spec:
                           additionalProperties:
                             type: integer
                           nullable: true
-                          description: The number of gateways, by version.
+                          description: The number of RGWs, by version.
                       nullable: true
                       description: How many daemons run each version of Ceph.
                   x-kubernetes-preserve-unknown-fields: true
@@ -4336,7 +4336,7 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The mgrs whose hosts do not answer.
+                      description: The mgrs whose hosts are unreachable.
                   nullable: true
                   description: The mgrs, and the URLs that they serve.
                 mon:
@@ -4400,7 +4400,7 @@ spec:
                             nullable: true
                             description: The name of its Secret.
                       nullable: true
-                      description: The certificates of gateways and of the dashboard.
+                      description: The certificates of RGWs and of the dashboard.
                     daemons:
                       type: array
                       items:
@@ -4438,7 +4438,7 @@ spec:
                     move:
                       type: string
                       nullable: true
-                      description: How far a gentle move of data is.
+                      description: How far a throttled backfill is.
                     operations:
                       type: array
                       items:
@@ -4501,7 +4501,7 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The hosts that did not answer the last look.
+                      description: The hosts that were unreachable when facts were last gathered.
                     survives:
                       type: object
                       properties:
@@ -4526,7 +4526,7 @@ spec:
                       nullable: true
                       description: Which single loss clients are sure to survive.
                   nullable: true
-                  description: Which daemons serve, which hosts do not answer, and which requests are
+                  description: Which daemons serve, which hosts are unreachable, and which requests are
                     open.
                 phase:
                   type: string

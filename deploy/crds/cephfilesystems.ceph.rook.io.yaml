@@ -142,8 +142,8 @@ spec:
                       failureDomain:
                         type: string
                         nullable: true
-                        description: The CRUSH type over which copies or chunks are spread, such as `osd`,
-                          `host` or `rack`. The default is host.
+                        description: The CRUSH type over which replicas or chunks are spread, such as
+                          `osd`, `host` or `rack`. The default is host.
                       mirroring:
                         type: object
                         properties:
@@ -245,19 +245,19 @@ spec:
                               primaryDeviceClass:
                                 type: string
                                 minLength: 1
-                                description: The device class for the first copy, which serves reads.
+                                description: The device class for the first replica, which serves reads.
                               secondaryDeviceClass:
                                 type: string
                                 minLength: 1
-                                description: The device class for the other copies.
+                                description: The device class for the other replicas.
                             nullable: true
-                            description: Puts the first copy on one class of disks, and the others on
-                              another.
+                            description: Puts the first replica on one class of disks, and the others
+                              on another.
                           replicasPerFailureDomain:
                             type: integer
                             minimum: 1
                             nullable: true
-                            description: How many copies each failure domain holds.
+                            description: How many replicas each failure domain holds.
                           requireSafeReplicaSize:
                             type: boolean
                             nullable: true
@@ -265,11 +265,11 @@ spec:
                           size:
                             type: integer
                             minimum: 0
-                            description: The number of copies. With 1, losing a disk loses data.
+                            description: The number of replicas. With 1, losing a disk loses data.
                           subFailureDomain:
                             type: string
                             nullable: true
-                            description: The CRUSH type over which the copies within one failure domain
+                            description: The CRUSH type over which the replicas within one failure domain
                               are spread. The default is host.
                           targetSizeRatio:
                             type: number
@@ -278,7 +278,7 @@ spec:
                             description: The pool's expected size relative to other pools, for the number
                               of its placement groups.
                         nullable: true
-                        description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                        description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                       statusCheck:
                         type: object
                         properties:
@@ -394,7 +394,7 @@ spec:
                     failureDomain:
                       type: string
                       nullable: true
-                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                      description: The CRUSH type over which replicas or chunks are spread, such as `osd`,
                         `host` or `rack`. The default is host.
                     mirroring:
                       type: object
@@ -496,18 +496,19 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the first copy, which serves reads.
+                              description: The device class for the first replica, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the other copies.
+                              description: The device class for the other replicas.
                           nullable: true
-                          description: Puts the first copy on one class of disks, and the others on another.
+                          description: Puts the first replica on one class of disks, and the others on
+                            another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
-                          description: How many copies each failure domain holds.
+                          description: How many replicas each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
@@ -515,11 +516,11 @@ spec:
                         size:
                           type: integer
                           minimum: 0
-                          description: The number of copies. With 1, losing a disk loses data.
+                          description: The number of replicas. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which the copies within one failure domain
+                          description: The CRUSH type over which the replicas within one failure domain
                             are spread. The default is host.
                         targetSizeRatio:
                           type: number
@@ -528,7 +529,7 @@ spec:
                           description: The pool's expected size relative to other pools, for the number
                             of its placement groups.
                       nullable: true
-                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                      description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:

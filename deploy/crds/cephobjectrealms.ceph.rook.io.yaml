@@ -54,7 +54,7 @@ spec:
                     endpoint:
                       type: string
                       nullable: true
-                      description: The URL of a gateway of the realm's master zone.
+                      description: The URL of an RGW of the realm's master zone.
                   nullable: true
                   description: Copies the realm from another cluster. It needs the keys of the realm in
                     the Secret `NAME-keys`.

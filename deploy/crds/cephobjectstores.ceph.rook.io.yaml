@@ -40,7 +40,7 @@ spec:
       schema:
         openAPIV3Schema:
           description: 'A store of objects in buckets, which clients reach over HTTP with the protocols
-            S3 and Swift: its pools, and the gateways (RGW) that serve it.'
+            S3 and Swift: its pools, and the RGWs that serve it.'
           type: object
           required:
             - metadata
@@ -89,12 +89,12 @@ spec:
                             does not act on it.
                         serviceUserSecretName:
                           type: string
-                          description: The Secret with which gateways log in to Keystone.
+                          description: The Secret with which RGWs log in to Keystone.
                         tokenCacheSize:
                           type: integer
                           format: int64
                           nullable: true
-                          description: How many tokens a gateway caches.
+                          description: How many tokens an RGW caches.
                         url:
                           type: string
                           description: The URL of Keystone.
@@ -189,7 +189,7 @@ spec:
                     failureDomain:
                       type: string
                       nullable: true
-                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                      description: The CRUSH type over which replicas or chunks are spread, such as `osd`,
                         `host` or `rack`. The default is host.
                     mirroring:
                       type: object
@@ -287,18 +287,19 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the first copy, which serves reads.
+                              description: The device class for the first replica, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the other copies.
+                              description: The device class for the other replicas.
                           nullable: true
-                          description: Puts the first copy on one class of disks, and the others on another.
+                          description: Puts the first replica on one class of disks, and the others on
+                            another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
-                          description: How many copies each failure domain holds.
+                          description: How many replicas each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
@@ -306,11 +307,11 @@ spec:
                         size:
                           type: integer
                           minimum: 0
-                          description: The number of copies. With 1, losing a disk loses data.
+                          description: The number of replicas. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which the copies within one failure domain
+                          description: The CRUSH type over which the replicas within one failure domain
                             are spread. The default is host.
                         targetSizeRatio:
                           type: number
@@ -319,7 +320,7 @@ spec:
                           description: The pool's expected size relative to other pools, for the number
                             of its placement groups.
                       nullable: true
-                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                      description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -379,7 +380,7 @@ spec:
                     caBundleRef:
                       type: string
                       nullable: true
-                      description: The Secret with the certificate authorities for the gateways to trust.
+                      description: The Secret with the certificate authorities for the RGWs to trust.
                     dashboardEnabled:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true
@@ -389,7 +390,7 @@ spec:
                     disableMultisiteSyncTraffic:
                       type: boolean
                       nullable: true
-                      description: Asks that these gateways do not replicate to other zones.
+                      description: Asks that these RGWs do not replicate to other zones.
                     externalRgwEndpoints:
                       type: array
                       items:
@@ -398,24 +399,24 @@ spec:
                           hostname:
                             type: string
                             nullable: true
-                            description: The DNS name of an external gateway.
+                            description: The DNS name of an external RGW.
                           ip:
                             type: string
                             nullable: true
-                            description: The IP address of an external gateway.
+                            description: The IP address of an external RGW.
                       nullable: true
-                      description: The gateways of a store in an external cluster.
+                      description: The RGWs of a store in an external cluster.
                     hostNetwork:
                       type: boolean
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: Whether gateways use the network of their node. Without it the CephCluster
+                      description: Whether RGWs use the network of their node. Without it the CephCluster
                         decides.
                     instances:
                       type: integer
                       format: int32
                       nullable: true
-                      description: The number of gateways. The default is 1.
+                      description: The number of RGWs. The default is 1.
                     labels:
                       type: object
                       additionalProperties:
@@ -994,7 +995,7 @@ spec:
                           nullable: true
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: Where gateways may run. Affinities, tolerations and spread constraints
+                      description: Where RGWs may run. Affinities, tolerations and spread constraints
                         have the same fields as in a pod.
                     port:
                       type: integer
@@ -1016,10 +1017,10 @@ spec:
                             - localize
                             - balance
                             - default
-                          description: Whether to read from the nearest copy, from any, or from the primary
-                            OSD. This release does not act on it.
+                          description: Whether to read from the nearest replica, from any, or from the
+                            primary OSD. This release does not act on it.
                       nullable: true
-                      description: From which OSDs the gateways read. This release does not act on it.
+                      description: From which OSDs the RGWs read. This release does not act on it.
                     resources:
                       type: object
                       properties:
@@ -1056,20 +1057,20 @@ spec:
                           nullable: true
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: Requests and limits of CPU and memory for each gateway.
+                      description: Requests and limits of CPU and memory for each RGW.
                     rgwCommandFlags:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
-                      description: Ceph options that gateways get at their start. A change restarts them.
+                      description: Ceph options that RGWs get at their start. A change restarts them.
                         They win over `rgwConfig`.
                     rgwConfig:
                       type: object
                       additionalProperties:
                         type: string
                       nullable: true
-                      description: Ceph options for the gateways. In Kubernetes a change needs no restart.
+                      description: Ceph options for the RGWs. In Kubernetes a change needs no restart.
                     rgwConfigFromSecret:
                       type: object
                       additionalProperties:
@@ -1086,7 +1087,7 @@ spec:
                             type: boolean
                             nullable: true
                       nullable: true
-                      description: Ceph options for the gateways, with values from Secrets.
+                      description: Ceph options for the RGWs, with values from Secrets.
                     securePort:
                       type: integer
                       minimum: 0
@@ -1109,14 +1110,13 @@ spec:
                           nullable: true
                           description: Labels for the Service.
                       nullable: true
-                      description: The Service in front of the gateways.
+                      description: The Service in front of the RGWs.
                     sslCertificateRef:
                       type: string
                       nullable: true
-                      description: The Secret with the certificate for HTTPS. Gateways read it when they
-                        start.
+                      description: The Secret with the certificate for HTTPS. RGWs read it when they start.
                   nullable: true
-                  description: The gateways (RGW), which serve the store over HTTP.
+                  description: The RGWs, which serve the store over HTTP.
                 healthCheck:
                   type: object
                   properties:
@@ -1334,7 +1334,7 @@ spec:
                       nullable: true
                       description: The startup probe of the pods.
                   nullable: true
-                  description: The probes of the gateways' pods.
+                  description: The probes of the RGWs' pods.
                 hosting:
                   type: object
                   properties:
@@ -1364,8 +1364,8 @@ spec:
                       items:
                         type: string
                       nullable: true
-                      description: The host names that gateways answer to. Buckets can be addressed as
-                        their subdomains.
+                      description: The host names that RGWs answer to. Buckets can be addressed as their
+                        subdomains.
                   nullable: true
                   description: The host names by which clients reach the store.
                 metadataPool:
@@ -1455,7 +1455,7 @@ spec:
                     failureDomain:
                       type: string
                       nullable: true
-                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                      description: The CRUSH type over which replicas or chunks are spread, such as `osd`,
                         `host` or `rack`. The default is host.
                     mirroring:
                       type: object
@@ -1553,18 +1553,19 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the first copy, which serves reads.
+                              description: The device class for the first replica, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the other copies.
+                              description: The device class for the other replicas.
                           nullable: true
-                          description: Puts the first copy on one class of disks, and the others on another.
+                          description: Puts the first replica on one class of disks, and the others on
+                            another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
-                          description: How many copies each failure domain holds.
+                          description: How many replicas each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
@@ -1572,11 +1573,11 @@ spec:
                         size:
                           type: integer
                           minimum: 0
-                          description: The number of copies. With 1, losing a disk loses data.
+                          description: The number of replicas. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which the copies within one failure domain
+                          description: The CRUSH type over which the replicas within one failure domain
                             are spread. The default is host.
                         targetSizeRatio:
                           type: number
@@ -1585,7 +1586,7 @@ spec:
                           description: The pool's expected size relative to other pools, for the number
                             of its placement groups.
                       nullable: true
-                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                      description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -1666,7 +1667,7 @@ spec:
                       nullable: true
                       description: Settings of the Swift API.
                   nullable: true
-                  description: Which APIs the gateways serve.
+                  description: Which APIs the RGWs serve.
                 security:
                   type: object
                   properties:
@@ -1880,7 +1881,7 @@ spec:
                           nullable: true
                           description: The type of the keys.
                       nullable: true
-                      description: The keys of the gateways.
+                      description: The keys of the RGWs.
                   nullable: true
                   description: How far keys have been rotated.
                 conditions:
@@ -1956,10 +1957,10 @@ spec:
                   type: integer
                   format: int32
                   nullable: true
-                  description: The number of gateways, for `kubectl scale`.
+                  description: The number of RGWs, for `kubectl scale`.
                 selector:
                   type: string
                   nullable: true
-                  description: The label selector of the gateways' pods.
+                  description: The label selector of the RGWs' pods.
               x-kubernetes-preserve-unknown-fields: true
               description: The state of the CephObjectStore that the operator last observed.

@@ -54,7 +54,7 @@ spec:
                     type: string
                   nullable: true
                   description: The URLs at which other zones reach this one. Without them, these are the
-                    addresses of its gateways on hosts, and the names of their Services in Kubernetes.
+                    addresses of its RGWs on hosts, and the names of their Services in Kubernetes.
                 dataPool:
                   type: object
                   properties:
@@ -142,7 +142,7 @@ spec:
                     failureDomain:
                       type: string
                       nullable: true
-                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                      description: The CRUSH type over which replicas or chunks are spread, such as `osd`,
                         `host` or `rack`. The default is host.
                     mirroring:
                       type: object
@@ -240,18 +240,19 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the first copy, which serves reads.
+                              description: The device class for the first replica, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the other copies.
+                              description: The device class for the other replicas.
                           nullable: true
-                          description: Puts the first copy on one class of disks, and the others on another.
+                          description: Puts the first replica on one class of disks, and the others on
+                            another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
-                          description: How many copies each failure domain holds.
+                          description: How many replicas each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
@@ -259,11 +260,11 @@ spec:
                         size:
                           type: integer
                           minimum: 0
-                          description: The number of copies. With 1, losing a disk loses data.
+                          description: The number of replicas. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which the copies within one failure domain
+                          description: The CRUSH type over which the replicas within one failure domain
                             are spread. The default is host.
                         targetSizeRatio:
                           type: number
@@ -272,7 +273,7 @@ spec:
                           description: The pool's expected size relative to other pools, for the number
                             of its placement groups.
                       nullable: true
-                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                      description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:
@@ -387,7 +388,7 @@ spec:
                     failureDomain:
                       type: string
                       nullable: true
-                      description: The CRUSH type over which copies or chunks are spread, such as `osd`,
+                      description: The CRUSH type over which replicas or chunks are spread, such as `osd`,
                         `host` or `rack`. The default is host.
                     mirroring:
                       type: object
@@ -485,18 +486,19 @@ spec:
                             primaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the first copy, which serves reads.
+                              description: The device class for the first replica, which serves reads.
                             secondaryDeviceClass:
                               type: string
                               minLength: 1
-                              description: The device class for the other copies.
+                              description: The device class for the other replicas.
                           nullable: true
-                          description: Puts the first copy on one class of disks, and the others on another.
+                          description: Puts the first replica on one class of disks, and the others on
+                            another.
                         replicasPerFailureDomain:
                           type: integer
                           minimum: 1
                           nullable: true
-                          description: How many copies each failure domain holds.
+                          description: How many replicas each failure domain holds.
                         requireSafeReplicaSize:
                           type: boolean
                           nullable: true
@@ -504,11 +506,11 @@ spec:
                         size:
                           type: integer
                           minimum: 0
-                          description: The number of copies. With 1, losing a disk loses data.
+                          description: The number of replicas. With 1, losing a disk loses data.
                         subFailureDomain:
                           type: string
                           nullable: true
-                          description: The CRUSH type over which the copies within one failure domain
+                          description: The CRUSH type over which the replicas within one failure domain
                             are spread. The default is host.
                         targetSizeRatio:
                           type: number
@@ -517,7 +519,7 @@ spec:
                           description: The pool's expected size relative to other pools, for the number
                             of its placement groups.
                       nullable: true
-                      description: Stores whole copies of the data. Use either this or `erasureCoded`.
+                      description: Stores whole replicas of the data. Use either this or `erasureCoded`.
                     statusCheck:
                       type: object
                       properties:

@@ -67,7 +67,7 @@ spec:
                 objectBucketName:
                   type: string
                   nullable: true
-                  description: The claim's ObjectBucket. The operator fills it in.
+                  description: The OBC's ObjectBucket. The operator fills it in.
                 storageClassName:
                   type: string
                   nullable: true
@@ -108,7 +108,7 @@ spec:
                         nullable: true
                         description: The name of the condition.
                   nullable: true
-                  description: The condition `Ready` tells what the claim waits for, or why it fails.
+                  description: The condition `Ready` tells what the OBC waits for, or why it fails.
                 observedGeneration:
                   type: integer
                   format: int64

@@ -93,7 +93,7 @@ spec:
                 reclaimPolicy:
                   type: string
                   nullable: true
-                  description: With `Delete`, the bucket is deleted with its claim. With `Retain` it stays.
+                  description: With `Delete`, the bucket is deleted with its OBC. With `Retain` it stays.
                     An admin may change it.
                 storageClassName:
                   type: string

@@ -74,7 +74,7 @@ model.spec.lifecycle.CephfsMount:
 
 model.spec.lifecycle.ReadAffinity:
   crushLocationLabels: The node labels that tell the drivers where a node is in the CRUSH map.
-  enabled: Lets the drivers read from the nearest copy instead of the primary OSD.
+  enabled: Lets the drivers read from the nearest replica instead of the primary OSD.
 
 model.spec.lifecycle.DisruptionManagement:
   machineDisruptionBudgetNamespace: The namespace of OpenShift's MachineDisruptionBudgets.
@@ -163,7 +163,7 @@ model.spec.mon.FloatingMon:
 
 model.spec.mon.StretchCluster:
   failureDomainLabel: The node label whose values are the names in `zones`.
-  subFailureDomain: The CRUSH type over which copies are spread within a zone, such as `host`.
+  subFailureDomain: The CRUSH type over which replicas are spread within a zone, such as `host`.
   zones: Exactly three zones, of which one is the arbiter.
 
 model.spec.mon.Zone:

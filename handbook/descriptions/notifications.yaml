@@ -25,7 +25,7 @@ kinds.notifications.topic_spec.Amqp:
 
 kinds.notifications.topic_spec.Kafka:
   ackLevel: When an event counts as delivered.
-  mechanism: How the gateway logs in.
+  mechanism: How the RGW logs in.
   passwordSecretRef: The Secret and its key with the password. On hosts it is an entry of `ceph_secrets`.
   useSSL: Encrypts the connection to the broker.
   userSecretRef: The Secret and its key with the user's name. On hosts it is an entry of `ceph_secrets`.

@@ -5,13 +5,13 @@ kinds.object_stores.spec.ObjectStoreSpec:
   auth: Authentication by an external service.
   dataPool: The pool for the contents of objects. Without this section it must exist already.
   defaultRealm: Makes the store's realm Ceph's default realm.
-  gateway: The gateways (RGW), which serve the store over HTTP.
-  healthCheck: The probes of the gateways' pods.
+  gateway: The RGWs, which serve the store over HTTP.
+  healthCheck: The probes of the RGWs' pods.
   hosting: The host names by which clients reach the store.
   metadataPool: The settings of the pools for bucket indexes, users and logs. Without this section they must exist
     already.
   preservePoolsOnDelete: Keeps the pools when this object is deleted.
-  protocols: Which APIs the gateways serve.
+  protocols: Which APIs the RGWs serve.
   security: Server-side encryption and TLS settings.
   sharedPools: Existing pools that several stores share.
   zone: The multisite zone that the store belongs to.
@@ -19,35 +19,35 @@ kinds.object_stores.spec.ObjectStoreSpec:
 kinds.object_stores.spec.Gateway:
   additionalVolumeMounts: More volumes for the pods.
   annotations: Annotations for the pods.
-  caBundleRef: The Secret with the certificate authorities for the gateways to trust.
+  caBundleRef: The Secret with the certificate authorities for the RGWs to trust.
   dashboardEnabled: Whether the dashboard gets access to the store.
-  disableMultisiteSyncTraffic: Asks that these gateways do not replicate to other zones.
-  externalRgwEndpoints: The gateways of a store in an external cluster.
-  hostNetwork: Whether gateways use the network of their node. Without it the CephCluster decides.
-  instances: The number of gateways.
+  disableMultisiteSyncTraffic: Asks that these RGWs do not replicate to other zones.
+  externalRgwEndpoints: The RGWs of a store in an external cluster.
+  hostNetwork: Whether RGWs use the network of their node. Without it the CephCluster decides.
+  instances: The number of RGWs.
   labels: Labels for the pods.
   opsLogSidecar: A container that prints the log of requests.
-  placement: Where gateways may run. Affinities, tolerations and spread constraints have the same fields as in a pod.
+  placement: Where RGWs may run. Affinities, tolerations and spread constraints have the same fields as in a pod.
   port: The port for HTTP.
   priorityClassName: The PriorityClass of the pods.
-  readAffinity: From which OSDs the gateways read.
-  resources: Requests and limits of CPU and memory for each gateway.
-  rgwCommandFlags: Ceph options that gateways get at their start. A change restarts them. They win over `rgwConfig`.
-  rgwConfig: Ceph options for the gateways. In Kubernetes a change needs no restart.
-  rgwConfigFromSecret: Ceph options for the gateways, with values from Secrets.
+  readAffinity: From which OSDs the RGWs read.
+  resources: Requests and limits of CPU and memory for each RGW.
+  rgwCommandFlags: Ceph options that RGWs get at their start. A change restarts them. They win over `rgwConfig`.
+  rgwConfig: Ceph options for the RGWs. In Kubernetes a change needs no restart.
+  rgwConfigFromSecret: Ceph options for the RGWs, with values from Secrets.
   securePort: The port for HTTPS. It needs a certificate.
-  service: The Service in front of the gateways.
-  sslCertificateRef: The Secret with the certificate for HTTPS. Gateways read it when they start.
+  service: The Service in front of the RGWs.
+  sslCertificateRef: The Secret with the certificate for HTTPS. RGWs read it when they start.
 
 kinds.object_stores.spec.RgwEndpoint:
-  hostname: The DNS name of an external gateway.
-  ip: The IP address of an external gateway.
+  hostname: The DNS name of an external RGW.
+  ip: The IP address of an external RGW.
 
 kinds.object_stores.spec.OpsLogSidecar:
   resources: Requests and limits for the container that prints the log of requests.
 
 kinds.object_stores.spec.ReadAffinity:
-  type: Whether to read from the nearest copy, from any, or from the primary OSD.
+  type: Whether to read from the nearest replica, from any, or from the primary OSD.
 
 kinds.object_stores.spec.ServiceSpec:
   annotations: Annotations for the Service.
@@ -76,11 +76,11 @@ kinds.object_stores.spec.Auth:
 
 kinds.object_stores.spec.Keystone:
   acceptedRoles: The Keystone roles that may use the store.
-  serviceUserSecretName: The Secret with which gateways log in to Keystone.
+  serviceUserSecretName: The Secret with which RGWs log in to Keystone.
   url: The URL of Keystone.
   implicitTenants: For which protocols new users get a tenant of their own.
   revocationInterval: The seconds between two checks for revoked tokens.
-  tokenCacheSize: How many tokens a gateway caches.
+  tokenCacheSize: How many tokens an RGW caches.
 
 kinds.object_stores.spec.Protocols:
   enableAPIs: The APIs to serve. Without this list Ceph's default counts.
@@ -117,7 +117,7 @@ kinds.object_stores.spec.SslOptions:
 
 kinds.object_stores.spec.Hosting:
   advertiseEndpoint: The address that applications are given, such as that of a load balancer.
-  dnsNames: The host names that gateways answer to. Buckets can be addressed as their subdomains.
+  dnsNames: The host names that RGWs answer to. Buckets can be addressed as their subdomains.
 
 kinds.object_stores.spec.Endpoint:
   dnsName: The host name that applications are given.

@@ -12,24 +12,24 @@ kinds.pools.spec.PoolSpec:
     then.
   enableRBDStats: Collects I/O metrics for each RBD image.
   erasureCoded: Stores data as chunks with parity. Use either this or `replicated`.
-  failureDomain: The CRUSH type over which copies or chunks are spread, such as `osd`, `host` or `rack`.
+  failureDomain: The CRUSH type over which replicas or chunks are spread, such as `osd`, `host` or `rack`.
   mirroring: Mirroring of RBD images to another cluster.
   parameters: Pool settings as for `ceph osd pool set`. All values are strings.
   quotas: Limits for the pool. If you remove a field, the pool gets its earlier limit back.
-  replicated: Stores whole copies of the data. Use either this or `erasureCoded`.
+  replicated: Stores whole replicas of the data. Use either this or `erasureCoded`.
   statusCheck: Periodic checks of the pool.
 
 kinds.pools.spec.Replicated:
-  size: The number of copies. With 1, losing a disk loses data.
-  hybridStorage: Puts the first copy on one class of disks, and the others on another.
-  replicasPerFailureDomain: How many copies each failure domain holds.
+  size: The number of replicas. With 1, losing a disk loses data.
+  hybridStorage: Puts the first replica on one class of disks, and the others on another.
+  replicasPerFailureDomain: How many replicas each failure domain holds.
   requireSafeReplicaSize: Refuses a `size` of 1.
-  subFailureDomain: The CRUSH type over which the copies within one failure domain are spread.
+  subFailureDomain: The CRUSH type over which the replicas within one failure domain are spread.
   targetSizeRatio: The pool's expected size relative to other pools, for the number of its placement groups.
 
 kinds.pools.spec.HybridStorage:
-  primaryDeviceClass: The device class for the first copy, which serves reads.
-  secondaryDeviceClass: The device class for the other copies.
+  primaryDeviceClass: The device class for the first replica, which serves reads.
+  secondaryDeviceClass: The device class for the other replicas.
 
 kinds.pools.spec.ErasureCoded:
   codingChunks: The number of parity chunks (m). So many chunks can be lost without losing data.

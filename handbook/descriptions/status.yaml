@@ -9,7 +9,7 @@ model.crd.status.Status:
   mgr: The mgrs, and the URLs that they serve.
   mon: Mons that are out of quorum.
   observedGeneration: The last `metadata.generation` that was fully applied.
-  overview: Which daemons serve, which hosts do not answer, and which requests are open.
+  overview: Which daemons serve, which hosts are unreachable, and which requests are open.
   phase: &phase The state in one word. It is `Ready` when the spec has been applied.
   replication: The pools, directories and zones that are copied to or from other sites.
   state: An older form of `phase`, such as `Creating`, `Created` or `Error`.
@@ -49,7 +49,7 @@ model.crd.status.HealthMessage:
 model.crd.status.Capacity:
   bytesAvailable: The free bytes.
   bytesTotal: The size of all OSDs in bytes.
-  bytesUsed: The used bytes, with all copies.
+  bytesUsed: The used bytes, with all replicas.
   lastUpdated: When these numbers were read.
 
 model.crd.status.Versions:
@@ -60,7 +60,7 @@ model.crd.status.Versions:
   osd: The number of OSDs, by version.
   overall: The number of all daemons, by version.
   rbd-mirror: The number of RBD mirror daemons, by version.
-  rgw: The number of gateways, by version.
+  rgw: The number of RGWs, by version.
 
 model.crd.status.Cephx:
   admin: The key of `client.admin`.
@@ -115,7 +115,7 @@ model.crd.status.Mgr:
   host: The host of the active mgr.
   services: The URLs that the active mgr serves, by module.
   standbys: The ids of the standby mgrs.
-  unreachable: The mgrs whose hosts do not answer.
+  unreachable: The mgrs whose hosts are unreachable.
 
 model.crd.status.Mon:
   lastChecked: When the quorum was last checked.
@@ -135,12 +135,12 @@ model.crd.status.Operation:
 
 model.crd.status.Overview:
   operations: All work that is open and outlasts a run.
-  certificates: The certificates of gateways and of the dashboard.
+  certificates: The certificates of RGWs and of the dashboard.
   daemons: One count for each type of daemon. Without a quorum, the last counts stay.
   lastBackup: When `orchestrator backup` last saved the cluster.
   requests: The open requests to take OSDs or hosts out of service.
-  silentHosts: The hosts that did not answer the last look.
-  move: How far a gentle move of data is.
+  silentHosts: The hosts that were unreachable when facts were last gathered.
+  move: How far a throttled backfill is.
   recoveryBytesPerSecond: How fast Ceph has recovered lately. Plans take their times from it.
   survives: Which single loss clients are sure to survive.
 
@@ -229,11 +229,11 @@ kinds.object_stores.status.ObjectStoreStatus:
   message: *message
   observedGeneration: *generation
   phase: *phase
-  replicas: The number of gateways, for `kubectl scale`.
-  selector: The label selector of the gateways' pods.
+  replicas: The number of RGWs, for `kubectl scale`.
+  selector: The label selector of the RGWs' pods.
 
 kinds.object_stores.status.Cephx:
-  daemon: The keys of the gateways.
+  daemon: The keys of the RGWs.
 
 kinds.object_stores.status.Endpoints:
   insecure: The URLs for HTTP.

@@ -49,7 +49,7 @@ model.spec.storage.Store:
 model.spec.storage.StorageClassDeviceSet:
   name: The name of the set.
   count: The number of OSDs in the set.
-  volumeClaimTemplates: The claims of each OSD, named `data`, `metadata` or `wal`.
+  volumeClaimTemplates: The PVCs of each OSD, named `data`, `metadata` or `wal`.
   config: Settings for the OSDs of the set.
   encrypted: Encrypts the volumes of new OSDs of the set.
   placement: Where the OSDs of the set may run.

@@ -191,11 +191,11 @@ class _Address:
         if any(ip_address(self.address) in {one[0], one[-1]} for one in networks):
             yield "that is the first or last address of its network; choose another"
         if self.child.annotations.get(adoption.DAEMONS):
-            yield "adopted gateways keep their own settings; remove it, and keep your proxy"
+            yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
         used = [port for port in self._ports.values() if port] if self.is_store else []
         if twice := [port for port in used if used.count(port) > 1]:
             yield (
-                f"haproxy and gateways share hosts, and both want port {twice[0]}; change it in "
+                f"haproxy and RGWs share hosts, and both want port {twice[0]}; change it in "
                 f"spec.gateway, or set {addon_requests.PORT} and {addon_requests.SECURE_PORT}"
             )
         yield from self._selinux_mistakes([port for port in used if port not in _HTTP_PORTS])
@@ -211,7 +211,7 @@ class _Address:
     def outages(self) -> Iterator[Reason]:
         holders = [host.name for host in self._holders]
         if len(holders) != 1 and any(map(self._is_set_up, self.facts.hosts.values())):
-            text = f"no host that answers has the address {self.address} of {self.service}"
+            text = f"no reachable host has the address {self.address} of {self.service}"
             if holders:
                 text = f"{', '.join(holders)} all have {self.address}; let VRRP pass between them"
             yield Reason(code="NotServing", message=text, transient=True)
@@ -271,7 +271,7 @@ class _Address:
         return Addon(
             name=name,
             host=host,
-            reason=f"it spreads the requests to {self.address} over the gateways",
+            reason=f"it spreads the requests to {self.address} over the RGWs",
             shown={"address": self.address, **ports, **(_CONFINED if confined else {})},
             packages=("haproxy",),
             unit=wanted.render(
@@ -302,7 +302,7 @@ class _Address:
         return Addon(
             name=name,
             host=host,
-            reason="it takes the gateway out of haproxy before each stop",
+            reason="it takes the RGW out of haproxy before each stop",
             unit=wanted.render("drain", gateway=gateway, proxy=proxy, folder=folder),
             files={
                 f"{folder}/drain.py": wanted.source("drain.py"),

@@ -21,7 +21,7 @@ MEANINGS = {
         "not read; see the CephBlockPools and CephClients"
     ),
     r"cephfs.*|mds_max_mds": "not read; see the CephFilesystem",
-    r"radosgw_.*|rgw_.*": "not read; the gateways keep their options; see the CephObjectStore",
+    r"radosgw_.*|rgw_.*": "not read; the RGWs keep their options; see the CephObjectStore",
     r"ceph_mgr_modules": "not read; see `spec.mgr.modules`",
     r"dashboard_.*": "not read; see `spec.dashboard`. Users and certificate stay",
     r"ceph_(origin|repository|mirror|stable.*|custom.*)|upgrade_ceph_packages": (

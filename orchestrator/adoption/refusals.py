@@ -38,7 +38,7 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
         yield reason(
             "the mons have no quorum; bring it back first"
             if facts.daemons(DaemonType.MON)
-            else "no host that answers has a mon; add the hosts of the mons to the inventory"
+            else "no reachable host has a mon; add the hosts of the mons to the inventory"
         )
     else:
         yield from whole_cluster.missing_daemons(facts, facts.cluster)

@@ -83,8 +83,8 @@ def _findings(seen: Seen) -> Iterator[Finding]:
 def _unknown(verdicts: list[LossVerdict], told: Forecast) -> Iterator[str]:
     """What may stop or be lost is a finding already."""
     if told.error and told is not _NOT_ASKED:
-        yield f"which PGs a loss hits, and whether they have room: {told.error}"
+        yield f"which PGs a loss hits, and whether there is capacity for them: {told.error}"
     for verdict in verdicts:
         if verdict.damage.healing and verdict.healing.unknown:
-            yield f"whether a recovery has room: {verdict.healing.unknown}"
+            yield f"whether a recovery has enough capacity: {verdict.healing.unknown}"
         yield from verdict.blind_spots

@@ -89,7 +89,7 @@ def no_spare_domain(seen: Seen) -> Iterator[Found]:
     """Three copies on three hosts are usual, so this is a hint."""
     for part in (*seen.judge.representatives("host"), *seen.judge.representatives("osd")):
         if short := seen.judge.rules.healing(part.osds, "").short_pgs:
-            text = f"without {part}, no place is left for a copy of {_pools(sorted(short))}"
+            text = f"without {part}, no place is left for a replica of {_pools(sorted(short))}"
             yield Found(Severity.HINT, text, [_TREE], [str(part), *sorted(short)])
             return
 
@@ -141,7 +141,7 @@ def _loss(verdicts: Sequence[LossVerdict], seen: Seen) -> str:
     if not seen.judge.rules.lacks_copies:
         return _parts(verdicts)
     has_no_place = seen.judge.rules.healing(frozenset(), "").short_pgs
-    why = "as there is no place for all copies" if has_no_place else "while PGs lack copies"
+    why = "as there is no place for all replicas" if has_no_place else "while PGs lack replicas"
     return f"{_parts(verdicts)} ({why})"
 
 

@@ -14,14 +14,14 @@ from orchestrator.planning.upgrades import autoscaler, insecure_keys, releases, 
 
 _FLAGS = {
     "pauserd": "clients cannot read or write",
-    "noout": "the copies of a dead OSD are not restored",
-    "norecover": "missing copies are not restored",
-    "nobackfill": "the copies of a dead OSD are not restored",
+    "noout": "the replicas of a dead OSD are not restored",
+    "norecover": "missing replicas are not restored",
+    "nobackfill": "the replicas of a dead OSD are not restored",
     "nodown": "clients wait for a dead OSD",
     "noup": "an OSD that restarts stays down",
     "noin": "a new OSD gets no data",
     "norebalance": "data does not move to new OSDs",
-    "nosnaptrim": "deleted snapshots keep their room",
+    "nosnaptrim": "deleted snapshots still use capacity",
     "noautoscale": "pools keep their number of PGs",
     **{name: text for name, (_, text) in redundancy.UNCHECKED.items() if name.startswith("no")},
 }

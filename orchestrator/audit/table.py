@@ -5,8 +5,8 @@ from orchestrator.audit.findings import Check
 
 _OF_POOLS = "failureDomain and replicated.size of the pool"
 _MORE_COPIES = (
-    "Let missing copies recover, and add hosts if they have no place. "
-    "Else give the pool more copies, or spread them further."
+    "Let missing replicas recover, and add hosts if they have no place. "
+    "Else give the pool more replicas, or spread them further."
 )
 _DISKS = "spec.storage of the CephCluster"
 _IMAGE = "spec.cephVersion.image of the CephCluster"
@@ -14,7 +14,7 @@ _IMAGE = "spec.cephVersion.image of the CephCluster"
 CHECKS = (
     Check(
         name="OneLossLosesData",
-        looks_for="One OSD, host or rack has too many of the copies of a PG.",
+        looks_for="One OSD, host or rack has too many of the replicas or chunks of a PG.",
         danger="If it does not come back, that data is gone for good.",
         remedy=_MORE_COPIES,
         field=_OF_POOLS,
@@ -30,7 +30,7 @@ CHECKS = (
     ),
     Check(
         name="OneLossStopsPool",
-        looks_for="Without one OSD, host or rack, PGs have fewer copies than `min_size`.",
+        looks_for="Without one OSD, host or rack, PGs have fewer replicas than `min_size`.",
         danger="A reboot or a failure stops the clients of the pool.",
         remedy=_MORE_COPIES,
         field=_OF_POOLS,
@@ -38,7 +38,7 @@ CHECKS = (
     ),
     Check(
         name="OneLossStopsService",
-        looks_for="One host or rack has the last MDS, gateway, NFS server or proxy of a service.",
+        looks_for="One host or rack has the last MDS, RGW, NFS server or proxy of a service.",
         danger="A reboot or a failure stops the clients of the service.",
         remedy="Run a second daemon elsewhere. With cephadm, raise the count in this spec.",
         field="gateway.instances, metadataServer.activeStandby or server.active",
@@ -46,32 +46,33 @@ CHECKS = (
     ),
     Check(
         name="NoRoomToRecover",
-        looks_for="The copies of one OSD, host or rack would fill other OSDs past `backfillfull`.",
-        danger="Recovery stops half-way, and the next failure finds copies missing.",
+        looks_for="The data of one OSD, host or rack would fill other OSDs past `backfillfull`.",
+        danger="Recovery stops half-way, and the next failure finds replicas missing.",
         remedy="Add disks where the fullest OSDs are, or delete data.",
         field=_DISKS,
         find=losses.no_room,
     ),
     Check(
         name="TooFewCopies",
-        looks_for="A pool has one or two copies, or fewer than two coding chunks.",
+        looks_for="A pool has one or two replicas, or fewer than two coding chunks.",
         danger="A second failure during a recovery loses data.",
-        remedy="Keep three copies. The data of an erasure-coded pool must be copied to a new pool.",
+        remedy="Keep three replicas. Erasure-coded data must be copied to a new pool.",
         field="replicated.size or erasureCoded.codingChunks of the pool",
         find=pools.few_copies,
     ),
     Check(
         name="MinSizeTooLow",
         looks_for="`min_size` is 1, or `k` in an erasure-coded pool.",
-        danger="What is written while a disk is down has no spare copy.",
-        remedy="Keep three copies, or two coding chunks, and require one more than the data needs.",
+        danger="What is written while a disk is down has no spare replica.",
+        remedy="Keep three replicas, or two coding chunks, and require one more than the "
+        "data needs.",
         field="parameters.min_size of the pool",
         find=pools.low_min_size,
     ),
     Check(
         name="RuleSpreadsTooLittle",
         looks_for="A rule spreads by OSD or host, though there are enough hosts or racks.",
-        danger="One failure can take several copies.",
+        danger="One failure can take several replicas.",
         remedy="Give the pool a rule with the wider failure domain. That moves data.",
         field="failureDomain of the pool",
         find=pools.narrow_rule,
@@ -127,7 +128,7 @@ CHECKS = (
     Check(
         name="CapacityLostToImbalance",
         looks_for="The fullest OSD of a device class wastes a tenth of its capacity or more.",
-        danger="Writes stop while the other OSDs still have room.",
+        danger="Writes stop while the other OSDs still have capacity.",
         remedy="Turn on the balancer. It needs enough PGs, and failure domains of like size.",
         field="spec.mgr.modules of the CephCluster, with the balancer's balancerMode",
         find=pools.imbalance,
@@ -151,7 +152,7 @@ CHECKS = (
     Check(
         name="NoSpareFailureDomain",
         looks_for="A pool needs all the OSDs or hosts that there are.",
-        danger="After a failure, a copy stays missing until the part is repaired.",
+        danger="After a failure, a replica stays missing until the part is repaired.",
         remedy="Add a host with disks.",
         field=_DISKS,
         find=losses.no_spare_domain,

@@ -39,7 +39,7 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
         if locate:
             if not (found := disks.named(daemons.look(station), locate)):
                 raise click.UsageError(
-                    f"--locate {locate}: no host that answers has this disk; name it as osd.3, as "
+                    f"--locate {locate}: no reachable host has this disk; name it as osd.3, as "
                     "HOST:DEVICE, or by its serial number"
                 )
             lit = disks.set_lights(shell, found, "off" if off else "on")

@@ -24,7 +24,9 @@ if TYPE_CHECKING:
 @options.lock_option
 @options.thorough_option
 @click.option("--check", is_flag=True, help="Run in Ansible's check mode and change nothing.")
-@click.option("-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one copy.")
+@click.option(
+    "-y", "--yes", is_flag=True, help="Do not ask before a pool goes down to one replica."
+)
 @click.option(
     "--watch",
     "watching",

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 EXIT_CODES = """
 \b
 Exit codes: 0 clients would be served, 1 it cannot be told,
-2 wrong usage, 3 clients would stop, or data would have no room.
+2 wrong usage, 3 clients would stop, or capacity would run out.
 """
 
 
@@ -37,7 +37,9 @@ Exit codes: 0 clients would be served, 1 it cannot be told,
 @click.option(
     "--level", "levels", multiple=True, metavar="TYPE", help="Only this level, such as host."
 )
-@click.option("--must-heal", is_flag=True, help="Also exit with 3 if the lost copies have no room.")
+@click.option(
+    "--must-heal", is_flag=True, help="Also exit with 3 if the capacity to heal is lacking."
+)
 @click.option(
     "--move",
     "moves",
@@ -171,6 +173,6 @@ def _show_moves(
         document = {"ok": not harms, "warnings": harms, "data": forecasts.document(told)}
         click.echo(documents.dumps(document, output))
     if page:
-        title = f"{source.name} after the move"
+        title = f"{source.name} after rebalancing"
         report.write_picture(page, source.cluster, title, forecasts.summary(told), told)
     sys.exit(ending.BLOCKED if harms else ending.CONVERGED)

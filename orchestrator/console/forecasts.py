@@ -18,7 +18,7 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
     for pool in forecast.pools:
         before, after = format_bytes(pool.room_before), format_bytes(pool.room_after)
         if before != after:
-            yield f"  room in pool {pool.name:<{width}}  {before} before, {after} after"
+            yield f"  capacity in pool {pool.name:<{width}}  {before} before, {after} after"
 
 
 def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:

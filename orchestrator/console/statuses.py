@@ -98,7 +98,7 @@ def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> 
         yield f"down: {', '.join(f'{kind}.{name}' for name in down[:_MOST_NAMES])}{more}"
     if kind == "mgr":  # Ceph still lists them for 30 seconds
         for name in (status.get("mgr") or {}).get("unreachable") or ():
-            yield f"the host of mgr.{name} does not answer"
+            yield f"the host of mgr.{name} is unreachable"
 
 
 def _hosts_and_requests(
@@ -108,14 +108,14 @@ def _hosts_and_requests(
     silent, requests = seen.get("silentHosts", ()), seen.get("requests", ())
     planned = {request["host"] for request in requests if request["goal"] == "maintenance"}
     if failed := [host for host in silent if host not in planned]:
-        yield "no answer", wording.join_limited(failed, _MOST_NAMES)
+        yield "unreachable", wording.join_limited(failed, _MOST_NAMES)
     age = _as_of("", outdated=_is_silent(ceph))
     for operation in seen.get("operations", ()):
         yield operation["kind"], f"{_operation_text(operation)}{age}"
     for request in () if "operations" in seen else requests:  # a status of release 0.2
         host, goal = request["host"], request["goal"]
         if goal == "maintenance":
-            yield goal, f"{host}{age}{', which does not answer' if host in silent else ''}"
+            yield goal, f"{host}{age}{', which is unreachable' if host in silent else ''}"
         else:
             subject = f"osd.{request['osd']} on" if "osd" in request else "host"
             yield "request", f"{goal} {subject} {host}{age}"

@@ -36,7 +36,7 @@ def rows(verdict: LossVerdict, pace: float) -> Iterator[tuple[str, str]]:
     for name, stopped in (
         ("pools", pools),
         ("filesystems", join_limited(verdict.filesystems)),
-        ("gateways", join_limited(verdict.gateways)),
+        ("RGWs", join_limited(verdict.gateways)),
     ):
         yield (
             name,
@@ -55,11 +55,11 @@ def _data(verdict: LossVerdict) -> str:
     damage = verdict.damage
     if verdict.pools_losing_data:
         groups = _groups({pool: damage.lost_pgs[pool] for pool in verdict.pools_losing_data})
-        return f"NO COPY of {format_bytes(damage.lost_bytes)} in {groups}"
+        return f"NO REPLICA of {format_bytes(damage.lost_bytes)} in {groups}"
     if damage.may_lose or damage.doubt or damage.recovering_pgs:
         return "none is known to be lost"
-    empty = f"; no copy is left of these empty PGs: {_groups(damage.lost_pgs)}"
-    return f"all of it has a copy left{empty if damage.lost_pgs else ''}"
+    empty = f"; no replica is left of these empty PGs: {_groups(damage.lost_pgs)}"
+    return f"all of it has a replica left{empty if damage.lost_pgs else ''}"
 
 
 def _groups(counts: Mapping[str, int]) -> str:
@@ -74,7 +74,7 @@ def _healing(verdict: LossVerdict, healing: Healing, pace: float) -> str:
     if healing.short_pgs:
         return f"no: too few failure domains are left for {_groups(healing.short_pgs)}"
     if full := join_limited([f"osd.{osd}" for osd in healing.overfull]):
-        return f"no room: {full} would pass the backfillfull ratio"
+        return f"not enough capacity: {full} would pass the backfillfull ratio"
     if not verdict.can_heal:
         return f"not known: {healing.unknown or 'data may be lost'}"
     time = time_text(healing.recovered_bytes, pace)

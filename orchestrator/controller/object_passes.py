@@ -84,7 +84,7 @@ WAITING = State(phase=Phase.PROGRESSING, message="the CephCluster is not ready y
 BEGUN = State(phase=Phase.PROGRESSING, message="it is being configured")
 NOT_EXTERNAL = State(
     phase=Phase.FAILURE,
-    message="an external cluster serves only users and bucket claims, and these need a store with "
+    message="an external cluster serves only users and OBCs, and these need a store with "
     "externalRgwEndpoints and the Secret rgw-admin-ops-user",
 )
 UNREMOVED = (

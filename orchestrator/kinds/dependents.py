@@ -77,7 +77,7 @@ def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
         return  # the bucket stays
     for namespace, name, other in bindings.all_recorded(facts):
         if other.granted and (other.store, other.bucket) == (own.store, own.bucket):
-            yield f"claim {namespace}/{name}"
+            yield f"OBC {namespace}/{name}"
     for notification in records.read(records.NOTIFICATION, facts):
         if (notification.store, notification.bucket) == (own.store, own.bucket):
             yield notification.subject

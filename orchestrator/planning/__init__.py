@@ -72,7 +72,7 @@ __all__ = ["electing", "explain", "first_mons", "is_whole", "locks", "plan", "su
 
 NO_MON_HOST = Reason(
     code="NoMonHost",
-    message="the cluster exists and none of its mons is on a host of the inventory that answers; "
+    message="the cluster exists and none of its mons is on a reachable host of the inventory; "
     "add the hosts of its mons, or bring them back",
 )
 
@@ -371,7 +371,7 @@ def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
     """
     for host in facts.hosts.values():
         if not host.reachable:
-            text = f"nothing is done on this host: {host.error or 'no answer'}"
+            text = f"nothing is done on this host: {host.error or 'unreachable'}"
             yield Reason(code=host.refusal, host=host.name, message=text)
 
 

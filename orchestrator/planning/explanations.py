@@ -58,7 +58,7 @@ def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
 
 
 def _unreachable_finding(host: Host) -> Finding | None:
-    return None if host.reachable else (Standing.UNKNOWN, host.error or "no answer")
+    return None if host.reachable else (Standing.UNKNOWN, host.error or "unreachable")
 
 
 def _finding(

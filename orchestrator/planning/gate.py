@@ -100,7 +100,7 @@ class Gate:
             yield self._promised[name]
         for daemon in self._on_claims.get(name, ()):
             if deleted_claims.endangers(self.facts, daemon):
-                yield _waits(code="RestartWaits", message="its claim is deleted")
+                yield _waits(code="RestartWaits", message="its PVC is deleted")
         if kind == DaemonType.MON:
             yield from self._to_mon_restart(daemon_id)
         elif kind == DaemonType.OSD:

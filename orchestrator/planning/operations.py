@@ -68,7 +68,7 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
         progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
         if request.goal is HostGoal.MAINTENANCE:
             progress = (
-                _may_go_off(host.name, seen) if host and host.reachable else "it does not answer"
+                _may_go_off(host.name, seen) if host and host.reachable else "it is unreachable"
             )
         yield Operation(
             kind=request.goal,
@@ -102,7 +102,7 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
         waits = is_leaving and osd.is_moving and request.id in _resting_osds(seen.cluster)
         if is_leaving:
             progress = "its data moves" if osd.is_moving else "it is empty"
-            progress = "its data waits for the move" if waits else progress
+            progress = "its data waits for the backfill" if waits else progress
         elif osd.old or osd.successor:
             progress = "it comes in"
         elif osd.awaits_disk:

@@ -83,7 +83,7 @@ def _missing_conditions(
     below = _level_in_zone(spec)
     for zone in zones.with_data:
         if len(_places_for_copies(cluster, zones.level, zone, below)) < COPIES_IN_ZONE:
-            yield f"zone {zone} has OSDs that are up for two copies, each in another {below}"
+            yield f"zone {zone} has OSDs that are up for two replicas, each in another {below}"
     yield from _unequal_weights(cluster, zones)
 
 
@@ -145,7 +145,7 @@ def _step(spec: CephClusterSpec, zones: Zones, plan: Plan) -> ObjectStep:
     assert plan.admin_host is not None  # noqa: S101 - the caller has checked it
     tiebreaker = next(mon.name for mon in plan.mons if mon.zone == zones.arbiter)
     reason = (
-        f"each pool gets two copies in each of the zones {' and '.join(zones.with_data)}; "
+        f"each pool gets two replicas in each of the zones {' and '.join(zones.with_data)}; "
         f"mon.{tiebreaker} is the tiebreaker"
     )
     variables = {

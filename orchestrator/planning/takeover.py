@@ -16,7 +16,7 @@ KEYRINGS = "/etc/ceph/ceph.mon.keyring and /etc/ceph/ceph.client.admin.keyring"
 RECORDS = "notes in /var/lib/ceph-orchestrator"
 STAYING = (
     "A copy of ceph.conf is kept. Names, addresses, keys, caps, option values and places in the "
-    "CRUSH map stay as they are, and so do MDS and gateways that no manifest names"
+    "CRUSH map stay as they are, and so do MDS and RGWs that no manifest names"
 )
 PROGRAM = "a program in /usr/local/libexec/ceph-orchestrator that finds the disks of OSDs"
 

@@ -11,7 +11,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 
-SETS = "OSDs on claims are made only for device sets; use spec.storage.storageClassDeviceSets"
+SETS = "OSDs on PVCs are made only for device sets; use spec.storage.storageClassDeviceSets"
 MULTUS = "pods can only use the network of Kubernetes or of their host; leave it out, or say host"
 
 

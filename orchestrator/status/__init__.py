@@ -87,7 +87,7 @@ MESSAGES: Mapping[type[Step], str] = {
     MgrStep: "Configuring Ceph Mgr(s)",
     ImageStep: "Preparing Ceph's image",
     CephadmStep: "Changing who manages the cluster",
-    MoveStep: "Moving data gently",
+    MoveStep: "Rebalancing with throttled backfill",
     RestartStep: "Restarting Ceph daemons",
     AddonStep: "Configuring the programs beside Ceph",
     KeyStep: "Rotating cephx keys",
@@ -98,7 +98,7 @@ MESSAGES: Mapping[type[Step], str] = {
     WipeStep: "Wiping the devices of destroyed OSDs",
     HostStep: "Configuring the services of the hosts",
     CleanupStep: "Deleting the CephCluster",
-    ClaimStep: "Configuring the volume claims",
+    ClaimStep: "Configuring the PVCs",
     ObjectStep: "Configuring pools and other objects",
 }
 """The status message for each type of step. Rook's wording is used where Rook has a message."""

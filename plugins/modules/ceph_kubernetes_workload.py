@@ -154,7 +154,7 @@ class Workloads:
     def _driver(self, workload: Mapping[str, Any]) -> list[Object]:
         if self._cluster.namespace != (needed := self._cluster.operator_namespace):
             raise KubernetesError(
-                f"the driver has its rights only in the operator's namespace. Create it in {needed}"
+                f"the driver's RBAC covers only the operator's namespace. Create it in {needed}"
             )
         return kubernetes_cosi.objects(self._cluster, workload)
 

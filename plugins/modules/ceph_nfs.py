@@ -106,7 +106,7 @@ _CLUSTER: dict[str, dict[str, Any]] = {
     "record": {"type": "str", "default": ""},
 }
 _NO_ANSWER = (
-    f"the pool {POOL} does not answer. If the cluster has too few hosts for its copies, describe "
+    f"the pool {POOL} does not answer. If the cluster has too few hosts for its replicas, describe "
     f"the pool with a CephBlockPool that has `name: {POOL}`"
 )
 

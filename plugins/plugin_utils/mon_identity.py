@@ -59,7 +59,7 @@ def mon_identity(
             "anyway, list it in mon_new_cluster_despite"
         )
     if not new and set(keys) != {"mon_key", "admin_key"}:
-        problems.append(f"no mon host that answered has the keys of the cluster {fsid}")
+        problems.append(f"no reachable mon host has the keys of the cluster {fsid}")
     # What nobody knows stays undefined, so that no task writes an empty value.
     identity = {**offer, **keys, **({"fsid": fsid} if fsid else {})}
     return {**identity, "new": new, "seed": seed, "problems": problems}

@@ -222,7 +222,7 @@ def test_a_full_cluster_is_named_and_no_command_hangs(site: Site, manifest: Path
         set_ratios(0.85, 0.9, 0.95, full=False)
     assert refused.code == 1
     assert "the cluster is full (OSD_FULL)" in refused.err
-    assert "ClusterFull: no room is left in osd.0 on ceph-" in plan.out
+    assert "ClusterFull: no capacity is left in osd.0 on ceph-" in plan.out
     assert "restart" not in plan.out
 
 

@@ -111,7 +111,7 @@ def test_no_room_to_recover(cluster):
         done = cluster.site.cli("audit", "-i", str(cluster.site.inventory), "-o", "json")
         assert done.code in {0, 3, 4}, done.text
         told = json.loads(done.out)
-        assert not [text for text in told["unknown"] if "room" in text], told
+        assert not [text for text in told["unknown"] if "capacity" in text], told
         # The hint about the loss of a whole zone stays.
         return ("NoRoomToRecover", "warning") in {
             (x["code"], x["severity"]) for x in told["findings"]

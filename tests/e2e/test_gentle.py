@@ -180,7 +180,7 @@ def test_what_if_tells_what_clients_see_when_hosts_are_cut_off(site, client):
         done = ask(site, f"what-if --lose host/{host} -o json")
         (told,) = json.loads(done.out)["losses"]
         assert (done.code, told["quorum"]) == (BLOCKED, len(lost) == 1)
-        assert (f"{gateway} does not answer" in done.err) == (len(lost) == 2)
+        assert (f"{gateway} is unreachable" in done.err) == (len(lost) == 2)
         site.lab("kill", host)
         staying = {kind for kind, stopped in told["stopped"].items() if not stopped}
         eventually(lambda: served(client, gateway), 300, good=staying.__eq__)

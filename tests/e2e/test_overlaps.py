@@ -81,7 +81,7 @@ def test_an_interrupted_reboot_leaves_a_colleagues_maintenance_alone(site):
     words = command(site, "host reboot ceph-2 ceph-3 --yes")
     with subprocess.Popen(words, env=site.environment(), text=True, **pipes) as process:
         first = next(line for line in process.stdout if "rebooting" in line).partition(":")[0]
-        next(line for line in process.stdout if f"{first} does not answer" in line)
+        next(line for line in process.stdout if f"{first} is unreachable" in line)
         process.send_signal(signal.SIGINT)
         assert "the same command goes on" in process.communicate(timeout=120)[0]
     (second,) = {"ceph-2", "ceph-3"} - {first}

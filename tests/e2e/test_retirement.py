@@ -97,7 +97,7 @@ def test_a_gentle_drain_tells_its_consequences_and_leaves_nothing_behind(site: S
     said = checked(ask(site, f"osd drain {osd} --yes --wait -o plain"))
     set_pace(site)
     assert re.search(r"moves .* in [1-9] of \d+ PGs", said)
-    assert "gentle drain" in said
+    assert "throttled drain" in said
     assert (osds(site)[osd]["in"], site.ceph("osd dump")["pg_upmap"]) == (0, [])
     assert not site.ceph(f"pg ls-by-osd {osd}").get("pg_stats")
     # The balancer has slept through the move. A running mgr remembers only values that were set.

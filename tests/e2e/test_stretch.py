@@ -69,7 +69,7 @@ def test_only_one_host_of_a_site_goes_into_maintenance(stretched: Site) -> None:
     second = ask(stretched, "host maintenance ceph-4")
     checked(ask(stretched, "host return ceph-3 --yes"))
     assert second.code == 3, second.text
-    assert "without a copy in each site" in second.err
+    assert "without a replica in each site" in second.err
 
 
 def test_no_write_is_lost_while_a_site_is_off(stretched: Site, record_property) -> None:

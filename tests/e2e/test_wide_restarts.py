@@ -108,7 +108,7 @@ def test_a_second_host_may_go_into_maintenance_only_in_the_other_site(
     hosts = sorted(map(stretched.host_of, stretched.pgs()[0]["acting"]), key=lambda host: host % 2)
     first, same_site, other_site, _ = hosts
     assert begin_maintenance(stretched, first) == ""
-    assert "without a copy in each site" in begin_maintenance(stretched, same_site)
+    assert "without a replica in each site" in begin_maintenance(stretched, same_site)
     assert begin_maintenance(stretched, other_site) == ""
     with stretched.stopped(stretched.osds_on(first)):
         with stretched.stopped(stretched.osds_on(other_site)) as inactive:

@@ -15,7 +15,7 @@ CASES = {
     "killed-mgr": "`kill -9` of the only mgr",
     "killed-osd": "`kill -9` of an OSD",
     "killed-mds": "`kill -9` of the active MDS",
-    "killed-rgw": "`kill -9` of the only gateway",
+    "killed-rgw": "`kill -9` of the only RGW",
     "power-cut": "a host off and back",
     "lost-mon": "a host off until its mon is replaced",
     "partition": "a partition",

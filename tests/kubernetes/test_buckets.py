@@ -136,7 +136,7 @@ def test_a_guest_reads_the_bucket_of_its_class(served, lab):
 
 
 def test_claims_that_cannot_be_served_say_why_and_change_nothing(served):
-    assert "Secret taken does not belong to this claim" in told(served, "obc", "taken", *TENANT)
+    assert "Secret taken does not belong to this OBC" in told(served, "obc", "taken", *TENANT)
     assert "bucketOwner: is not allowed" in told(served, "obc", "greedy", *TENANT)
     assert status(served, "taken")["phase"] == "Pending"
     assert list(served.get("secret", "taken", *TENANT)["data"]) == ["password"]

@@ -104,7 +104,7 @@ def test_a_set_without_volumes_can_be_corrected_and_taken_back(site: Site) -> No
 
     ask(1, volumes.CLASS)
     until_status(site, f"50.0 GiB from the storage class {volumes.CLASS}")
-    until_warned(site, "ClaimUnused", "more claims than its count of 1")
+    until_warned(site, "ClaimUnused", "more PVCs than its count of 1")
     assert len(site.names("jobs", "ceph.rook.io/DeviceSet=big")) == 1
 
     set_sets(site, SET)
@@ -139,7 +139,7 @@ def test_an_osd_whose_claim_is_gone_is_saved_as_the_guide_says(site: Site) -> No
     site.kubectl("delete", "pvc", name, "--wait=false")
     until_warned(site, "ClaimDeleted", "orchestrator osd remove 0")
     site.kubectl("delete", "pod", "--selector", "ceph-osd-id=0")
-    until_status(site, f"osd.0 cannot start: its claim {name} is gone")
+    until_status(site, f"osd.0 cannot start: its PVC {name} is gone")
     assert "running, but" not in str(site.status())
 
     labels = {**claim["metadata"]["labels"], "ceph.rook.io/setIndex": "9"}

@@ -244,7 +244,7 @@ class StoreCases:
         refused(
             platform,
             [patched(store, {"spec": {"gateway": {"port": 81}}})],
-            "no external gateway serves",
+            "no external RGW serves",
         )
         platform.delete([bucket, of_store, guest, store])
         assert sorted(admin(platform, "user list")) == ["gallery", "ops"]

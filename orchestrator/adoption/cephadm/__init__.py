@@ -18,7 +18,7 @@ _MOST = {"mon": 9, "mgr": 5}
 """Every cluster has these, and the manifest allows no more of them."""
 _SPARE_PORTS = (7480, 7481)
 _ALWAYS = (
-    "Specs have no pools, users, exports, active MDS or release. Pools got three copies here.",
+    "Specs have no pools, users, exports, active MDS or release. Pools got three replicas here.",
     "Labels and patterns became lists of hosts, so add a new host to these lists too.",
 )
 
@@ -154,7 +154,7 @@ class _Draft:
         gateway = store.spec["gateway"]
         if is_secure and "port" in gateway:
             gateway |= _ports(store.name, {"ssl": True, "rgw_frontend_port": gateway.pop("port")})
-            self.notes.append(f"rgw.{store.name}: its gateways speak HTTPS too, no longer HTTP")
+            self.notes.append(f"rgw.{store.name}: its RGWs speak HTTPS too, no longer HTTP")
         key, wish = ("port", addon_requests.PORT)
         if "securePort" in gateway:
             key, wish = ("securePort", addon_requests.SECURE_PORT)
@@ -163,7 +163,7 @@ class _Draft:
             self.notes.append(f"rgw.{store.name}: {text}")
         if port == gateway[key]:
             gateway[key] = _SPARE_PORTS[port == _SPARE_PORTS[0]]
-            self.notes.append(f"rgw.{store.name}: its gateways listen on port {gateway[key]}")
+            self.notes.append(f"rgw.{store.name}: its RGWs listen on port {gateway[key]}")
         return {wish: str(port)} if port else {}
 
     def _affinity(self, hosts: Sequence[str]) -> Fields:

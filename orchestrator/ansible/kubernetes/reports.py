@@ -60,7 +60,7 @@ def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tupl
     said = {failure.host: failure.message for failure in outcome.failures}
     whole = "; ".join(text for host, text in said.items() if host not in names)
     return tuple(
-        Failure(host=name, task=REACHING, message=said.get(name) or whole or "no answer")
+        Failure(host=name, task=REACHING, message=said.get(name) or whole or "unreachable")
         for name in names
         if name not in outcome.reports
     )

@@ -123,7 +123,7 @@ def _inventory_fields(source: Member | Host) -> dict[str, Any]:
 
 def _unreachable_host(member: Member, outcome: Outcome) -> Host:
     failures = [failure for failure in outcome.failures if failure.host == member.name]
-    error = failures[-1].message if failures else "no answer"
+    error = failures[-1].message if failures else "unreachable"
     return Host(name=member.name, reachable=False, error=error)
 
 

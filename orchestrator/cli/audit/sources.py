@@ -197,7 +197,7 @@ def _of_inventory(target: options.Target, scratch: Path) -> Source:
 def _looked(name: str, facts: Facts, ask: Ask) -> Source:
     silent = (host.name for host in facts.hosts.values() if not host.reachable)
     lacks = tuple(
-        f"{x} does not answer; if it is off, add `--lose host/{x}` to what-if" for x in silent
+        f"{x} is unreachable; if it is off, add `--lose host/{x}` to what-if" for x in silent
     )
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")

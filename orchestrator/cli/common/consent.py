@@ -73,7 +73,7 @@ class _Question:
     def ask(self) -> bool:
         for line in plans.warning_lines(self.open):
             ending.print_to_stderr(line)
-        click.echo("Type yes to keep only one copy: ", nl=False, err=True)
+        click.echo("Type yes to keep only one replica: ", nl=False, err=True)
         if _read_answer().strip() != "yes":
             return False
         self.confirmed.update(change.subject for change in self.open)
@@ -95,7 +95,7 @@ def _reasons(changes: Iterable[Change]) -> tuple[Reason, ...]:
     return tuple(
         Reason(
             code="OneCopyNotConfirmed",
-            message=f"the {change.subject} stays: with one copy, {change.risk}. {remedy}",
+            message=f"the {change.subject} stays: with one replica, {change.risk}. {remedy}",
         )
         for change in changes
     )

@@ -25,7 +25,8 @@ def monitoring(target: options.Target, file: str) -> None:
     if file == "targets":
         silent = [host.name for host in facts.hosts.values() if not host.reachable]
         if silent or facts.cluster is None:
-            raise NoWayError(f"no answer from {', '.join(silent) or 'the mons'}; keep your file")
+            why = f"unreachable: {', '.join(silent)}" if silent else "no answer from the mons"
+            raise NoWayError(f"{why}; keep your file")
         click.echo(documents.dumps(addons.targets(cluster, facts), "json"))
         return
     url = cluster.spec.dashboard.prometheus_endpoint or addons.url(

@@ -28,7 +28,7 @@ def host() -> None:
 def drain(call: Invocation, host_name: HostName, *, zap: bool, force: bool) -> None:
     """Remove the OSDs of a host, and move its other daemons to other hosts.
 
-    This also works for a host that will never answer again.
+    This also works for a host that stays unreachable for good.
     """
     from orchestrator.cli.maintenance import retirement
     from orchestrator.planning.retirement import host_requests

@@ -1,4 +1,4 @@
-"""`orchestrator move`: pauses a gentle move of data, or takes it back."""
+"""`orchestrator move`: pauses a throttled backfill, or takes it back."""
 
 import sys
 from typing import NoReturn
@@ -13,15 +13,15 @@ _NEXT_RUN = "`orchestrator run`, `run --watch` or the operator"
 
 @click.group()
 def move() -> None:
-    """Pause a gentle move of data, or take it back."""
+    """Pause a throttled backfill, or take it back."""
 
 
 @move.command()
 @options.target_options
 @ending.report_user_errors
 def pause(target: options.Target) -> NoReturn:
-    """Send no further PGs, except those that lack copies. Those under way arrive."""
-    _wish(target, "pause", "the move is paused until `orchestrator move resume`")
+    """Send no further PGs, except those that lack replicas. Those under way arrive."""
+    _wish(target, "pause", "the backfill is paused until `orchestrator move resume`")
 
 
 @move.command()
@@ -29,7 +29,7 @@ def pause(target: options.Target) -> NoReturn:
 @ending.report_user_errors
 def resume(target: options.Target) -> NoReturn:
     """Go forward again after `pause` or `undo`."""
-    _wish(target, "resume", f"{_NEXT_RUN} goes on with the move")
+    _wish(target, "resume", f"{_NEXT_RUN} goes on with the backfill")
 
 
 @move.command()
@@ -55,8 +55,10 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
     if not (cluster and plan.admin_host) or cluster.intents is None:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
-        ending.print_to_stderr("no gentle move is under way, so nothing was changed")
+        ending.print_to_stderr("no throttled backfill is under way, so nothing was changed")
         sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
-    change = Change(action=Action.SET, subject=Subject(Noun.PART, "move of data"), reason=wish)
+    change = Change(
+        action=Action.SET, subject=Subject(Noun.PART, "throttled backfill"), reason=wish
+    )
     mon_playbooks.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
     ending.stop(ending.CONVERGED, last_words)

@@ -21,7 +21,7 @@ zap_option = click.option(
 force_option = click.option(
     "--force",
     is_flag=True,
-    help="Do not wait until all copies exist again. All data must still be available.",
+    help="Do not wait until all replicas exist again. All data must still be available.",
 )
 _OPTIONS = (
     options.target_options,

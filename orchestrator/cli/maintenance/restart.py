@@ -110,7 +110,7 @@ def _choose(
     if not chosen:
         raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
     for row in (row for row in chosen if row.host is None):
-        ending.refuse(f"{row.name} is on no host that answers; name the others")
+        ending.refuse(f"{row.name} is on no reachable host; name the others")
     try:
         queue = restarting.admitted(station, facts, {row.name for row in chosen})
     except RefusedError as error:

@@ -57,7 +57,7 @@ def _owner(text: str) -> str:
     if not _USER.fullmatch(text):
         raise ValueError("it must be the id of a user, without a tenant")
     if text in RESERVED or text.startswith("obc-"):
-        raise ValueError("this user belongs to the cluster or to a claim")
+        raise ValueError("this user belongs to the cluster or to an OBC")
     return text
 
 

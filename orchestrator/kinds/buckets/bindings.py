@@ -21,7 +21,7 @@ from orchestrator.model.objects import Child
 RETAINED = "RetainedBucket"
 """The key prefix for retained buckets in the records that we store in the mons.
 
-A retained bucket still exists, although its claim was deleted.
+A retained bucket still exists, although its PVC was deleted.
 """
 
 Claim = Child[ClaimSpec]

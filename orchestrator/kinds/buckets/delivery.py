@@ -165,7 +165,7 @@ def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
 def _file_removals(claim: Claim, facts: Facts, wanted: tuple[HostName, ...]) -> Delivery:
     having = (one for one in facts.hosts.values() if names.qualified(claim) in one.bucket_files)
     hosts = [one.name for one in having if one.reachable and one.name not in wanted]
-    reason = "the claim does not ask for it there"
+    reason = "the OBC does not ask for it there"
     return Delivery(
         changes=tuple(
             Change(action=Action.REMOVE, subject=_path(claim), host=name, reason=reason)
@@ -176,7 +176,7 @@ def _file_removals(claim: Claim, facts: Facts, wanted: tuple[HostName, ...]) -> 
 
 
 def _not_written(claim: Claim, host: HostName, facts: Facts) -> Reason:
-    why = "it does not answer" if host in facts.hosts else "the inventory has no such host"
+    why = "it is unreachable" if host in facts.hosts else "the inventory has no such host"
     text = f"{_path(claim)} is not written: {why}"
     return Reason(code="BucketFileNotWritten", host=host, message=text)
 

@@ -21,7 +21,7 @@ def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
         if config.get(key, "") not in {"", present}:
             yield (
                 f"{key} is {config[key]}, but bucket {name} has {present}, and Ceph cannot change "
-                f"that: write {present}, remove the key, or make another claim"
+                f"that: write {present}, remove the key, or make another OBC"
             )
     versioning = config.get(VERSIONING, bucket.versioning)
     if bucket.object_lock and versioning == "Suspended":
@@ -30,7 +30,7 @@ def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
         since = ", ".join(map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts))
         yield (
             f"bucket {name} exists, so {LOCK} needs {VERSIONING}: Enabled, and Ceph {since} or "
-            "newer: add that key, or make another claim"
+            "newer: add that key, or make another OBC"
         )
 
 

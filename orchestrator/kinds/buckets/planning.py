@@ -28,7 +28,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 ROLE = "buckets"
 UNKNOWN = Reason(
     code="BucketClaimsUnknown",
-    message="Ceph did not tell which claims have buckets, so none is made, changed or deleted",
+    message="Ceph did not tell which OBCs have buckets, so none is made, changed or deleted",
     transient=True,
 )
 
@@ -140,7 +140,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
     drifted = drift.find(claim, binding, facts)
     if drifted.stranger:
         text = f"bucket {binding.bucket} now belongs to the user {drifted.stranger}, and stays "
-        text += "there. Delete the claim, or give the bucket back: `radosgw-admin bucket link "
+        text += "there. Delete the OBC, or give the bucket back: `radosgw-admin bucket link "
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     changes = tuple(_changes(claim, binding, before, changed, drifted))
@@ -208,7 +208,7 @@ def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterato
     if before:
         for name, value in _edited_fields(claim, before):
             undo = f"set it back to {value}" if value else "remove it"
-            yield f"{name} cannot change after the bucket is chosen: {undo}, or make another claim"
+            yield f"{name} cannot change after the bucket is chosen: {undo}, or make another OBC"
     digests = additional_config.digests(claim.spec.additional_config)
     for key in additional_config.OF_BUCKET if binding.granted else ():
         if digests.get(key) not in {None, binding.config.get(key)}:
@@ -225,10 +225,10 @@ def _bucket_refusals(claim: Claim, binding: Binding, facts: Facts) -> Iterator[s
 def _name_is_taken(claim: Claim, kind: str) -> str:
     if kind == "ObjectBucket":
         name = names.object_bucket_name(claim.key.namespace, claim.key.name)
-        return f"ObjectBucket {name} belongs to another claim: give this claim another name"
+        return f"ObjectBucket {name} belongs to another OBC: give this OBC another name"
     return (
-        f"{kind} {claim.key.name} does not belong to this claim, so it stays as it is: "
-        "delete it, or give the claim another name"
+        f"{kind} {claim.key.name} does not belong to this OBC, so it stays as it is: "
+        "delete it, or give the OBC another name"
     )
 
 
@@ -256,7 +256,7 @@ def _store_obstacles(
     if store is None:
         yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
     elif found_gateways.is_realm_unknown(store, facts):
-        text = f"no adopted gateway of the zone {name} is found: bring the gateway's host back"
+        text = f"no adopted RGW of the zone {name} is found: bring the RGW's host back"
         yield _impossible(claim, text)
     elif usable[name] is not Usability.USABLE:
         text = stores.waiting_text(names.subject(claim), store, facts)

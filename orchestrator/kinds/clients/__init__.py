@@ -9,7 +9,7 @@ from orchestrator.model.manifest.kind import Kind
 CLIENT = Kind(
     name="CephClient",
     short_names=("cephcl",),
-    about="A user of Ceph for an application: its rights, and a key of its own.",
+    about="A user of Ceph for an application: its caps, and a key of its own.",
     spec=ClientSpec,
     status=ClientStatus,
     opened=frozenset({"caps"}),

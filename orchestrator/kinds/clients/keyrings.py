@@ -71,7 +71,7 @@ def _is_reachable(name: HostName, facts: Facts) -> bool:
 
 
 def _not_written_reason(name: HostName, path: str, facts: Facts) -> Reason:
-    why = "it does not answer" if name in facts.hosts else "the inventory has no such host"
+    why = "it is unreachable" if name in facts.hosts else "the inventory has no such host"
     return Reason(code="KeyringNotWritten", host=name, message=f"{path} is not written: {why}")
 
 

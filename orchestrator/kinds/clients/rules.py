@@ -43,14 +43,14 @@ def _check_name(spec: ClientSpec) -> Iterator[Finding]:
 
 def _check_caps(spec: ClientSpec) -> Iterator[Finding]:
     if not spec.caps:
-        yield Finding(("caps",), "gives the user no rights", "add mon: profile rbd, or others")
+        yield Finding(("caps",), "gives the user no caps", "add mon: profile rbd, or others")
     for service, cap in spec.caps.items():
         path = ("caps", service)
         if service not in SERVICES:
-            message = f"is no service with rights; these are {', '.join(SERVICES)}"
+            message = f"is no service with caps; these are {', '.join(SERVICES)}"
             yield Finding(path, message, "correct the name")
         elif not cap.strip():
-            yield Finding(path, "must not be empty", "write the rights, or remove the line", cap)
+            yield Finding(path, "must not be empty", "write the caps, or remove the line", cap)
 
 
 def _check_secret_name(spec: ClientSpec) -> Iterator[Finding]:

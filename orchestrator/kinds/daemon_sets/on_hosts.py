@@ -257,7 +257,7 @@ class HostSet:
             for host, daemon in self._kept
             if host.name in resting
         ]
-        away += [f"no host that answers has {self.wanted.type}.{name}" for name in unseen]
+        away += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
         if away:
             text = f"{self.wanted.owner}: {'; '.join(away)}. No other daemon serves its clients"
             yield Reason(code="NoDaemonLeft", message=text)

@@ -23,8 +23,8 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
     if facts.cluster is None or planning.is_unknown(facts):
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if unseen := servers.unseen(name, facts):
-        text = f"{child.key} is not deleted while {', '.join(unseen)} may be on a host that does "
-        return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=f"{text}not answer"),))
+        text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
+        return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
     present = servers.existing(name, facts)
     work = [servers.removal(one, host, reason) for one, (host, _) in present.items()]
     if facts.platform.places_daemons:

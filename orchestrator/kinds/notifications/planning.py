@@ -139,14 +139,12 @@ class _Notification:
     ) -> Iterator[NotificationChange | Reason]:
         bound, name = bindings.bound(claim, self.facts), claim.key.name
         if bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
-            yield self._waits(f"the bucket of claim {name}")
+            yield self._waits(f"the bucket of OBC {name}")
         elif bound.store != topic.store:
             stores = f"is in object store {bound.store}, and the topic is in {topic.store}"
-            yield self._impossible(f"the bucket of claim {name} {stores}; use one store")
+            yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
         elif bound.granted:
-            text = (
-                f"claim {name} does not own bucket {bound.bucket}; remove its label {self._label}"
-            )
+            text = f"OBC {name} does not own bucket {bound.bucket}; remove its label {self._label}"
             yield self._impossible(text)
         else:
             yield from self._plan_bucket(claim, bound, topic)
@@ -197,15 +195,15 @@ class _Notification:
                 if new and new.store == record.store and new.name != record.topic:
                     yield work.removal(record, f"it leaves topic {record.topic}", self.facts)
             elif place in _described_buckets(self.neighbours, self.facts):
-                yield work.removal(record, f"the claim lacks the label {self._label}", self.facts)
+                yield work.removal(record, f"the OBC lacks the label {self._label}", self.facts)
             elif place not in claimed:
-                yield work.removal(record, "the bucket's claim is deleted", self.facts)
+                yield work.removal(record, "the bucket's OBC is deleted", self.facts)
 
     def notices(self) -> Iterator[Reason]:
         name = self.child.key.name
         for claim in self._labelled:
             if claim.labels[self._label] != name:
-                text = f"{self._subject}: claim {claim.key.name} does not join, because its label "
+                text = f"{self._subject}: OBC {claim.key.name} does not join, because its label "
                 text += f"{self._label} has another value than {name}"
                 yield Reason(code="NotificationLabelIgnored", message=text)
 

@@ -78,7 +78,7 @@ def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
     for index, one in enumerate(spec.filter.key_filters):
         if one.name == "regex" and not _is_ecmascript(one.value):
             path = ("filter", "keyFilters", index, "value")
-            message = "is not a regular expression of the gateway (ECMAScript)"
+            message = "is not a regular expression of the RGW (ECMAScript)"
             yield Finding(path, message, "correct the pattern", one.value)
 
 

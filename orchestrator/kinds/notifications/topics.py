@@ -151,7 +151,7 @@ def _store_obstacles(
     elif is_external(store.spec):
         yield _impossible(topic, "topics are not supported in an external store")
     elif found_gateways.is_realm_unknown(store, facts):
-        yield _impossible(topic, "no adopted gateway is found; bring the gateway's host back")
+        yield _impossible(topic, "no adopted RGW is found; bring the RGW's host back")
     elif usable[name] is not Usability.USABLE:
         text = f"{identity(topic).subject} waits for this store"
         yield Reason(

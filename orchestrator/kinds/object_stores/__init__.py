@@ -42,7 +42,7 @@ OBJECT_STORE = Kind(
     name="CephObjectStore",
     short_names=("cephos",),
     about="A store of objects in buckets, which clients reach over HTTP with the protocols S3 and "
-    "Swift: its pools, and the gateways (RGW) that serve it.",
+    "Swift: its pools, and the RGWs that serve it.",
     spec=ObjectStoreSpec,
     status=ObjectStoreStatus,
     columns=(

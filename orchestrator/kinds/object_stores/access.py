@@ -38,7 +38,7 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     found = (one for one in wanted.of(planning.KIND) if one.key.name == store)
     endpoint = next((_endpoint(child, facts) for child in found), "")
     if not endpoint:
-        text = f"no gateway of object store {store} runs; `orchestrator run` starts them"
+        text = f"no RGW of object store {store} runs; `orchestrator run` starts them"
         return Access(problem=text)
     example = f"aws --endpoint-url {endpoint} s3 ls"
     realm = found_gateways.realm_input(store, facts)

@@ -88,15 +88,15 @@ class AdoptedGateways(Gateways):
         """Yield the reasons why no gateway may be added to the adopted store."""
         if missing := sorted({*self.ids} - {one.id for _, one in self.present}):
             yield (
-                f"no host that answers has {', '.join(missing)}; check {adoption.DAEMONS} "
+                f"no reachable host has {', '.join(missing)}; check {adoption.DAEMONS} "
                 "against `orchestrator daemons`"
             )
         for one in self._adopted:
             if one.zone != self.store:
-                yield f"no gateway is added, because {one.daemon.name} has no rgw_zone {self.store}"
+                yield f"no RGW is added, because {one.daemon.name} has no rgw_zone {self.store}"
             if names := ", ".join(self._lacking_options(one)):
                 yield (
-                    f"no gateway is added, because it would differ from {one.daemon.name} in "
+                    f"no RGW is added, because it would differ from {one.daemon.name} in "
                     f"{names}; give the values in gateway.rgwConfig, but move secrets to the "
                     "section client.rgw of `ceph config`"
                 )
@@ -121,12 +121,12 @@ class AdoptedGateways(Gateways):
         gateway = self.spec.gateway
         if 0 < gateway.instances < len(self.ids):
             yield (
-                "gateway.instances removes no adopted gateway; remove it by hand, and from the "
+                "gateway.instances removes no adopted RGW; remove it by hand, and from the "
                 f"annotation {adoption.DAEMONS}"
             )
         if self._adopted and not any(gateway.port in one.ports for one in self._adopted):
-            yield "gateway.port has no effect on adopted gateways; change their rgw_frontends"
+            yield "gateway.port has no effect on adopted RGWs; change their rgw_frontends"
         given = options.given_options(self.spec) if self.count == len(self._adopted) else {}
         for name, value in given.items():
             if all(one.options.get(name) != value for one in self._adopted):
-                yield f"{name} has no effect on adopted gateways; change it there by hand"
+                yield f"{name} has no effect on adopted RGWs; change it there by hand"

@@ -128,7 +128,7 @@ class ComparedStore:
         yield from self.stored.blocked
         yield from zone_obstacles.of_store(self._child, self._wanted, self._facts)
         if self.adopted and (self.spec.zone.name or self._layout.as_input):
-            text = f"object store {self.name}: adopted gateways keep their zone; remove spec."
+            text = f"object store {self.name}: adopted RGWs keep their zone; remove spec."
             text += "zone" if self.spec.zone.name else "sharedPools"
             yield Reason(code="ObjectStoreImpossible", message=text)
         if self._has_own_zone:
@@ -160,7 +160,7 @@ class ComparedStore:
             reason = f"it serves the zone {self.site.zone}, and the mons have no record of that"
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
         elif lost := self._lost_parts():
-            reason = f"Ceph lacks its {' and its '.join(lost)}, so no gateway could start again"
+            reason = f"Ceph lacks its {' and its '.join(lost)}, so no RGW could start again"
             yield Change(action=Action.REPAIR, subject=self.subject, reason=reason)
         elif self._has_own_zone and (reason := self._layout.difference()):
             yield Change(action=Action.UPDATE, subject=self.subject, reason=reason)
@@ -198,7 +198,7 @@ class ComparedStore:
         yield from self._api_notices()
         yield from self.stored.notices
         if self._withheld:
-            text = f"object store {self.name}: its gateways keep their settings for "
+            text = f"object store {self.name}: its RGWs keep their settings for "
             text += f"{', '.join(self._withheld)}"
             text += (
                 ", because they are adopted; change them there by hand"

@@ -86,6 +86,6 @@ def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
 
 def unread_notices(store: str, facts: Facts) -> Iterator[Reason]:
     if facts.cluster and (why := facts.cluster.object_stores.error or of_store(store, facts).error):
-        text = f"object store {store}: its users, buckets and topics could not be read, so what "
-        text += f"was changed there by hand is not in this plan: {why}"
+        text = f"object store {store}: its users, buckets and topics could not be read, so their "
+        text += f"drift is not in this plan: {why}"
         yield Reason(code="ObjectStoreUnread", message=text)

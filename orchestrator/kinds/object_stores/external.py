@@ -31,7 +31,7 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     if missing := [
         f"{key} of the Secret {secret}" for secret, key in digests if not digests[secret, key]
     ]:
-        text = f"object store {name}: its users and claims need {' and '.join(missing)} in "
+        text = f"object store {name}: its users and OBCs need {' and '.join(missing)} in "
         text += facts.platform.place_of_secrets(facts.namespace)
         return ObjectPlan(notices=(Reason(code="SecretMissing", message=text),))
     plain, secure = reported.endpoints(store)
@@ -41,7 +41,7 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}
     entry = {"name": name, "urls": urls, "login": sources, "record": record}
-    change = _change(Action.UPDATE, store, f"its users and claims are made at {' '.join(urls)}")
+    change = _change(Action.UPDATE, store, f"its users and OBCs are made at {' '.join(urls)}")
     return ObjectPlan(changes=(change,), roles={_ROLE: {_VARIABLE: [entry]}})
 
 
@@ -51,7 +51,7 @@ def is_usable(store: Store, facts: Facts) -> bool:
 
 
 def plan_removal(store: Store) -> ObjectPlan:
-    change = _change(Action.REMOVE, store, "its external gateways keep all their data")
+    change = _change(Action.REMOVE, store, "its external RGWs keep all their data")
     roles = {_ROLE: {"object_stores_forgotten": [store.key.name]}}
     return ObjectPlan(changes=(change,), roles=roles)
 

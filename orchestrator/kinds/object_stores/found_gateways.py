@@ -111,7 +111,7 @@ def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
         text = (
             f"{subject} needs a new realm, which {', '.join(names)} could serve instead "
             "of the present buckets after a restart; first put the present zone into a realm, and "
-            "set rgw_realm for its gateways"
+            "set rgw_realm for its RGWs"
         )
         yield Reason(code="GatewaysWithoutRealm", message=text)
 

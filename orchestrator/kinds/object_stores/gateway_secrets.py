@@ -129,7 +129,7 @@ class GatewaySecrets:
         if self._first_certificate or not self._mounted_certificate:
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
-        why = "it is noted, so that a renewed one restarts the gateways"
+        why = "it is noted, so that a renewed one restarts the RGWs"
         stored = {f"certificate/{self.store}": {"digest": self._mounted_certificate}}
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),

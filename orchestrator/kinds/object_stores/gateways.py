@@ -191,7 +191,7 @@ class Gateways:
         if not self.lacking:
             return
         text = (
-            f"object store {self.store}: {pluralize(self.count, 'gateway is', 'gateways are')} "
+            f"object store {self.store}: {pluralize(self.count, 'RGW is', 'RGWs are')} "
             f"wanted and {pluralize(self.count - self.lacking, 'has', 'have')} a place, "
             "at most one on a host; add hosts or lower spec.gateway.instances"
         )

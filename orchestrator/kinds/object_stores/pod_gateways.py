@@ -166,7 +166,7 @@ class PodGateways:
 
     @property
     def _starting(self) -> Reason:
-        text = f"object store {self.child.key.name} waits for its first gateway: "
+        text = f"object store {self.child.key.name} waits for its first RGW: "
         text += supervisor.pods_command(self.facts.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 

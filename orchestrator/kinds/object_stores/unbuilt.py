@@ -25,7 +25,7 @@ _LATER_FIELDS = {
 def blocking_reasons(store: str, spec: ObjectStoreSpec, platform: Platform) -> Iterator[Reason]:
     """Yield the reasons not to create the store, such as unimplemented fields or a long name."""
     if not spec.gateway.port and not platform.has_secrets:
-        text = f"object store {store}: gateways on hosts need spec.gateway.port, also beside "
+        text = f"object store {store}: RGWs on hosts need spec.gateway.port, also beside "
         text += "securePort. Set it, and close it for clients in the firewall"
         yield Reason(code="ObjectStoreNotBuilt", message=text)
     if len(store) > LONGEST_NAME:

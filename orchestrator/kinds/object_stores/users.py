@@ -216,11 +216,11 @@ def _blocking_reasons(
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
         yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
     elif is_external(store.spec) and spec.keys:
-        text = f"{user}: external gateways would log its spec.keys; set them in their own cluster"
+        text = f"{user}: external RGWs would log its spec.keys; set them in their own cluster"
         yield Reason(code="ObjectUserNotBuilt", message=text)
     elif found_gateways.is_realm_unknown(store, facts):
-        text = f"{user}: no adopted gateway of the zone {spec.store} is found, so its realm is "
-        text += "unknown; bring the gateway's host back, or set its rgw_zone"
+        text = f"{user}: no adopted RGW of the zone {spec.store} is found, so its realm is "
+        text += "unknown; bring the RGW's host back, or set its rgw_zone"
         yield Reason(code="ObjectUserImpossible", message=text)
     elif usable[spec.store] is not Usability.USABLE:
         text = planning.waiting_text(user, store, facts)

@@ -69,7 +69,7 @@ class Vault:
             *([("VAULT_BACKEND", "v2", ["v2"])] if details.get(_ENGINE) == "kv" else []),
         ):
             if (value := details.get(name, default)) not in allowed:
-                problem = "is not possible for gateways" if value else "is required"
+                problem = "is not possible for RGWs" if value else "is required"
                 yield Finding((*path, name), problem, f"write {' or '.join(allowed)}", value)
         shared = {name: details[name] for name in details.keys() - {_ENGINE, _METHOD}}
         yield from key_store_rules.check_details("vault", shared, path)
@@ -84,7 +84,7 @@ class Vault:
         for name in (name for name in instead if name in self._details):
             path = ("security", self.field, "connectionDetails", name)
             remedy = f"remove it, or set {self._prefix}{instead[name]} in gateway.rgwCommandFlags"
-            yield Finding(path, "has no effect on gateways, as in Rook", remedy)
+            yield Finding(path, "has no effect on RGWs, as in Rook", remedy)
 
 
 def of_store(spec: ObjectStoreSpec) -> list[Vault]:

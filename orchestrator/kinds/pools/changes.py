@@ -67,7 +67,7 @@ def _describe_redundancy(spec: PoolSpec) -> str:
             f"{coded.data_chunks} data and {coding}, "
             f"each {spec.failure_domain} with one of them{disks}"
         )
-    copies = wording.pluralize(spec.replicated.size, "copy", "copies")
+    copies = wording.pluralize(spec.replicated.size, "replica", "replicas")
     spread = f", no two in the same {spec.failure_domain}" if spec.replicated.size > 1 else ""
     each, hybrid = spec.replicated.replicas_per_failure_domain or 1, spec.replicated.hybrid_storage
     if hybrid:
@@ -84,7 +84,7 @@ def _size_change(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     wanted = spec.replicated.size
     if spec.is_erasure_coded or existing.erasure_coded or wanted == existing.size:
         return
-    copies = wording.pluralize(wanted, "copy", "copies")
+    copies = wording.pluralize(wanted, "replica", "replicas")
     delta = Delta(safety.SIZE, str(wanted), str(existing.size))
     yield delta, f"{copies} instead of {existing.size}"
 
@@ -218,7 +218,7 @@ def unapplied_setting_notices(
         remedy = ". Set spec.enableCrushUpdates to true to move them" if can_move else ""
         yield _difference_notice(
             name,
-            f"its {'copies' if can_move else 'chunks'} stay where they are (root {rule.root}, "
+            f"its {'replicas' if can_move else 'chunks'} stay where they are (root {rule.root}, "
             f"failure domain {rule.failure_domain}{disks}){remedy}",
         )
 

@@ -62,13 +62,13 @@ def _check_failure_domains(name: str, spec: PoolSpec, cluster: Cluster) -> tuple
     if len(domains) < least:
         text = (
             f"pool {name} needs {needed} of the type {spec.failure_domain}, and "
-            f"{there}: nothing could be written. Add disks, or use fewer copies or a "
+            f"{there}: nothing could be written. Add disks, or use fewer replicas or a "
             "narrower failureDomain"
         )
         return (Reason(code="PoolImpossible", message=text),), ()
     if len(domains) < wanted:
         text = (
-            f"pool {name} lacks copies until there are {needed} of the type "
+            f"pool {name} lacks replicas until there are {needed} of the type "
             f"{spec.failure_domain}; {there}"
         )
         return (), (Reason(code="PoolUndersized", message=text),)

@@ -33,7 +33,7 @@ def _check_pool_type(spec: PoolSpec) -> Iterator[Finding]:
         yield Finding(("erasureCoded",), "cannot stand beside replicated", remedy)
     elif not spec.is_replicated and not spec.is_erasure_coded:
         remedy = "add replicated: {size: 3}, or erasureCoded"
-        yield Finding((), "says neither how many copies nor how many chunks there are", remedy)
+        yield Finding((), "says neither how many replicas nor how many chunks there are", remedy)
 
 
 def _check_chunk_counts(spec: PoolSpec) -> Iterator[Finding]:
@@ -67,7 +67,7 @@ def _check_safe_size(spec: PoolSpec) -> Iterator[Finding]:
         yield Finding(
             ("replicated", "size"),
             "is not safe, and requireSafeReplicaSize is true",
-            "use 3, or set requireSafeReplicaSize to false to keep a single copy",
+            "use 3, or set requireSafeReplicaSize to false to keep a single replica",
             1,
         )
 

@@ -14,7 +14,7 @@ SIZE, RULE = "size", "CRUSH rule"
 _UNSAFE = {
     **redundancy.UNCHECKED,
     "nodelete": ("0", "one command can delete it with all its data"),
-    "nosizechange": ("0", "one command can take away its copies"),
+    "nosizechange": ("0", "one command can take away its replicas"),
     "eio": ("1", "all reads and writes fail"),
 }
 

@@ -12,7 +12,7 @@ from orchestrator.model.applications.realms import Realm
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 
-GONE = "it is gone from Ceph, so its gateways would not start again"
+GONE = "it is gone from Ceph, so its RGWs would not start again"
 REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"
 """A gateway watches an object of the realm, and gives up for good when that is deleted."""
 

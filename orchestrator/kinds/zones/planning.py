@@ -63,7 +63,7 @@ def _read_only_notices(site: sites.Site, facts: Facts) -> tuple[Reason, ...]:
     realm = drift.realm_in_ceph(site.realm, facts)
     zone = realm.zones.get(site.zone) if realm else None
     text = (
-        f"zone {site.zone} is read-only, so its gateways refuse the writes of clients. When it has "
+        f"zone {site.zone} is read-only, so its RGWs refuse the writes of clients. When it has "
         "caught up, run `radosgw-admin zone modify --read-only=false` and commit the period"
     )
     return (Reason(code="ZoneReadOnly", message=text),) if zone and zone.read_only else ()

@@ -15,8 +15,8 @@ from orchestrator.model.objects import Child
 POLL_SECONDS = 60.0
 _STUCK_MINUTES = 15
 """Gateways ask for changes every 20 seconds, and take over from a dead one after 2 minutes."""
-_CHECK = "Check that a gateway of this zone runs without disableMultisiteSyncTraffic"
-_RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the gateways"
+_CHECK = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
+_RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
 _VERDICTS = {
     Sync.CAUGHT_UP: (Health.OK, ""),
     Sync.BEHIND: (Health.SYNCING, "{what} are being copied"),
@@ -24,10 +24,10 @@ _VERDICTS = {
         Health.SYNCING,
         "some {what} are tried again; see `radosgw-admin sync error list`",
     ),
-    Sync.NOT_STARTED: (Health.STUCK, f"no gateway has begun to copy the {{what}}. {_CHECK}"),
+    Sync.NOT_STARTED: (Health.STUCK, f"no RGW has begun to copy the {{what}}. {_CHECK}"),
     Sync.OTHER_PERIOD: (Health.STUCK, f"it does not follow the new master yet. {_RESET}"),
     Sync.FAILED: (Health.STUCK, "`radosgw-admin sync status` has an error for the {what}"),
-    Sync.UNREACHABLE: (Health.STUCK, "{error}. Check its gateways, its endpoints and its keys"),
+    Sync.UNREACHABLE: (Health.STUCK, "{error}. Check its RGWs, its endpoints and its keys"),
     Sync.UNKNOWN: (Health.UNKNOWN, "`radosgw-admin sync status` gave no answer in time"),
 }
 

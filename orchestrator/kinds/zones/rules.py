@@ -17,7 +17,7 @@ def _check_url(path: tuple[str | int, ...], url: str) -> Iterator[Finding]:
     if not found or int(found[1] or 0) > _HIGHEST_PORT:
         shown = re.sub(r"(?s)^([^/]*//).*@", r"\1…@", url)  # it may have a password
         remedy = "write only scheme, host and port, such as http://192.0.2.1:80"
-        yield Finding(path, "must be the URL of a gateway", remedy, shown)
+        yield Finding(path, "must be the URL of an RGW", remedy, shown)
 
 
 def _check_pull(spec: RealmSpec) -> Iterator[Finding]:

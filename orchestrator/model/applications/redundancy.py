@@ -75,7 +75,7 @@ class Redundancy:
         return f"{failed(self.fatal_failures(level), level)} can lose data"
 
     def new_writes_text(self) -> str:
-        nouns = ("copy", "copies") if self.needed == 1 else ("chunk", "chunks")
+        nouns = ("replica", "replicas") if self.needed == 1 else ("chunk", "chunks")
         return (
             f"it takes writes with only {wording.pluralize(self.min_size, *nouns)}, "
             f"which {failed(self.fatal_for_new_writes, OSD)} can lose"
@@ -106,8 +106,8 @@ def has_data(pool: Pool, cluster: Cluster) -> bool:
 
 
 UNCHECKED = {
-    "noscrub": ("1", "missing copies go unnoticed without scrubs"),
-    "nodeep-scrub": ("1", "damaged copies go unnoticed without deep scrubs"),
+    "noscrub": ("1", "missing replicas go unnoticed without scrubs"),
+    "nodeep-scrub": ("1", "damaged replicas go unnoticed without deep scrubs"),
     "csum_type": ("none", "damaged data can reach clients without checksums"),
 }
 """The parameters that turn off a check of the data: each with that value, and what follows."""

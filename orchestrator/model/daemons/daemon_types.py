@@ -128,7 +128,7 @@ DESCRIPTIONS: Mapping[DaemonType, Description] = {
     # Placement and resources of gateways come from the CephObjectStore.
     DaemonType.RGW: replace(
         default_description("rgw"),
-        singular="a gateway",
+        singular="an RGW",
         service="rgw",
         caps={"mon": "allow rw", "osd": "allow rwx"},
         least_memory=128,

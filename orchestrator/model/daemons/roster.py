@@ -203,9 +203,9 @@ def _known_to_ceph(facts: Facts) -> Iterator[Row]:
     """Keys also stay from former daemons, so they count only while a host is silent."""
     if facts.cluster is None:
         return
-    detail = "on no host that answers"
+    detail = "on no reachable host"
     if silent := [host.name for host in facts.hosts.values() if not host.reachable]:
-        detail += f" (silent: {join_limited(silent)})"
+        detail += f" (unreachable: {join_limited(silent)})"
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):

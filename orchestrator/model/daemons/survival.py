@@ -18,7 +18,7 @@ from orchestrator.model.mons import mon_zones
 from orchestrator.model.names import OsdId
 
 _DOUBTS = {
-    "undersized": "PGs lack copies",
+    "undersized": "PGs lack replicas",
     "unknown": "PGs have not reported",
     "stale": "PGs have not reported",
 }

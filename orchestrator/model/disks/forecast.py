@@ -99,7 +99,7 @@ class Forecast:
 
     def objection(self, key: str) -> str:
         if self.transient and any(edit["key"] == key for edit in self.asked):
-            return f"it is not known yet whether the data has room ({self.error})"
+            return f"it is not known yet whether there is capacity for the data ({self.error})"
         return self.harms.get(key, "")
 
     @property

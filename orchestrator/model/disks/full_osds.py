@@ -14,4 +14,4 @@ def describe(cluster: Cluster | None) -> str:
         return ""
     names = wording.join_limited([f"osd.{osd.id} on {osd.host}" for osd in full], NAMED)
     ratio = f" (it is {cluster.full_ratios['full']:g} in Ceph)" if cluster.full_ratios else ""
-    return f"no room is left in {names}, so the pools there take no writes. {WAYS_OUT}{ratio}"
+    return f"no capacity is left in {names}, so the pools there take no writes. {WAYS_OUT}{ratio}"

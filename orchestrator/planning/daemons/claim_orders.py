@@ -46,7 +46,7 @@ def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
     stay = " ".join(claim.name for claim in claims if claim.template is None)
     anew = f" and run `kubectl -n {namespace} delete pvc {stay}`" if stay else ""
     return (
-        f"no volume is bound to the claim {asked}. Check that the class exists and has such a "
+        f"no volume is bound to the PVC {asked}. Check that the class exists and has such a "
         "volume; one that is Released stays reserved until you remove its spec.claimRef. "
         f"Or correct the count or the template{anew}"
     )

@@ -49,11 +49,11 @@ def notices(facts: Facts) -> Iterator[Reason]:
             f"move its data away with `orchestrator osd remove {daemon.id}`"
             if daemon.type is DaemonType.OSD
             else "delete the pod, if the other mons have a quorum without it and its node has a "
-            "free volume for a new claim"
+            "free volume for a new PVC"
         )
         for name in (name for name in _used_by(facts, daemon) if name in deleted):
             text = (
-                f"the claim {name} of {daemon.name} was deleted, and goes when the pod ends. The "
+                f"the PVC {name} of {daemon.name} was deleted, and goes when the pod ends. The "
                 f"volume {deleted[name].volume} needs the reclaim policy Retain. Then bind it "
                 f"again as docs/claims.md says, or {remedy}"
             )
@@ -64,8 +64,8 @@ def lost_osd_reasons(facts: Facts) -> Iterator[Reason]:
     for daemon in _needed_daemons(facts) if facts.claims is not None else ():
         if daemon.type is DaemonType.OSD and (lost := lost_by(facts, daemon)):
             text = (
-                f"{daemon.name} cannot start: its claim {' '.join(lost)} is gone. If the volume "
-                "was retained, bind it to a claim of that name again. Otherwise run "
+                f"{daemon.name} cannot start: its PVC {' '.join(lost)} is gone. If the volume "
+                "was retained, bind it to a PVC of that name again. Otherwise run "
                 f"`orchestrator osd remove {daemon.id}`"
             )
             yield Reason(code="ClaimLost", message=text)

@@ -71,7 +71,7 @@ def data_of_any_cluster(facts: Facts) -> Iterator[tuple[str, str]]:
             *((old.fsid, f"the old folder of {old.type}.{old.id}") for old in host.put_aside),
         )
         yield from ((fsid, f"{place} on {host.name}") for fsid, place in places if fsid)
-    yield from ((claim.fsid, f"claim {claim.name}") for claim in facts.claims or () if claim.fsid)
+    yield from ((claim.fsid, f"PVC {claim.name}") for claim in facts.claims or () if claim.fsid)
 
 
 def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> ClusterParts:

@@ -138,8 +138,8 @@ def _unreachable_host_reasons(facts: Facts, destroy: Sanitizing | None) -> Itera
         lost = host.platform.places_daemons and host.refusal == LOST
         if not host.reachable and (destroy or not lost):
             text = (
-                f"it may still have parts of the cluster: {host.error or 'no answer'}; the "
-                "deletion ends only when it answers, or leaves the inventory"
+                f"it may still have parts of the cluster: {host.error or 'unreachable'}; the "
+                "deletion ends only when it is reachable, or leaves the inventory"
             )
             yield Reason(code=host.refusal, host=host.name, message=text)
         elif destroy and host.volumes_error:

@@ -109,7 +109,7 @@ def _place(
     roomy = [share for share in shares if share.has_room(count, size)]
     if not roomy:
         code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"
-        why = "has room for it" if shares else "is blank and not selected for data"
+        why = "has capacity for it" if shares else "is blank and not selected for data"
         text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
         return replace(decision, state=State.SKIPPED, code=code, reason=text, missed=True), settings
     share = min(roomy, key=lambda share: share.load(count))

@@ -83,7 +83,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
     texts = " ".join(values.values())
     obstacles = {
         "it is a secret": option_values.DIGEST in texts,
-        "it is set for a client or a gateway": not all(map(_SECTION.fullmatch, values)),
+        "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
         "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),
         "OSDs with mClock remove it from the mons": name in mclock.LIMITS,

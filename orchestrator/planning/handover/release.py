@@ -80,7 +80,7 @@ def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Ite
     yield from whole_cluster.missing_daemons(facts, cluster)
     for host in facts.hosts.values():
         if not host.reachable:
-            text = f"a release needs all hosts: {host.error or 'no answer'}"
+            text = f"a release needs all hosts: {host.error or 'unreachable'}"
             yield Reason(code=host.refusal, host=host.name, message=text)
     if unfinished := ", ".join((*_unfinished_work(facts, cluster), *operations)):
         text = f"work is unfinished: {unfinished}; `orchestrator status` says how to end it"

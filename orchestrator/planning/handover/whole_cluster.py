@@ -23,7 +23,7 @@ def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     if missing := [name for name in known if name not in seen]:
         text = (
             f"{join_limited(missing)}: part of the cluster, "
-            "but on no host that answers; add the "
+            "but on no reachable host; add the "
             "hosts to the inventory, or remove the daemons from Ceph"
         )
         yield Reason(code="DaemonsNotFound", message=text)

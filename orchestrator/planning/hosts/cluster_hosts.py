@@ -22,7 +22,7 @@ WORKSTATION = (
     "it is the machine on which the orchestrator runs; to make it a host of the cluster, put it "
     f"into a group {inventory_groups.LISTED}"
 )
-OUTSIDER = "it does not answer, and no group of the cluster's daemons names it"
+OUTSIDER = "it is unreachable, and no group of the cluster's daemons names it"
 
 
 def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:

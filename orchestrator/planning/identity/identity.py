@@ -233,7 +233,7 @@ def _unreachable_host_reason(host: Host) -> Reason:
         code="ClusterStateUnknown",
         host=host.name,
         message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
-        f"did not tell ({host.error or 'no answer'}); no new cluster is begun before every mon "
+        f"did not tell ({host.error or 'unreachable'}); no new cluster is begun before every mon "
         f"host has answered{'' if _is_declared_mon_host(host) else NO_MEMBER}",
     )
 

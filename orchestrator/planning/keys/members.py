@@ -86,7 +86,7 @@ def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
         for one in host.daemons if host.reachable else ():
             if parts.is_managed(host, one) and one.osd_uuid == uuids.get(one.name, ""):
                 endangered = one.claim and deleted_claims.endangers(facts, one)
-                obstacle = "its claim was deleted" if endangered else ""
+                obstacle = "its PVC was deleted" if endangered else ""
                 obstacle = "it is down" if one.name in down else obstacle
                 yield _daemon(host, one, facts.turn(host, one).rest, obstacle)
 
@@ -127,7 +127,7 @@ def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
         *(("mgr", name) for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
         *(("osd", str(one.id)) for one in cluster.osds),
     )
-    obstacle = "it is not set up on any host that answers"
+    obstacle = "it is not set up on any reachable host"
     for group, daemon_id in listed:
         if (name := f"{group}.{daemon_id}") not in names:
             yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)

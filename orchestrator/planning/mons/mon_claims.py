@@ -63,8 +63,8 @@ def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
         return
     for name in sorted(without_store(context.spec, facts)):
         text = (
-            f"mon.{name} has no store on a claim rook-ceph-mon-{name}, and gets a new one only "
-            "while the other mons have a quorum. Bind its volume to a claim of that name again. "
+            f"mon.{name} has no store on a PVC rook-ceph-mon-{name}, and gets a new one only "
+            "while the other mons have a quorum. Bind its volume to a PVC of that name again. "
             "If its store is in a folder of the node, remove volumeClaimTemplate until it runs"
         )
         yield Reason(code="ClaimLost", message=text)
@@ -74,7 +74,7 @@ def notices(context: Context) -> Iterator[Reason]:
     members = {mon.name for mon in context.facts.cluster.mons} if context.facts.cluster else set()
     for name in sorted(members & without_store(context.spec, context.facts)):
         text = (
-            f"mon.{name} has no store on a claim rook-ceph-mon-{name}. It gets a new store, and "
+            f"mon.{name} has no store on a PVC rook-ceph-mon-{name}. It gets a new store, and "
             "copies the data of the other mons"
         )
         yield Reason(code="ClaimLost", message=text)

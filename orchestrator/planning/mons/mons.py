@@ -313,7 +313,7 @@ def _format_address(mon: PlacedMon) -> str:
 
     The text includes non-default ports and the mon's PersistentVolumeClaim, if there are any.
     """
-    claim = f", on a claim for {mon.claim}" if mon.claim else ""
+    claim = f", on a PVC for {mon.claim}" if mon.claim else ""
     if not mon.address:
         return f"with an address of its own{claim}"
     return (mon.address if mon.ports == BOTH else mon.addrs) + claim

@@ -68,7 +68,7 @@ def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:
         yield Reason(code="ConsequencesUnknown", message=f"{key}: {why}", transient=True)
     elif key == edits.OUT:
         names = join_limited([f"osd.{x['osd']}" for x in forecast.asked if x["key"] == key])
-        remedy = "Add disks, or accept fewer copies with `osd remove --force`"
+        remedy = "Add disks, or accept fewer replicas with `osd remove --force`"
         text = f"the data of {names} has no place to go: {why}. {remedy}"
         yield Reason(code="OsdDataCannotMove", message=text)
     else:

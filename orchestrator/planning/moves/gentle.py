@@ -15,7 +15,8 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import edits
 
 UNFINISHED = Reason(
-    code="DataHeld", message="no other tool would end the gentle move; let a run end it first"
+    code="DataHeld",
+    message="no other tool would end the throttled backfill; let a run end it first",
 )
 _LOOK_SECONDS = 30.0
 
@@ -30,7 +31,7 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     new = [edit for edit in found if edit["key"] == edits.NEW and asked]
     move, speed = cluster.move or Move(), asked or Pace()
     if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
-        text = f"data cannot move gently: {why}. Or remove the annotations that set a pace"
+        text = f"backfill cannot be throttled: {why}. Or remove the annotations that set a pace"
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
         return edits.dropped_from(plan, [*drains, *new], facts)
     grown = [edit for edit in found if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
@@ -70,7 +71,7 @@ def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -
 
 def _hold(plan: Plan, speed: Pace, replaced: list[int]) -> MoveStep:
     why = f"OSDs that come in start empty, and then get {speed}"
-    change = Change(action=Action.SET, subject=Subject(Noun.PART, "hold on data"), reason=why)
+    change = Change(action=Action.SET, subject=Subject(Noun.PART, "backfill throttle"), reason=why)
     return step(
         plan, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
     )
@@ -81,13 +82,13 @@ def makes_osds(one: Step) -> bool:
 
 
 def _advance(plan: Plan, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
-    action, what, why = Action.UPDATE, "move of data", f"{speed}; the balancer rests"
+    action, what, why = Action.UPDATE, "throttled backfill", f"{speed}; the balancer rests"
     if is_new:
-        action, what = Action.START, "gentle drain"
+        action, what = Action.START, "throttled drain"
     elif move.next_pgs:
         action, what = Action.RELEASE, f"{move.next_pgs} of {pluralize(move.waiting_pgs, 'PG')}"
     elif not (move.waiting_pgs or move.moving_pgs):
-        action, what, why = Action.UNSET, "hold on data", "all PGs are in their places"
+        action, what, why = Action.UNSET, "backfill throttle", "all PGs are in their places"
     change = Change(action=action, subject=Subject(Noun.PART, what), reason=why)
     return step(plan, change, action="advance", share=speed.share, hours=speed.hours)
 

@@ -334,10 +334,10 @@ class Judge:
         elif more := [name for name in at_worst.names if name not in stopped.names]:
             yield f"where the daemons of {join_limited(more)} are"
         if damage.doubt:
-            yield f"which copies there are, as {damage.doubt}"
+            yield f"which replicas there are, as {damage.doubt}"
         if damage.recovering_pgs:
             groups = pluralize(damage.recovering_pgs, "PG")
-            yield f"which copies are whole, with {groups} in recovery"
+            yield f"which replicas are whole, with {groups} in recovery"
         if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
             yield from {"where the NFS servers are" for x in lost if x.hosts}
 

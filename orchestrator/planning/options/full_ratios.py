@@ -100,7 +100,8 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
         )
         text = (
             f"{what} {asked['full']:g} would stop all writes, because an "
-            f"OSD is {_highest_use(cluster):.1%} full already. Choose a higher ratio, or make room"
+            f"OSD is {_highest_use(cluster):.1%} full already. Choose a higher ratio, "
+            "or add capacity"
         )
         yield Reason(code="FullRatioTooLow", message=text)
 

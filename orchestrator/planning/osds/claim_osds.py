@@ -120,7 +120,7 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
             action=Action.ACTIVATE,
             subject=Subject(DaemonType.OSD, osd.id),
             host=None if osd.portable else host.name,
-            reason=f"it is on the claim {osd.volumes[DATA]}, and has no Deployment",
+            reason=f"it is on the PVC {osd.volumes[DATA]}, and has no Deployment",
         )
         yield Need(wanted=wanted, host=host, change=change)
 

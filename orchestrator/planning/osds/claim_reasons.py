@@ -29,7 +29,7 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
     for group in (group for group in needed if not _lacks_volume(group)):
         if group.foreign and group.wanted:
             text = (
-                f"the claim {group.names} holds data of the cluster {group.foreign}, and is not "
+                f"the PVC {group.names} holds data of the cluster {group.foreign}, and is not "
                 "used; delete it if that data is of no use, or rename the device set"
             )
             yield Reason(code="ClaimNotBlank", message=text)
@@ -38,7 +38,7 @@ def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reas
         elif group.job and not group.deleting:
             yield _job_reason(group, group.job)
         elif group.deleting and group.wanted:
-            text = f"the claim {group.names} is being deleted; then its set gets a new one"
+            text = f"the PVC {group.names} is being deleted; then its set gets a new one"
             yield Reason(code="ClaimPreparing", message=text)
 
 
@@ -62,11 +62,11 @@ def _volume_reasons(namespace: str, groups: Sequence[Group]) -> Iterator[Reason]
 
 
 def _job_reason(group: Group, job: ClaimJob) -> Reason:
-    start = f"no OSD is made on the claim {group.names}"
+    start = f"no OSD is made on the PVC {group.names}"
     if job.state is JobState.REFUSED:
         text = (
             f"{start}: {job.message}. Nothing was written. Clear the volume if its data is of no "
-            "use. Deleting the claim may destroy that data"
+            "use. Deleting the PVC may destroy that data"
         )
         return Reason(code="ClaimNotBlank", message=text)
     if job.state is JobState.FAILED:
@@ -107,19 +107,19 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
         command = f"`{delete} {group.names}`"
         if group.osd and claim_groups.is_purged(context, group.osd):
             yield (
-                f"Ceph no longer has osd.{group.osd.id}, but its claims stay and count for "
+                f"Ceph no longer has osd.{group.osd.id}, but its PVCs stay and count for "
                 f"{group.device_set}; {command} removes them"
             )
         elif group.taken and DATA not in group.claims:
             yield (
-                f"the data claim beside {group.names} is gone; once its OSD is removed, {command} "
+                f"the data PVC beside {group.names} is gone; once its OSD is removed, {command} "
                 f"frees their place in {group.device_set}"
             )
         elif not group.osd and not group.wanted:
-            yield f"the manifest has no device set {group.device_set}; {command} removes its claims"
+            yield f"the manifest has no device set {group.device_set}; {command} removes its PVCs"
         elif group.surplus and group.wanted and not group.deleting:
             yield (
-                f"the device set {group.device_set} has more claims than its count of "
+                f"the device set {group.device_set} has more PVCs than its count of "
                 f"{group.wanted.count}; {command} removes what gets no OSD"
             )
     mons = {mon.name for mon in context.mons}
@@ -134,20 +134,20 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
         osd, wanted = group.osd, group.wanted
         roles = set(claim_templates.by_role(wanted)) if wanted else set()
         if osd and wanted and (osd.portable, set(osd.volumes)) != (wanted.portable, roles):
-            yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other claims"
+            yield f"osd.{osd.id} stays as it is: only new OSDs get `portable` and other PVCs"
         if osd and wanted and osd.plain and bool(osd.key_store) != wanted.encrypted:
             state = "encrypted" if osd.key_store else "without encryption"
             yield f"osd.{osd.id} stays {state}: only new OSDs follow `encrypted`"
     for claim, template in claim_steps.claims_with_templates(context, groups):
         if 0 < claim_templates.size(template) < claim.requested:
-            yield f"the claim {claim.name} is larger than its template, and cannot shrink"
+            yield f"the PVC {claim.name} is larger than its template, and cannot shrink"
         elif 0 < claim.capacity < claim.requested:
             size = wording.format_bytes(claim.requested)
-            yield f"the volume of the claim {claim.name} has not grown to {size} yet"
+            yield f"the volume of the PVC {claim.name} has not grown to {size} yet"
     for host, mon in context.facts.daemons(DaemonType.MON):
         wants_claim = claim_templates.for_mon(context.spec, host.labels) is not None
         if mon.running and bool(mon.claim) != wants_claim:
-            store = "on its claim" if mon.claim else "in a folder of its node"
+            store = "on its PVC" if mon.claim else "in a folder of its node"
             yield f"{mon.name} keeps its store {store}: only new mons follow volumeClaimTemplate"
 
 

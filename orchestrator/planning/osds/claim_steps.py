@@ -95,7 +95,7 @@ def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
     if job.state is JobState.RUNNING:
         return ""
     if group.deleting:
-        return "its claim is deleted"
+        return "its PVC is deleted"
     if group.osd:
         return f"it has made osd.{group.osd.id}"
     if job.state is JobState.DONE:

@@ -76,7 +76,7 @@ class Wanted:
             domain = f"{self.level} {self.draining}"
             return f"OSDs of {domain} are down or in maintenance: those elsewhere have to stay"
         if not self.most:
-            return "PGs lack copies, or a host is in maintenance: no OSD may be evicted"
+            return "PGs lack replicas, or a host is in maintenance: no OSD may be evicted"
         return f"{self.most} OSD(s) may be evicted at a time"
 
 

@@ -19,6 +19,6 @@ def lost_reasons(facts: Facts, among: Collection[OsdId] | None = None) -> Iterat
     if names := [f"osd.{number}" for number in ids if among is None or number in among]:
         text = (
             f"the mons cannot open the encrypted {join_limited(names)}, so it is not restarted. "
-            "Do not reboot its host before its data has other copies"
+            "Do not reboot its host before its data has other replicas"
         )
         yield Reason(code="PassphraseLost", message=text)

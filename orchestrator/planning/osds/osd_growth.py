@@ -18,7 +18,7 @@ def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
 
 
 def change(host: Host, daemon: Daemon) -> Change:
-    reason = "its device has grown, and it takes the new room when it starts"
+    reason = "its device has grown, and it uses the new capacity when it starts"
     return Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=reason)
 
 
@@ -27,10 +27,10 @@ def notices(hosts: Iterable[Host]) -> Iterator[Reason]:
         for daemon in host.daemons_of(DaemonType.OSD):
             if daemon.growth_error and not daemon.grown:
                 text = (
-                    f"{daemon.name} did not take the new room of its device: "
+                    f"{daemon.name} did not use the new capacity of its device: "
                     f"{daemon.growth_error}. It tries again at its next start"
                 )
                 if not daemon.claim:
                     command = f"`orchestrator osd replace {daemon.id} --zap`"
-                    text += f". {command} makes it again with all the room"
+                    text += f". {command} makes it again with all the capacity"
                 yield Reason(code="OsdNotGrown", host=host.name, message=text)

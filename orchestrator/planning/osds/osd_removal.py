@@ -119,7 +119,7 @@ def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
     for host in context.facts.hosts.values():
         for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
             if _is_removable(context, host, daemon, unneeded):
-                away = ", and its node does not answer" if daemon in host.stranded else ""
+                away = ", and its node is unreachable" if daemon in host.stranded else ""
                 why = f"it is down, out and safe to destroy{away}"
                 yield host, daemon, f"{why}; Ceph keeps its number and its key"
 

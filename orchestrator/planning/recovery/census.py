@@ -13,7 +13,7 @@ from orchestrator.planning.network import addresses
 class MonState(StrEnum):
     INTACT = "has its store"
     MOVED = "has its store, but its host has another address"
-    UNREACHABLE = "is on no host that answers"
+    UNREACHABLE = "is on no reachable host"
     UNREADABLE = "has a store that cannot be read now"
     DAMAGED = "has a damaged store"
     GONE = "has no store"

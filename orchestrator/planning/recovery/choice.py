@@ -130,5 +130,5 @@ def source_of_maps(
         return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))
     if on_disks:
         raise RefusedError(losses.ALL_LOCKED)
-    on_claims = "no OSD with the newest map is on a node's disk; claims must be read by hand"
+    on_claims = "no OSD with the newest map is on a node's disk; PVCs must be read by hand"
     raise RefusedError(on_claims if newest else "no OSD of the cluster can be read")

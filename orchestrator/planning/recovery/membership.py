@@ -33,7 +33,7 @@ def fsid(facts: Facts) -> Fsid | Reason:
         if osd and osd.fsid
     }
     if not hosts:
-        text = "no host of the inventory answers; after a move, it needs the new addresses"
+        text = "no host of the inventory is reachable; after a move, it needs the new addresses"
     elif len(found) == 1:
         return found.pop()
     elif found:

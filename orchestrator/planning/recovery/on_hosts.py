@@ -108,7 +108,7 @@ class _Planner:
             yield f"{one}{age if one.state in census.SURVIVED else ''}"
         if not self.mons:
             yield "no host has a mon's store"
-        yield from (f"{name} does not answer" for name in self.unreachable_hosts)
+        yield from (f"{name} is unreachable" for name in self.unreachable_hosts)
         yield from (
             f"the mon at {ip} is on no host of the inventory; add it" for ip in self.unknown_mon_ips
         )

@@ -167,7 +167,7 @@ def _rebuild(seen: Seen) -> Rebuild:
     mons = sorted(mon for mon, node in seen.mon_nodes.items() if node in seen.scans)
     if not mons:
         raise RefusedError(
-            "the data is still on the OSDs, but no node of a mon is known that answers. Bring one "
+            "the data is still on the OSDs, but no reachable node of a mon is known. Bring one "
             "back, or give a backup with --from"
         )
     mon = max(mons, key=lambda mon: commits.get(mon, 0))

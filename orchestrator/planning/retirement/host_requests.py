@@ -50,7 +50,7 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
 
 
 def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator[str]:
-    yield f"drain {host.name}{'' if host.reachable else ', which does not answer'}:"
+    yield f"drain {host.name}{'' if host.reachable else ', which is unreachable'}:"
     yield "  place no new daemon on it"
     mons = (one.name for one in cluster.mons if one.name in request.mons)
     yield from (f"  replace mon.{name} by a mon on another host" for name in mons)

@@ -17,7 +17,7 @@ from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
 from orchestrator.planning.retirement.work import RetirementChange
 
-UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph and all other hosts answer)"
+UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph answers and all other hosts are reachable)"
 MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStandby)"
 
 

@@ -145,8 +145,8 @@ def notices(
     for host, daemon in retiring_osd.osd_units(facts):
         if daemon.replace_request and daemon.claim:
             text = (
-                f"{daemon.name} is not replaced, because it is on a claim; use `orchestrator osd "
-                f"remove {daemon.id}`, and then delete the claim {daemon.claim}"
+                f"{daemon.name} is not replaced, because it is on a PVC; use `orchestrator osd "
+                f"remove {daemon.id}`, and then delete the PVC {daemon.claim}"
             )
             yield Reason(code="ReplacementNotConfirmed", host=host.name, message=text)
         elif daemon.replace_request and daemon.replace_request != _confirmation(daemon):

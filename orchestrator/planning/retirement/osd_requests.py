@@ -53,8 +53,8 @@ def claim_of(facts: Facts, uuid: str) -> str:
 def _refuse_on_claim(facts: Facts, request: OsdRequest) -> None:
     if claim := claim_of(facts, request.uuid):
         raise RefusedError(
-            f"{request.name} is on the claim {claim}, which cannot be wiped or replaced here; use "
-            f"`orchestrator osd remove {request.id}`, and then delete the claim"
+            f"{request.name} is on the PVC {claim}, which cannot be wiped or replaced here; use "
+            f"`orchestrator osd remove {request.id}`, and then delete the PVC"
         )
 
 
@@ -95,8 +95,8 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
         )
     if goal is OsdGoal.REPLACE and osd.host is None:
         raise RefusedError(
-            f"the new disk for {request.name} must be in {request.host or 'its host'}, which does "
-            f"not answer; bring the host back, or use `orchestrator osd remove {request.id}`"
+            f"the new disk for {request.name} must be in {request.host or 'its host'}, which is "
+            f"unreachable; bring the host back, or use `orchestrator osd remove {request.id}`"
         )
     return osd
 
@@ -124,9 +124,9 @@ def _remedy(leaving: Sequence[Osd], goal: OsdGoal) -> str:
     if goal is OsdGoal.DRAIN:
         return "Add disks"
     if any(osd.up for osd in leaving):
-        return "Add disks, or accept fewer copies with --force"
+        return "Add disks, or accept fewer replicas with --force"
     return (
-        "For a dead disk, --force is the normal way: its copies are missing already, and Ceph "
+        "For a dead disk, --force is the normal way: its replicas are missing already, and Ceph "
         "restores them on the new disk. All data must still be available"
     )
 
@@ -190,7 +190,7 @@ def _lines(request: OsdRequest, osd: RetiringOsd) -> Iterator[str]:
 def _emptying(request: OsdRequest) -> Iterator[str]:
     yield "move its data to other OSDs, and mark it out"
     if request.force:
-        yield "wait only until all data is available without it; COPIES WILL BE MISSING (--force)"
+        yield "wait only until all data is available without it; REPLICAS WILL BE MISSING (--force)"
     else:
         yield "wait until Ceph says that it is safe to destroy"
     if request.destroys:

@@ -163,7 +163,7 @@ def _newly_found_disks(osd: RetiringOsd) -> Iterator[RetirementChange]:
 def _wipe(osd: RetiringOsd) -> Iterator[RetirementChange]:
     request = osd.request
     if request.destroys and request.needs_wipe and osd.old is None and osd.host:
-        what, why = "database", "the new OSD needs its room on the metadata device"
+        what, why = "database", "the new OSD needs its space on the metadata device"
         if request.zap:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
@@ -244,7 +244,7 @@ def _hint(osd: RetiringOsd) -> str:
     if osd.old is None or osd.should_run or osd.host is None or is_whole(osd.cluster):
         return ""
     if osd.unit and deleted_claims.lost_by(osd.facts, osd.unit.daemon):
-        return " (it is down, and its claim is gone)"
+        return " (it is down, and its PVC is gone)"
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 
 

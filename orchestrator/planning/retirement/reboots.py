@@ -76,7 +76,7 @@ def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> lis
     chosen = [*dict.fromkeys(names)] or [x for x in used if not retirement.is_drained(facts, x)]
     for host in (facts.hosts[name] for name in chosen):
         if not host.reachable:
-            raise RefusedError(f"{host.name} does not answer; bring it back, or name the others")
+            raise RefusedError(f"{host.name} is unreachable; bring it back, or name the others")
         if why := foreign_request(facts, host.name):
             raise RefusedError(why)
     return [name for name in chosen if facts.hosts[name].wants_reboot or not only_asking]
@@ -168,7 +168,7 @@ def missing(facts: Facts, before: Mapping[HostName, Mapping[str, Any]]) -> Itera
     """Say why hosts are not back. `before` has their requests, as the mons may not answer."""
     for name, request in before.items():
         if not (host := facts.hosts.get(name)) or not host.reachable:
-            yield f"{name} does not answer"
+            yield f"{name} is unreachable"
         elif boot_of(host) == request["boot"]:
             yield f"{name} has not gone down yet"
         elif gone := sorted({*request["daemons"]} - {*serving(facts, (name,))}):

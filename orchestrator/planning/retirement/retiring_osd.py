@@ -133,7 +133,7 @@ class RetiringOsd:
         if self.unit and self.unit.daemon.left_alone:
             return "its Deployment has the label ceph.rook.io/do-not-reconcile; remove the label"
         if self.old and self.old.up and not self.unit:
-            return "it runs, but on no host that answers; bring the host back, or switch it off"
+            return "it runs, but on no reachable host; bring the host back, or switch it off"
         return ""
 
     @property

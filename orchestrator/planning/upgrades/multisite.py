@@ -34,7 +34,7 @@ def obstacles(
         return
     if cluster.gateways_with_peers is None:
         if not _is_stored_for("client.rgw", cluster):
-            text = "the gateways wait until `radosgw-admin period get` tells whether their zones "
+            text = "the RGWs wait until `radosgw-admin period get` tells whether their zones "
             yield Obstacle(code="UpgradeWaits", message=f"{text}have peers; or {_REMEDY}")
         return
     strict_zones = {
@@ -44,7 +44,7 @@ def obstacles(
     }
     for zone in sorted(strict_zones):
         text = (
-            f"no gateway is upgraded, because with Ceph {releases.format_version(target)} the zone "
+            f"no RGW is upgraded, because with Ceph {releases.format_version(target)} the zone "
             f"{zone} would reject the requests of its older peers; {_REMEDY}"
         )
         yield Obstacle(code="MultisiteSignatures", message=text, transient=False)
@@ -69,7 +69,7 @@ def notices(facts: Facts) -> Iterator[Reason]:
         and not _is_in_use(facts, cluster)
     ):
         text = (
-            f"gateways of Ceph {upgrade.target} reject the requests of older zones; only if a zone "
+            f"RGWs of Ceph {upgrade.target} reject the requests of older zones; only if a zone "
             f"syncs with others, {_REMEDY}"
         )
         yield Reason(code="MultisiteSignatures", message=text)

@@ -159,7 +159,7 @@ class Reboot:
             raise BlockedError("somebody has given this reboot up, or has done it")
         for host in (facts.hosts[name] for name in group):
             if not host.reachable:
-                yield f"{host.name} does not answer"
+                yield f"{host.name} is unreachable"
             for why in reboots.other_versions(host):
                 raise BlockedError(f"stopped: {why}")
             yield reboots.foreign_request(facts, host.name)

@@ -140,12 +140,12 @@ def _refusals(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str
     for namespace in {body["metadata"]["namespace"] for body in runner.saved} - {api.namespace}:
         yield f"the backup is of the namespace {namespace}, and volumes name their cluster by it"
     if "volumeClaimTemplate" in json.dumps(spec.get("mon")):
-        yield f"mons on claims must be brought back by hand; {_BY_HAND}"
+        yield f"mons on PVCs must be brought back by hand; {_BY_HAND}"
     if not runner.known["fsid"] and value_at(spec, "storage", "storageClassDeviceSets"):
         gone = runner.missing(lambda body: body["kind"] == _PVC.name)
         if gone or not api.connection.list(_PVC, api.namespace, labels="ceph.rook.io/DeviceSet"):
             claims = join_limited([body["metadata"]["name"] for body in gone]) or "all"
-            yield f"claims of OSDs are missing ({claims}), and must be back first; {_BY_HAND}"
+            yield f"PVCs of OSDs are missing ({claims}), and must be back first; {_BY_HAND}"
 
 
 def _fsid(runner: NodeRecoveryRunner) -> str:
@@ -209,9 +209,9 @@ def _lines(runner: NodeRecoveryRunner, recovery: Recovery, copy: str) -> Iterato
     yield "  write    ConfigMap rook-ceph-mon-endpoints"
     if not runner.known["fsid"]:
         yield f"  write    Secret rook-ceph-mon, with the keys in the store of mon.{newest.mon}"
-        yield "not restored: your own Secrets, and the volumes and bucket claims of applications"
+        yield "not restored: your own Secrets, and the volumes and OBCs of applications"
         if not runner.saved:
-            yield "lost without a backup: rook-config-override, and keys of encrypted claims"
+            yield "lost without a backup: rook-config-override, and keys of encrypted PVCs"
     if recovery.others:
         yield f"afterwards the operator replaces {_names(recovery.others)}"
 

@@ -44,7 +44,7 @@ def check_place(store: Store, bucket: str, config: Config) -> None:
         if (present := place.get(_PLACE[key])) != name:
             raise HostError(
                 f"{key} is {name}, but bucket {bucket} has {present}, and Ceph cannot change "
-                f"that: write {present}, remove the key, or make another claim"
+                f"that: write {present}, remove the key, or make another OBC"
             )
 
 
@@ -76,7 +76,7 @@ def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
             raise
         raise HostError(
             f"bucket {bucket} exists, so {_LOCK} needs {_VERSIONING}: Enabled, and Ceph 18.2.8, "
-            f"19.2.3 or newer: add that key, or make another claim ({error})"
+            f"19.2.3 or newer: add that key, or make another OBC ({error})"
         ) from None
     store.note(f"set the object lock of bucket {bucket}")
 

@@ -47,13 +47,13 @@ class Provisioning:
         if user is None and not self._binding["own_user"]:
             raise HostError(f"bucketOwner {self._user} is not a user of {self._store.name}")
         if user and any(str(user.get(flag)).lower() == "true" for flag in ("system", "admin")):
-            raise HostError(f"user {self._user} administers the store, so no claim gets its keys")
+            raise HostError(f"user {self._user} administers the store, so no OBC gets its keys")
         if self._binding["granted"]:
             if owner is None:
                 raise HostError(f"its StorageClass names bucket {self._bucket}, which is missing")
         elif owner is not None and not self._is_own(owner):
             raise HostError(
-                f"bucket {self._bucket} exists already and is not this claim's, so it stays with "
+                f"bucket {self._bucket} exists already and is not this OBC's, so it stays with "
                 "its owner. Choose another bucketName, or use a StorageClass that names the bucket"
             )
         if owner is not None:

@@ -109,7 +109,7 @@ class Store:
     def change(self, *words: str) -> str:
         """Run a `radosgw-admin` command that changes the store. Its output may contain keys."""
         if not self._is_master:
-            raise HostError(f"{self.name} is in a secondary zone, where claims are not supported")
+            raise HostError(f"{self.name} is in a secondary zone, where OBCs are not supported")
         output = self._run(words)
         self.note(" ".join(word for word in words if not word.startswith("--access-key")))
         return output

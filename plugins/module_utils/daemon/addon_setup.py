@@ -172,9 +172,7 @@ def _refuse_used_address(address: str) -> None:
     with suppress(OSError):
         socket.create_connection((address, 9), 1.0).close()
     if "REACHABLE" in (known := program.run(["ip", "neighbour", "show", address], _SECONDS)):
-        raise HostError(
-            f"another machine has the virtual address ({known.strip()}); choose a free one"
-        )
+        raise HostError(f"another machine has the virtual IP ({known.strip()}); choose a free one")
 
 
 def remove(name: str) -> None:

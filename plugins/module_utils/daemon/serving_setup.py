@@ -28,7 +28,7 @@ def check_certificates(daemons: Sequence[Daemon]) -> None:
         if paths := endpoints.missing_files(dict(daemon.settings).get(rgw_frontends.OPTION, "")):
             raise HostError(
                 f"{daemon.name}: rgw_frontends names {', '.join(paths)}, which this host lacks, so "
-                "the gateway was left as it is. Copy the file here, or correct the path"
+                "the RGW was left as it is. Copy the file here, or correct the path"
             )
 
 

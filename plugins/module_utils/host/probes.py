@@ -26,7 +26,7 @@ def gateway_problem(address: str, port: int, *, tls: bool) -> str:
     except (OSError, http.client.HTTPException) as error:
         return f"port {port} gives no answer in HTTP{'S' if tls else ''} ({type(error).__name__})"
     if not (answer.getheader("x-amz-request-id") or answer.getheader("x-trans-id")):
-        return f"the answer on port {port} is not that of a gateway"
+        return f"the answer on port {port} is not that of an RGW"
     # Any refusal shows that the gateway works, and 503 asks clients to slow down.
     broken = answer.status == HTTPStatus.INTERNAL_SERVER_ERROR
     return f"port {port} answers with the HTTP status {answer.status}" if broken else ""

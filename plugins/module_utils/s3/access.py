@@ -59,7 +59,7 @@ def find_endpoint(
             problems.append(f"{endpoint.url}: {problem}")
         if time.monotonic() >= end:
             told = "; ".join(problems) or "none runs"
-            raise S3Error(f"no gateway of object store {name} answers ({told})")
+            raise S3Error(f"no RGW of object store {name} answers ({told})")
         time.sleep(_PAUSE)
 
 

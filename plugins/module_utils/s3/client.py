@@ -125,7 +125,7 @@ def parse_xml(body: bytes) -> ET.Element:
     try:
         root = ET.fromstring(body.strip() or b"<Empty/>")  # noqa: S314 - from the cluster's gateway
     except ET.ParseError as error:
-        raise S3Error(f"the gateway's answer is not XML: {error}") from None
+        raise S3Error(f"the RGW's answer is not XML: {error}") from None
     for element in root.iter():
         element.tag = element.tag.rpartition("}")[2]
     return root

@@ -85,8 +85,8 @@ def _account_of(account: Raw, root: Raw) -> str:
         root = user_commands.read_user({**account, "name": account["root_user"]})
     if "account_id" not in root:
         raise HostError(
-            f"the gateway does not tell the account of the user {account['root_user']}; wait "
-            "until the user is synced to this zone, or upgrade the gateway's Ceph"
+            f"the RGW does not tell the account of the user {account['root_user']}; wait "
+            "until the user is synced to this zone, or upgrade the RGW's Ceph"
         )
     return str(root["account_id"])
 

@@ -62,7 +62,7 @@ def gateway(store: str) -> client.Client:
     with connect({"fsid": "", "timeout": cluster.ARGUMENTS["timeout"]["default"]}) as ceph:
         way = config_keys.get(ceph, f"{_PREFIX}{store}")
     if not way:
-        raise HostError(f"no external gateway of object store {store} has answered yet")
+        raise HostError(f"no external RGW of object store {store} has answered yet")
     return _reach(way)
 
 
@@ -78,6 +78,6 @@ def _reach(way: Mapping[str, Any]) -> client.Client:
             continue
         return client.Client(endpoint, keys)
     raise HostError(
-        f"no external gateway serves its admin API ({'; '.join(problems)}). Check the endpoints "
+        f"no external RGW serves its admin API ({'; '.join(problems)}). Check the endpoints "
         "and the port, and that the keys of rgw-admin-ops-user have the caps users=* and buckets=*"
     )

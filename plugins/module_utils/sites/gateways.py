@@ -63,4 +63,4 @@ def _problem(gateway: Client, zone: Mapping[str, Any]) -> str:
         refused = error.status == HTTPStatus.FORBIDDEN
         return "refuses the keys of the realm" if refused else "does not answer"
     except (ValueError, KeyError, TypeError):
-        return "has no gateway of Ceph"
+        return "has no RGW"

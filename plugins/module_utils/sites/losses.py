@@ -39,7 +39,7 @@ def refuse(admin: Admin, buckets: Sequence[str]) -> None:
         raise NotEmptyError(
             f"buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
             f"not known to be whole in another zone{''.join(f', {text}' for text in problems)}. "
-            "Let its gateways run until they are copied, or set preservePoolsOnDelete: true. To "
+            "Let its RGWs run until they are copied, or set preservePoolsOnDelete: true. To "
             f"lose their objects, name these buckets in the zone's annotation {ANNOTATION}"
         )
 

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from ..s3.signing import Keys
 
 _PROBE_SECONDS = 5.0
-_REMEDY = "Start its gateways, or give it customEndpoints that this cluster can reach"
+_REMEDY = "Start its RGWs, or give it customEndpoints that this cluster can reach"
 
 
 @dataclass(frozen=True)

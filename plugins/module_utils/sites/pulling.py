@@ -38,7 +38,7 @@ def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
             ) from None
         raise
     except (ValueError, KeyError, TypeError):
-        raise HostError(f"{where} does not answer as a gateway of Ceph does") from None
+        raise HostError(f"{where} does not answer as an RGW does") from None
 
 
 def pull(admin: Admin, master: MasterZone) -> None:

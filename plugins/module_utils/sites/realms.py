@@ -61,7 +61,7 @@ def _master_to_pull(
         return None
     if keys is None:
         raise HostError("it cannot be pulled without its keys")
-    remedy = "Check host and port in spec.pull.endpoint, and that a gateway runs there"
+    remedy = "Check host and port in spec.pull.endpoint, and that an RGW runs there"
     master = master_zone.reach([entry["pull"]], keys, remedy)
     if pulling.fetch_realm(master, entry["name"])["id"] != (local or {}).get("id") and local:
         raise HostError(

@@ -80,7 +80,7 @@ def _run(user: Mapping[str, Any], words: Sequence[str]) -> str:
             return master.request(*asked).decode()
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
-            raise HostError(f"the gateway has {object_users.UNKNOWN}") from None
+            raise HostError(f"the RGW has {object_users.UNKNOWN}") from None
         raise
     return object_stores.run_for_user(user, words)
 

@@ -1,6 +1,6 @@
 ---
 # A claim that fails does not block the others. The last task reports it.
-- name: Give the claims their buckets
+- name: Give the OBCs their buckets
   ceph_orchestrator.ceph.ceph_bucket_claim:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
@@ -12,7 +12,7 @@
   ignore_errors: true
   when: buckets_wanted | length > 0
 
-- name: Write and remove the files of the claims
+- name: Write and remove the files of the OBCs
   ceph_orchestrator.ceph.ceph_bucket_file:
     claims: "{{ buckets_files }}"
     removed: "{{ buckets_files_removed }}"
@@ -38,7 +38,7 @@
   when: buckets_objects | length > 0
 
 # This comes after the new claims, because a full bucket takes long to delete.
-- name: Take buckets or access from deleted claims
+- name: Take buckets or access from deleted OBCs
   ceph_orchestrator.ceph.ceph_bucket_claim:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ buckets_namespace }}"
@@ -58,7 +58,7 @@
   ignore_errors: true
   when: buckets_released | length > 0
 
-- name: Report the claims that failed
+- name: Report the OBCs that failed
   vars:
     _buckets_failed: >-
       {{ [_buckets_served, _buckets_filed, _buckets_delivered, _buckets_ended, _buckets_marked]
@@ -71,4 +71,4 @@
 
     - name: Say why
       ansible.builtin.fail:
-        msg: "{{ _buckets_failed | map(attribute='msg', default='a task for bucket claims failed') | join('; ') }}"
+        msg: "{{ _buckets_failed | map(attribute='msg', default='a task for OBCs failed') | join('; ') }}"

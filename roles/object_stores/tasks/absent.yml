@@ -21,7 +21,7 @@
       run_once: true
 
     # A running gateway would make missing pools again.
-    - name: Stop its gateways
+    - name: Stop its RGWs
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: absent
@@ -41,7 +41,7 @@
       when: _object_stores_one.zone is not defined
 
     # This comes last: as long as a user is there, something of the store is left.
-    - name: Remove the users of its gateways, and their options
+    - name: Remove the users of its RGWs, and their options
       ansible.builtin.include_role:
         name: ceph_orchestrator.ceph.rgw
         tasks_from: users_absent

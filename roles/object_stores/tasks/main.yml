@@ -11,7 +11,7 @@
   when: (object_stores_wanted + object_stores_external + object_stores_forgotten) | length > 0
   tags: object_stores_run
 
-- name: Set the options that gateways get from secrets
+- name: Set the options that RGWs get from secrets
   when: object_stores_secret_settings | length > 0
   tags: object_stores_run
   block:

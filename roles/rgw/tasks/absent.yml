@@ -1,5 +1,5 @@
 ---
-- name: Remove the gateways of this host
+- name: Remove the RGWs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     tasks_from: absent

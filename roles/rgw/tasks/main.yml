@@ -7,17 +7,17 @@
   when: ceph_mons is not defined
   tags: always
 
-- name: Make the gateways' keys
+- name: Make the RGWs' keys
   ansible.builtin.import_tasks: prepare.yml
   when: _rgw_daemons | length > 0
   tags: rgw_prepare
 
-- name: Run the gateways
+- name: Run the RGWs
   ansible.builtin.import_tasks: run.yml
   when: _rgw_daemons | length > 0
   tags: rgw_run
 
-- name: Remove gateways that are too many
+- name: Remove RGWs that are too many
   ansible.builtin.import_tasks: absent.yml
   when: rgw_removed | length > 0
   tags: rgw_run

@@ -1,5 +1,5 @@
 ---
-- name: Set the options of the gateways
+- name: Set the options of the RGWs
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ rgw_settings }}"
@@ -10,7 +10,7 @@
 - name: Make the keys
   block:
     # This fails without a quorum, before anything is changed.
-    - name: Make the gateways' users
+    - name: Make the RGWs' users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
         users: "{{ _rgw_daemons | ceph_orchestrator.ceph.filled(_rgw_user) }}"
@@ -18,7 +18,7 @@
       delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
 
-    - name: Write the gateways' keyrings
+    - name: Write the RGWs' keyrings
       ansible.builtin.import_role:
         name: ceph_orchestrator.ceph.daemon
         tasks_from: keyrings

@@ -1,5 +1,5 @@
 ---
-- name: Run the gateways of this host
+- name: Run the RGWs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     rolespec_validate: false

@@ -1,12 +1,12 @@
 ---
-- name: Remove the options of removed gateways
+- name: Remove the options of removed RGWs
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
     settings: "{{ rgw_removed_settings | ceph_orchestrator.ceph.filled(_rgw_absent_setting) }}"
   delegate_to: "{{ _cluster_quorum_host }}"
   when: rgw_removed_settings | length > 0
 
-- name: Remove the users of removed gateways
+- name: Remove the users of removed RGWs
   block:
     - name: Remove the users
       ceph_orchestrator.ceph.ceph_auth:

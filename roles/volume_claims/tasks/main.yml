@@ -1,5 +1,5 @@
 ---
-- name: Change the volume claims and their Jobs
+- name: Change the PVCs and their Jobs
   ceph_orchestrator.ceph.ceph_kubernetes_volume_claim:
     cluster: "{{ daemon_cluster }}"
     fsid: "{{ ceph_fsid }}"

@@ -25,7 +25,7 @@
   when: _zones_made is failed
   tags: zones_run
   block:
-    - name: Note the zones in which no gateway can start
+    - name: Note the zones in which no RGW can start
       ansible.builtin.set_fact:
         _zones_missing: "{{ _zones_made.missing | default(zones_wanted | map(attribute='name') | list) }}"
         _zones_failures: "{{ _zones_made.failures | default([]) }}"

@@ -203,7 +203,7 @@ def test_options_are_taken_only_on_request():
             "its value has a variable, a quote or an escape",
         ),
         (("abc", "global", "rbd_cache", "true"), "it would reach clients on other hosts"),
-        (("abc", "client", "rbd_cache", "true"), "it is set for a client or a gateway"),
+        (("abc", "client", "rbd_cache", "true"), "it is set for a client or an RGW"),
         (("abc", "osd", "osd_max_backfills", "2"), "OSDs with mClock remove it from the mons"),
     ],
 )
@@ -233,7 +233,7 @@ REFUSED = {
     "is not called ceph": kept_by("another name"),
     "Rook has made": kept_by("Rook"),
     "listens on port 3300": on_hosts(facts.empty("store-a"), "a", mon_ports=(PORT,)),
-    "no host that answers has a mon": facts.empty("store-a"),
+    "no reachable host has a mon": facts.empty("store-a"),
     "no quorum": replace(untouched(), cluster=None),
     "connection timed out": facts.changed(untouched(), facts.silent("store-c")),
     "mon.c, osd.2: part of the cluster": on_hosts(untouched(), "c", daemons=()),

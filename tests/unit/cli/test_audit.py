@@ -270,7 +270,7 @@ def test_copies_without_a_place_are_named_as_such():
     report = changed(size=5, min_size=4)
     report["num_pg_by_state"] = [{"state": "active+undersized", "num": 128}]
     (evidence, *_) = findings(call(report, "-o", "json"))["OneLossStopsPool"]["evidence"]
-    assert "(as there is no place for all copies)" in evidence
+    assert "(as there is no place for all replicas)" in evidence
 
 
 def test_json_has_all_names_of_a_long_list():

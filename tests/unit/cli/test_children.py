@@ -48,7 +48,7 @@ def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
     assert (result.exit_code, result.stderr) == (10, "")
     *_, last = result.stdout.split("\nrun ")
     assert " ".join(last.split()) == (
-        "2: objects create pool replicapool 3 copies, no two in the same host"
+        "2: objects create pool replicapool 3 replicas, no two in the same host"
     )
 
 
@@ -83,7 +83,7 @@ def test_a_mistake_in_a_pool_is_told_with_its_place_before_any_host_is_touched(
     assert result.exit_code == 2
     assert (
         f"{path}:14: spec.replicated.size: 1: is not safe, and requireSafeReplicaSize is true; "
-        "remedy: use 3, or set requireSafeReplicaSize to false to keep a single copy"
+        "remedy: use 3, or set requireSafeReplicaSize to false to keep a single replica"
     ) in result.stderr
 
 

@@ -70,7 +70,7 @@ def test_a_later_file_replaces_an_object_but_a_copy_in_a_folder_is_refused(built
     write("later.yaml", f"{MANIFEST}---\n{pool('images', 2)}")
     result = built("plan", "-f", "ceph", "-f", "later.yaml", "-i", "I")
 
-    assert "pool images 2 copies" in " ".join(result.stdout.split())
+    assert "pool images 2 replicas" in " ".join(result.stdout.split())
     assert "images.yml:1: CephBlockPool rook-ceph/images is ignored: the one at" in result.stderr
 
     write("ceph/old.yaml", pool("images", 2))

@@ -43,7 +43,7 @@ def test_without_a_quorum_old_numbers_have_their_age_and_the_reason_stands_once(
 
     assert lines[2].endswith("Progressing unknown")
     assert "mon was 3 of 3 in quorum (3h00m ago)" in lines
-    assert "no answer store-b, store-c" in lines
+    assert "unreachable store-b, store-c" in lines
     assert sum("because" in line for line in lines) == 6
     assert not any("Ready" in line for line in lines)
 
@@ -55,8 +55,8 @@ def test_a_maintenance_is_told_from_a_failure():
         look(with_requests(off, [HostRequest(host="store-c", goal=HostGoal.MAINTENANCE)]))
     )
 
-    assert "maintenance store-c, which does not answer" in lines
-    assert "no answer store-d" in lines
+    assert "maintenance store-c, which is unreachable" in lines
+    assert "unreachable store-d" in lines
 
 
 def test_a_gateway_that_runs_and_does_not_serve_does_not_count():

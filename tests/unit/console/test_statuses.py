@@ -62,7 +62,7 @@ def test_missing_mons_and_mgrs_stand_beside_their_counts():
 
     assert [" ".join(line) for line in shown(status)[-2:]] == [
         "mon 3 on 20.2.4; mon.c is out of quorum (since 2020-01-02T03:04:05Z)",
-        "mgr 2 on 20.2.4; the host of mgr.b does not answer",
+        "mgr 2 on 20.2.4; the host of mgr.b is unreachable",
     ]
 
 

@@ -12,7 +12,7 @@ from tests.unit.kinds.filesystems.test_filesystem_planning import SPEC, served, 
 
 KINDS = {kind.name: kind for kind in CHILDREN}
 REQUIRED = {
-    "CephBlockPool": "says neither how many copies",
+    "CephBlockPool": "says neither how many replicas",
     "CephBlockPoolRadosNamespace": "spec.blockPoolName",
     "CephClient": "spec.caps",
     "CephFilesystem": "spec.metadataServer",

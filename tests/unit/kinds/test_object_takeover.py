@@ -55,7 +55,7 @@ FILES = noted(files.served(*files.BOTH))
 STORE = noted(stores.room(*stores.POOLS))
 CLIENT = noted(clients.room(clients.GLANCE, owned=()))
 DIFFERING = {
-    "2 copies instead of 3": (pool(**TWO), POOL),
+    "2 replicas instead of 3": (pool(**TWO), POOL),
     "failure domain host": (pool(failureDomain="osd"), POOL),
     "max_mds": (files.child(metadataServer={"activeCount": 2}), FILES),
     "size of pool files-data0": (files.child(dataPools=[TWO]), FILES),

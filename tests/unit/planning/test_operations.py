@@ -77,7 +77,7 @@ def test_a_drain_under_a_paused_move_goes_on_with_the_move():
     stored = {**found.cluster.intents, pace.REQUESTED_STATE: {"wish": "pause"}}
     drain, _ = listed(in_ceph(found, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
     assert (drain["progress"], drain["resume"]) == (
-        "its data waits for the move",
+        "its data waits for the backfill",
         "orchestrator move resume",
     )
 

@@ -87,7 +87,7 @@ def test_a_majority_may_lack_the_last_map():
         (Seen(stores=[B, C], listed="ade"), "", "still on the OSDs"),
         (Seen(stores=[], **nodes(answering="ab")), "", ": --lost node-c$"),
         (Seen(stores=[], **nodes(locked=True, runs=True)), "", "Bring a backup"),
-        (Seen(stores=[], **nodes(on_claim=True)), "", "claims must be read by hand"),
+        (Seen(stores=[], **nodes(on_claim=True)), "", "PVCs must be read by hand"),
         (Seen(stores=[], unconfirmed_folder="/var/lib/rok", **nodes()), "", "dataDirHostPath"),
         (Seen(stores=[A, B], fsid="theirs"), "", "another cluster"),
         (Seen(stores=[A, store("b", fsid="theirs")]), "", "several clusters"),

@@ -110,7 +110,7 @@ def test_stretch_mode_is_turned_on_when_both_sites_have_osds():
 @pytest.mark.parametrize(
     ("found", "words"),
     [
-        (ready("yyz"), "zone z has OSDs that are up for two copies, each in another host"),
+        (ready("yyz"), "zone z has OSDs that are up for two replicas, each in another host"),
         (ready("yyzzx"), "some are in zone x"),
         (ready(quorum_names=("a", "b")), "the mons in quorum are in these zones: x, y, z"),
         (ready(pools=None), "the mons and OSDs run"),

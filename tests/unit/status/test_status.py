@@ -387,7 +387,8 @@ def test_a_full_osd_is_named_with_its_host_and_the_ways_out():
     seen = replace(seen, cluster=replace(seen.cluster, osds=osds, status={"health": health}))
 
     assert summary(seen)["ceph"]["details"]["OSD_FULL"]["message"] == (
-        "1 full osd(s): no room is left in osd.1 on store-b, so the pools there take no writes. "
+        "1 full osd(s): no capacity is left in osd.1 on store-b, "
+        "so the pools there take no writes. "
         "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"
     )
 

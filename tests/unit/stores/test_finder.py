@@ -80,9 +80,9 @@ def test_a_store_waits_for_the_claims_of_all_namespaces():
 
 def test_a_bound_claim_stays_bound_after_a_failure_but_is_not_ready():
     store = store_of(bound_by_rook())
-    store.put(*store.found(cluster()), State(phase=Phase.FAILURE, message="no gateway"))
+    store.put(*store.found(cluster()), State(phase=Phase.FAILURE, message="no RGW"))
     (found,) = store.found(cluster())
-    assert (found.phase, found.ready, found.message) == ("Bound", False, "no gateway")
+    assert (found.phase, found.ready, found.message) == ("Bound", False, "no RGW")
 
 
 def test_a_deleted_claim_without_a_cluster_goes_with_its_parts():

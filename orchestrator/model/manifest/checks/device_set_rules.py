@@ -48,7 +48,7 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
         remedy = (
             f"use a-z, 0-9 and -; with a template's name it may have {LONGEST_NAMES} characters"
         )
-        yield Finding((*path, "name"), "gives no valid name for a claim", remedy, device_set.name)
+        yield Finding((*path, "name"), "gives no valid name for a PVC", remedy, device_set.name)
 
 
 def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:

@@ -66,7 +66,7 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
     name, details = key_stores.provider(spec), key_stores.details(spec)
     if name not in key_stores.OPTIONS or (details and name == key_stores.SECRETS):
         remedy = f"write one of {', '.join(_REQUIRED)}"
-        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no key store", remedy)
+        yield Finding((*_DETAILS, key_stores.PROVIDER), "names no KMS", remedy)
     elif details:
         yield from check_details(name, details, _DETAILS)
         by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"

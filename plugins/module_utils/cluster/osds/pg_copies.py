@@ -34,7 +34,7 @@ class Danger(Enum):
     NO_POOL = "without a pool"
     INACTIVE = "already inactive"
     TOO_FEW_COPIES = "would become inactive"
-    TOO_FEW_SITES = "would become inactive without a copy in each site"
+    TOO_FEW_SITES = "would become inactive without a replica in each site"
     OLD_REPORT = "not reported since an OSD restarted"
 
 

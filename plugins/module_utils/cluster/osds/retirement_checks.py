@@ -61,7 +61,7 @@ class Checks:
         if request.get("force"):
             return self._objection_to_force or self._objection_during_recovery(request)
         if safe:
-            return f"placement groups are {self._incomplete_states[0]}, and may need its copies"
+            return f"placement groups are {self._incomplete_states[0]}, and may need its replicas"
         left = self._placement_groups.get(request["id"])
         if left:
             return f"{left} placement group{'' if left == 1 else 's'} left"
@@ -98,7 +98,7 @@ class Checks:
         """
         for state in self._incomplete_states if self.osds[request["id"]]["up"] else ():
             if "recover" in state or _is_inactive(state):
-                return f"placement groups are {state}, and it may have their last copy"
+                return f"placement groups are {state}, and it may have their last replica"
         return ""
 
     @cached_property
@@ -118,9 +118,9 @@ class Checks:
         for one in pgmap.get("pgs_by_state") or ():
             state = one["state_name"]
             if _is_inactive(state) or "stale" in state or "unfound" in state:
-                return f"placement groups are {state}, and it may have their last copy"
+                return f"placement groups are {state}, and it may have their last replica"
         if pgmap.get("unfound_objects"):
-            return "objects are unfound, and it may have their last copy"
+            return "objects are unfound, and it may have their last replica"
         forced = [one["id"] for one in self._leaving if one.get("force")]
         return stoppable.check_osds(self._client, sorted(forced)).reason
 

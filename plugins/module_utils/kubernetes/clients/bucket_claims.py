@@ -78,7 +78,7 @@ class Delivery:
     def write(self, keys: Mapping[str, str], variables: Mapping[str, str]) -> None:
         claim = self._api.get(CLAIM, self._name)
         if claim is None or claim["metadata"]["uid"] != self._entry["uid"]:
-            raise KubernetesError("the claim is gone")
+            raise KubernetesError("the OBC is gone")
         if "Secret" in self._entry["outdated"]:
             data = {name: base64.b64encode(keys[name].encode()).decode() for name in sorted(keys)}
             digest = hashlib.sha256(json.dumps(list(data.values())).encode()).hexdigest()
@@ -117,7 +117,7 @@ class Delivery:
             return None
         metadata = live["metadata"]
         if self._entry["uid"] not in [one["uid"] for one in metadata.get("ownerReferences") or ()]:
-            raise KubernetesError(f"{kind} {self._name} is not this claim's, so it stays as it is")
+            raise KubernetesError(f"{kind} {self._name} is not this OBC's, so it stays as it is")
         if not metadata.get("deletionTimestamp"):
             return live
         others = [one for one in metadata.get("finalizers") or () if one != FINALIZER]
@@ -136,7 +136,7 @@ class Delivery:
         spec, reference = base["spec"], {**self._reference, "namespace": self._namespace}
         theirs = spec.get("claimRef") or {}
         if (theirs.get("namespace"), theirs.get("name")) != (self._namespace, self._name):
-            raise KubernetesError(f"ObjectBucket {name} belongs to another claim")
+            raise KubernetesError(f"ObjectBucket {name} belongs to another OBC")
         endpoint = {
             **spec["endpoint"],
             "bucketHost": variables["BUCKET_HOST"],

@@ -60,8 +60,8 @@ def _require_other_mon(api: Api, mon: str) -> None:
     others = (other for other in mons if other["metadata"]["name"] != name)
     if not any((other.get("status") or {}).get("availableReplicas") for other in others):
         raise managed_file.HostError(
-            f"mon.{mon} has no claim {name}, and no other mon runs from which it could copy "
-            "the data; bind its volume to a claim of that name again"
+            f"mon.{mon} has no PVC {name}, and no other mon runs from which it could copy "
+            "the data; bind its volume to a PVC of that name again"
         )
 
 
@@ -74,7 +74,7 @@ def why_no_volume(api: Api, name: str) -> str:
         return ""
     spec = claim["spec"]
     return (
-        f"no volume is bound to the claim {name} ({spec['resources']['requests']['storage']} from "
+        f"no volume is bound to the PVC {name} ({spec['resources']['requests']['storage']} from "
         f"the storage class {spec.get('storageClassName') or '(none)'}). Check that the class "
         "exists and has such a volume for this node; one that is Released stays reserved until "
         "you remove its spec.claimRef. Or correct the template"

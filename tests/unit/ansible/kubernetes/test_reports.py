@@ -19,7 +19,7 @@ WHOLE = Failure(host=HostName("localhost"), task="", message="no such playbook")
     [
         ((TOLD,), {TWO: {}}, {ONE: "lvs failed"}),
         ((WHOLE,), {}, {ONE: "no such playbook", TWO: "no such playbook"}),
-        ((), {ONE: {}}, {TWO: "no answer"}),
+        ((), {ONE: {}}, {TWO: "unreachable"}),
         ((), {ONE: {}, TWO: {}}, {}),
     ],
 )

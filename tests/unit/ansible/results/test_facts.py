@@ -70,8 +70,8 @@ def test_a_host_without_any_answer_is_not_empty():
     found = answers.build_facts(MEMBERS, outcome())
 
     assert [(host.reachable, host.error) for host in found.hosts.values()] == [
-        (False, "no answer"),
-        (False, "no answer"),
+        (False, "unreachable"),
+        (False, "unreachable"),
     ]
 
 

@@ -122,14 +122,14 @@ def test_settings_name_the_provisioner(provisioner, environment, expected):
 def test_somebody_elses_object_stops_the_claim_before_anything_is_made(kind):
     plan = planned(fresh() | {kind: {"metadata": {"name": "photos", "namespace": "shop"}}})
     assert plan.changes == ()
-    assert f"{kind} photos does not belong to this claim" in plan.blocked[0].message
+    assert f"{kind} photos does not belong to this OBC" in plan.blocked[0].message
 
 
 def test_the_object_bucket_of_a_claim_with_a_similar_name_is_neither_used_nor_deleted():
     theirs = bound_by_rook()["ObjectBucket"]
     theirs["spec"]["claimRef"] |= {"namespace": "shop-photos", "uid": "another"}
     given = fresh(bucketName="old1") | {"ObjectBucket": theirs}
-    assert "belongs to another claim" in planned(given).blocked[0].message
+    assert "belongs to another OBC" in planned(given).blocked[0].message
     assert removed(given).changes == ()
 
 

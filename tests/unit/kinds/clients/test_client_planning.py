@@ -125,7 +125,7 @@ def test_a_keyring_is_written_again_if_the_key_is_another_one(digest, expected):
     ("annotations", "why"),
     [
         ({HOSTS: "app-1"}, f"{PLACE} is not written: the inventory has no such host"),
-        ({HOSTS: "store-c"}, f"{PLACE} is not written: it does not answer"),
+        ({HOSTS: "store-c"}, f"{PLACE} is not written: it is unreachable"),
         ({HOSTS: "store-a", PATH: "key"}, "must be the absolute path of a file: key"),
         ({HOSTS: "store-a", PATH: "/etc/../key"}, "must be the absolute path of a file"),
     ],

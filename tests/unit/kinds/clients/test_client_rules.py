@@ -28,9 +28,9 @@ def test_a_usual_name_is_accepted(name):
 @pytest.mark.parametrize(
     ("spec", "message"),
     [
-        ({"caps": {}}, "spec.caps: gives the user no rights"),
+        ({"caps": {}}, "spec.caps: gives the user no caps"),
         ({"caps": {"mon": " "}}, 'spec.caps.mon: " ": must not be empty'),
-        ({"caps": {"osds": "allow r"}}, "spec.caps.osds: is no service with rights"),
+        ({"caps": {"osds": "allow r"}}, "spec.caps.osds: is no service with caps"),
         ({"name": "admin"}, 'spec.name: "admin": is taken'),
         ({"name": "rgw.store"}, 'spec.name: "rgw.store": is taken'),
         ({"name": "rbd-mirror-peer"}, 'spec.name: "rbd-mirror-peer": is taken'),

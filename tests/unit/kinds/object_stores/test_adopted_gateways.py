@@ -64,7 +64,7 @@ TLS = serving(rgw_frontends="beast ssl_endpoint=[2001:db8::1]:443 ssl_certificat
         (TLS, TLS, "in rgw_frontends;"),
         (serving(**REALM), serving(), "in rgw_realm, rgw_zonegroup;"),
         (serving(), serving(rgw_zone="west"), "has no rgw_zone east"),
-        (serving(), facts.changed(serving(), facts.silent("store-a")), "no host that answers"),
+        (serving(), facts.changed(serving(), facts.silent("store-a")), "no reachable host"),
     ],
 )
 def test_no_gateway_is_added_that_could_serve_differently(described, seen, words):

@@ -45,7 +45,7 @@ def test_an_advertised_address_wins():
 
 @pytest.mark.parametrize(
     ("given", "text"),
-    [({"made": {}}, "has no user alice yet"), ({"active": "failed"}, "no gateway of object store")],
+    [({"made": {}}, "has no user alice yet"), ({"active": "failed"}, "no RGW of object store")],
 )
 def test_what_is_missing_is_named(given, text):
     assert text in reached(**given).problem

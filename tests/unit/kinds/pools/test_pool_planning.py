@@ -57,7 +57,7 @@ def lines(plan):
 def test_a_pool_that_is_missing_is_made():
     plan = planned({"deviceClass": "hdd", "quotas": {"maxSize": "1Gi"}}, room())
     assert lines(plan) == [
-        "create pool images: 3 copies, no two in the same host on disks of the class hdd"
+        "create pool images: 3 replicas, no two in the same host on disks of the class hdd"
     ]
     assert plan.roles == {
         "pools": {
@@ -87,7 +87,7 @@ def test_a_pool_as_described_needs_nothing():
     [
         (
             {"replicated": {"size": 2}},
-            "set size of pool images: 2 copies instead of 3",
+            "set size of pool images: 2 replicas instead of 3",
         ),
         (
             {"failureDomain": "osd", "enableCrushUpdates": True},
@@ -211,7 +211,7 @@ HYBRID_STEPS = (
 def test_the_first_copy_can_be_on_disks_of_another_class():
     plan = planned({"replicated": HYBRID}, room(classes=("ssd", "hdd")))
     assert lines(plan) == [
-        "create pool images: 3 copies, the first on disks of the class ssd and the others on hdd"
+        "create pool images: 3 replicas, the first on disks of the class ssd and the others on hdd"
     ]
     (entry,) = plan.roles["pools"]["pools_wanted"]
     assert entry["steps"] == list(HYBRID_STEPS)
@@ -232,7 +232,7 @@ def test_each_failure_domain_can_have_several_copies():
         f"store-{one}": {"root": "default", "rack": f"r{at // 2}"} for at, one in enumerate("abcd")
     }
     plan = planned(spec, room(hosts="abcd", crush_hosts=above))
-    assert lines(plan) == ["create pool images: 4 copies, 2 in each rack"]
+    assert lines(plan) == ["create pool images: 4 replicas, 2 in each rack"]
     (entry,) = plan.roles["pools"]["pools_wanted"]
     assert entry["steps"][1:3] == ["choose firstn 0 type rack", "chooseleaf firstn 2 type host"]
 

@@ -57,8 +57,11 @@ def test_empty_values_as_rook_stores_them_are_defaults():
 
 CODED = "erasureCoded: {dataChunks: 2, codingChunks: 1}"
 REFUSED = [
-    ("{}", "spec: says neither how many copies nor how many chunks there are"),
-    ("{replicated: {size: 0}}", "spec: says neither how many copies nor how many chunks there are"),
+    ("{}", "spec: says neither how many replicas nor how many chunks there are"),
+    (
+        "{replicated: {size: 0}}",
+        "spec: says neither how many replicas nor how many chunks there are",
+    ),
     (f"{{replicated: {{size: 3}}, {CODED}}}", "spec.erasureCoded: cannot stand beside replicated"),
     ("{replicated: {size: -1}}", "spec.replicated.size: -1: must be at least 0"),
     ("{replicated: {}}", "spec.replicated.size: is required"),

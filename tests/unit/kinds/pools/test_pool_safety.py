@@ -22,7 +22,7 @@ ONE_COPY = "any failed disk loses data for good (now it takes 3)"
 TWO_COPIES = "2 failed disks can lose data (now it takes 3)"
 ONE_HOST = "one host may hold more of each object: 1 failed host can lose data (now it takes 3)"
 TWO_HOSTS = "one host may hold more of each object: 2 failed hosts can lose data (now it takes 3)"
-WRITES = "it takes writes with only 1 copy, which 1 failed disk can lose"
+WRITES = "it takes writes with only 1 replica, which 1 failed disk can lose"
 MOVES = {"enableCrushUpdates": True}
 HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
 PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
@@ -55,7 +55,7 @@ def risks(*arguments, **view):
         ({"replicated": PAIRS, **MOVES}, TWO_HOSTS),
         (
             {"parameters": {"nodeep-scrub": "true"}},
-            "damaged copies go unnoticed without deep scrubs",
+            "damaged replicas go unnoticed without deep scrubs",
         ),
         ({"parameters": {"csum_type": "none"}}, "damaged data can reach clients without checksums"),
     ],
@@ -72,7 +72,7 @@ def test_one_copy_needs_consent_in_each_kind_with_pools(kind):
     planned = changes({"replicated": {"size": 1}}, pool, kind, filesystems=(filesystem,))
     (change,) = (change for change in planned if change.needs_consent)
     assert change.warning == f"with the new size of pool {pool.name}, {ONE_COPY}"
-    assert change.reason == "1 copy instead of 3"
+    assert change.reason == "1 replica instead of 3"
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from tests.fakes import pools
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 WANTED = pools.described("CephBlockPool", {})
 CLUSTER_PLAN = Plan(admin_host=next(iter(pools.stored().hosts)))
-CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 copies")
+CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 replicas")
 LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
 STEP = all_resources.merge_into_step(
     [ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN

@@ -59,7 +59,7 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
     database = replace(USED, name="db", role="metadata", osd=None, volume="pv-7", deleting=True)
 
     assert told(with_osd(data, database).notices, "ClaimDeleted") == (
-        "the claim db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
+        "the PVC db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
         "reclaim policy Retain. Then bind it again as docs/claims.md says, or move its data away "
         "with `orchestrator osd remove 3`"
     )
@@ -86,7 +86,7 @@ def test_a_mon_whose_pod_cannot_start_is_not_called_active():
 
 def test_an_osd_without_its_claim_is_not_called_running():
     blocked = with_osd().blocked
-    assert f"osd.3 cannot start: its claim {NAME} is gone" in told(blocked, "ClaimLost")
+    assert f"osd.3 cannot start: its PVC {NAME} is gone" in told(blocked, "ClaimLost")
     assert not told(blocked, "OsdStarting")
 
 
@@ -122,4 +122,4 @@ def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, e
 def test_a_deleted_claim_holds_up_the_rotation_of_keys():
     seen = with_mon(replace(OF_MON, volume="pv", deleting=True), running_seconds=60)
     obstacles = {user.name: user.obstacle for user in members.in_rotation_order(seen, seen.cluster)}
-    assert obstacles["mon.c"] == "its claim was deleted"
+    assert obstacles["mon.c"] == "its PVC was deleted"

@@ -105,7 +105,7 @@ def test_the_time_follows_the_pace_and_the_hours():
 
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
     planned = plan(asked("drain", with_disk(filled())), GENTLE)
-    assert lines(planned) == ["set hold on data", PREPARE, "start gentle drain"]
+    assert lines(planned) == ["set backfill throttle", PREPARE, "start throttled drain"]
 
 
 def test_the_hold_stays_until_the_disk_has_come():
@@ -115,7 +115,7 @@ def test_the_hold_stays_until_the_disk_has_come():
 
 
 def test_no_disk_comes_if_the_hold_has_failed():
-    memory = planner.Memory(given_up={(MoveStep, "hold on data", None): "no mgr"})
+    memory = planner.Memory(given_up={(MoveStep, "backfill throttle", None): "no mgr"})
     assert lines(plan(with_disk(filled()), GENTLE, memory)) == []
 
 

@@ -59,7 +59,7 @@ def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     [
         (Healing(), "by itself"),
         (Healing(held_by="noout is set"), "only by hand"),
-        (Healing(overfull=(1,)), "no room: osd.1"),
+        (Healing(overfull=(1,)), "not enough capacity: osd.1"),
         (Healing(unknown="no crushtool"), "not known: no crushtool"),
         (Healing(short_pgs={"data": 2}), "no: too few"),
     ],

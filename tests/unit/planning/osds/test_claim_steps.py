@@ -192,7 +192,7 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
 
 @pytest.mark.parametrize(("goal", "zap"), [(OsdGoal.REPLACE, False), (OsdGoal.REMOVE, True)])
 def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
-    with pytest.raises(RefusedError, match=f"osd.3 is on the claim {NAME}"):
+    with pytest.raises(RefusedError, match=f"osd.3 is on the PVC {NAME}"):
         osd_requests.retire(running(intents={}), [3], goal, zap=zap)
 
 
@@ -203,7 +203,7 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
 
     change = planning.plan(facts.spec(mon=mon), found).changes[0]
     assert (change.subject, change.host) == ("mon.a", "node-c")
-    assert change.reason.endswith("on a claim for a volume from the storage class local")
+    assert change.reason.endswith("on a PVC for a volume from the storage class local")
 
 
 def waiting(index, **more):
@@ -237,7 +237,7 @@ def test_a_lower_count_does_not_end_a_job_that_writes():
 def test_claims_without_a_volume_are_named_once_with_class_and_size():
     (reason,) = planned(cluster(waiting(0), waiting(1, template=None)), storage(count=2)).blocked
     assert reason.message == (
-        "no volume is bound to the claim claim-0, claim-1 (10.0 GiB from the storage class "
+        "no volume is bound to the PVC claim-0, claim-1 (10.0 GiB from the storage class "
         "nosuch). Check that the class exists and has such a volume; one that is Released stays "
         "reserved until you remove its spec.claimRef. Or correct the count or the template and run "
         "`kubectl -n rook-ceph delete pvc claim-1`. The Job job-0 waits: no node fits"

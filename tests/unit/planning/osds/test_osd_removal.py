@@ -92,7 +92,7 @@ def test_the_deployment_on_a_lost_node_is_removed_too():
     (step,) = osd_removal.steps(context)
     assert step.daemons == (RemovedDaemon(type="osd", id="0", host="store-b"),)
     assert step.changes[0].host is None
-    assert "its node does not answer" in step.changes[0].reason
+    assert "its node is unreachable" in step.changes[0].reason
 
 
 def test_the_osd_is_not_started_again_while_ceph_does_not_need_it():

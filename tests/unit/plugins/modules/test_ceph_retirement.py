@@ -92,7 +92,7 @@ def test_force_counts_the_copies_itself(order, ceph, maps):
     ceph.answers["osd safe-to-destroy"] = {"safe_to_destroy": []}
     ceph.answers["status"] = {"pgmap": {}}
     assert order("check", {"force": True}, {"up": 1})["objections"] == [
-        "osd.2: pg 1.0 would become inactive without a copy in each site"
+        "osd.2: pg 1.0 would become inactive without a replica in each site"
     ]
 
 

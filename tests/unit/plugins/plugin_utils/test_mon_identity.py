@@ -52,7 +52,7 @@ def test_a_playbook_run_by_hand_makes_no_second_cluster(report, despite, problem
         ({}, {"hosts": "abc"}, "these gave none: c"),
         (FORMED, {"new": True}, "refused to make a new cluster"),
         ({"osd_fsids": [OTHER]}, {"given": {"fsid": OTHER.upper()}}, "refused to make new keys"),
-        (FORMED, {"given": {"fsid": OURS}}, "no mon host that answered has the keys"),
+        (FORMED, {"given": {"fsid": OURS}}, "no reachable mon host has the keys"),
     ],
 )
 def test_refusals(report, options, words):

@@ -43,11 +43,11 @@ def test_only_the_first_request_waits_for_a_dead_gateway(monkeypatch):
 
     def fail(*_given):
         searches.append(1)
-        raise client.S3Error("no gateway answers")
+        raise client.S3Error("no RGW answers")
 
     monkeypatch.setattr(access, "find_endpoint", fail)
     search = access.EndpointSearch(None, {"store": "objects"}, "")
     for _ in range(2):
-        with pytest.raises(client.S3Error, match="no gateway answers"):
+        with pytest.raises(client.S3Error, match="no RGW answers"):
             search.result()
     assert searches == [1]

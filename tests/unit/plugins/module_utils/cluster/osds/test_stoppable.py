@@ -12,7 +12,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.osd
 from tests.fakes.pg_maps import NONE, NOW, SITES, with_pgs
 
 INACTIVE = "pg 1.0 would become inactive"
-ONE_SITE = f"{INACTIVE} without a copy in each site"
+ONE_SITE = f"{INACTIVE} without a replica in each site"
 PLAIN_NO = "Ceph says that it is not ok to stop"
 
 

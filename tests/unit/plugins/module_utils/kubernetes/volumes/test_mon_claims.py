@@ -62,7 +62,7 @@ def test_a_mon_without_deployment_and_claim_comes_back_on_a_claim(monkeypatch):
 
 
 def test_a_mon_gets_no_empty_store_while_no_other_mon_runs(monkeypatch):
-    with pytest.raises(managed_file.HostError, match="has no claim rook-ceph-mon-a"):
+    with pytest.raises(managed_file.HostError, match="has no PVC rook-ceph-mon-a"):
         store(monkeypatch, GENERAL, ENDPOINTS, {**PEER, "status": {}})
 
 
