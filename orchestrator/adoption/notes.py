@@ -7,9 +7,9 @@ from orchestrator.adoption.cephadm import running
 from orchestrator.adoption.documents import Document
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.planning.crush.crush_names import DECIDING
 from orchestrator.planning.handover import file_options
+from orchestrator.shared.wording import join_limited, pluralize
 
 
 def as_markdown(

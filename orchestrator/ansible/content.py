@@ -26,7 +26,7 @@ def playbook(name: str) -> Path:
 
 
 def module_util(name: str) -> ModuleType:
-    """Import a file of `plugins/module_utils`, such as `common.redact`. This needs no Ansible."""
+    """Import a file of `plugins/module_utils`, such as `common.program`. This needs no Ansible."""
     package = ModuleType("ceph_orchestrator_module_utils")
     package.__path__ = [str(root() / "plugins" / "module_utils")]
     sys.modules.setdefault(package.__name__, package)

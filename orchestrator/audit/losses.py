@@ -7,8 +7,8 @@ from orchestrator.audit import remedies
 from orchestrator.audit.findings import Found, Seen, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.disks.forecast import Damage
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.planning.moves.what_if import LossVerdict
+from orchestrator.shared.wording import join_limited
 
 _MOST_PARTS = 3
 _TREE = "ceph osd df tree"

@@ -7,8 +7,8 @@ from orchestrator.audit.findings import Found, Seen, Severity
 from orchestrator.model.applications import redundancy
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import rule_places
-from orchestrator.model.formats.wording import format_bytes, pluralize
 from orchestrator.planning.osds import pg_counts
+from orchestrator.shared.wording import format_bytes, pluralize
 
 _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
 _FILL_THAT_TELLS, _FILL_THAT_HURTS = 0.1, 0.5

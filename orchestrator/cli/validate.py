@@ -48,8 +48,8 @@ def validate(  # noqa: PLR0913 - one for each option
     Exit codes: 0 valid, 2 a mistake.
     """
     from orchestrator.cli.common import reading
-    from orchestrator.model.formats.wording import pluralize
     from orchestrator.model.platform import Platform
+    from orchestrator.shared.wording import pluralize
     from orchestrator.workstation.without_manifest import Hosts
 
     platform = Platform.KUBERNETES if kubernetes else Platform.HOSTS

@@ -9,7 +9,7 @@ from rich.text import Text
 
 from orchestrator.model.daemons.roster import Process
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 
 _SERVES = {True: Text("yes", "green"), False: Text("no", "red"), None: Text("?", "yellow")}
 _MOST_PORTS = 4

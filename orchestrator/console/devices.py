@@ -16,8 +16,8 @@ from orchestrator.console.wrapping import Rows
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.disks.device_report import Listing, device_entry
 from orchestrator.model.disks.smart import Smart
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
+from orchestrator.shared import wording
 
 STYLES = {State.OSD: "green", State.SELECTED: "cyan", State.SKIPPED: ""}
 

@@ -10,8 +10,8 @@ from orchestrator import audit
 from orchestrator.audit.findings import Finding
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.raw import text_at
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.planning.upgrades import releases
+from orchestrator.shared.wording import pluralize
 
 _UNMANAGED = "ceph_orchestrator_unmanaged_daemon_up", "1 while a daemon that cephadm has left runs"
 _IN_FULL, _MOST_LINES = 2, 3

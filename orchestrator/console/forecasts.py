@@ -5,7 +5,7 @@ from dataclasses import asdict
 from typing import Any
 
 from orchestrator.model.disks.forecast import Forecast, time_text
-from orchestrator.model.formats.wording import format_bytes
+from orchestrator.shared.wording import format_bytes
 
 
 def lines(forecast: Forecast | None) -> Iterator[str]:

@@ -6,10 +6,10 @@ from orchestrator.console import forecasts, links, upgrades
 from orchestrator.console.documents import playbook
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.derived import grouped
-from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, RetirementStep
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared import wording
 
 
 def plan_text(key: ClusterKey, plan: Plan) -> str:

@@ -9,9 +9,9 @@ from orchestrator.ansible.results.events import Progress
 from orchestrator.console.checklist import Checklist, label
 from orchestrator.console.documents import event_line, playbook
 from orchestrator.console.plans import reason_text, verb, warning_lines
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
+from orchestrator.shared import wording
 
 MOST_NAMES = 4
 """The maximum number of changes or hosts that are listed by name. The rest are only counted."""

@@ -11,8 +11,8 @@ from rich.text import Text
 
 from orchestrator.console.wrapping import Rows
 from orchestrator.model.daemons import overview
-from orchestrator.model.formats import wording
 from orchestrator.model.names import ClusterKey
+from orchestrator.shared import wording
 from orchestrator.status import CREATED
 
 HEALTH_STYLES = {"HEALTH_OK": "green", "HEALTH_WARN": "yellow", "HEALTH_ERR": "red"}

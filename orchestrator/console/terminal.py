@@ -13,8 +13,8 @@ from orchestrator.ansible.results.events import Progress
 from orchestrator.console.plans import reason_text
 from orchestrator.console.progress import MOST_NAMES, Plain
 from orchestrator.console.upgrades import duration_text
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
+from orchestrator.shared import wording
 
 
 class Terminal(Plain):

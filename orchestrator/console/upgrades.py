@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.daemons.upgrade import Duration, Part, Upgrade
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 
 MINUTE, HOUR = 60, 3600
 METHODS = {

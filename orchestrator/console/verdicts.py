@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.model.disks.forecast import Healing, time_text
-from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
 from orchestrator.planning.moves.what_if import LossVerdict
+from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 _MOST_POOLS = 3
 

@@ -5,9 +5,9 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 
 from orchestrator.ansible.results.events import Progress
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
+from orchestrator.shared import wording
 
 PATIENCE_SECONDS = 10.0
 MOST_NAMES = 4

@@ -17,10 +17,10 @@ from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.notifications import records
 from orchestrator.model.applications.file_facts import Files
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
+from orchestrator.shared import wording
 
 _MOST_NAMES = 20
 

@@ -3,14 +3,14 @@
 from dataclasses import dataclass
 from typing import NewType
 
+from orchestrator.shared import letters
+
 HostName = NewType("HostName", str)
 DaemonName = NewType("DaemonName", str)
 Fsid = NewType("Fsid", str)
 OsdId = NewType("OsdId", int)
 
 NO_FSID = Fsid("")
-
-_LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -51,12 +51,7 @@ def daemon_letter(index: int) -> DaemonName:
     """Return Rook's name for the daemon with this index: 0 is a, 25 is z, 26 is aa."""
     if index < 0:
         raise ValueError(f"a daemon's index is at least 0, not {index}")
-    letters = ""
-    rest = index + 1
-    while rest:
-        rest, digit = divmod(rest - 1, len(_LETTERS))
-        letters = _LETTERS[digit] + letters
-    return DaemonName(letters)
+    return DaemonName(letters.letter(index))
 
 
 def letter_index(name: str) -> int:
@@ -64,9 +59,6 @@ def letter_index(name: str) -> int:
 
     Raises ValueError if the name does not consist of the letters a to z.
     """
-    if not name or not set(name) <= set(_LETTERS):
+    if (index := letters.place(name)) == letters.NO_PLACE:
         raise ValueError(f"not a letter name: {name!r}")
-    index = 0
-    for letter in name:
-        index = index * len(_LETTERS) + _LETTERS.index(letter) + 1
-    return index - 1
+    return index

@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.facts import Cluster, Facts, Host, Service
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import HostServices, HostStep, Plan, Reason, WantedService
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import drained_nodes
@@ -16,6 +15,7 @@ from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import drains
 from orchestrator.planning.retirement import in_service
 from orchestrator.planning.services.host_services import BUDGETS, change_of
+from orchestrator.shared.wording import join_limited
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Plan:

@@ -16,7 +16,6 @@ from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts, StopAnswer
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
@@ -32,6 +31,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import stop_consent
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
 from orchestrator.planning.placement import placing, tolerations
+from orchestrator.shared.wording import join_limited
 
 _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""

@@ -11,13 +11,13 @@ from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Source
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves.what_if import Judge
 from orchestrator.planning.packages import conversions
 from orchestrator.planning.retirement import reboots, retiring_osd
 from orchestrator.planning.upgrades import autoscaler, releases
+from orchestrator.shared.wording import join_limited, pluralize
 
 RESTART = "restart/"
 """The keys of requested restarts begin with this, and end with the daemon's name."""

@@ -9,12 +9,12 @@ from dataclasses import replace
 from orchestrator.model.daemons import roster
 from orchestrator.model.daemons.roster import Row
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import operations, stop_consent
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
+from orchestrator.shared.wording import join_limited
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"

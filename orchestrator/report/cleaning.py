@@ -5,12 +5,10 @@ by the report's template, not here.
 """
 
 import unicodedata
-from collections.abc import Callable
-from functools import cache
 
 from markupsafe import Markup
 
-from orchestrator.ansible import content
+from orchestrator.shared.redact import redact
 
 HIDDEN_KINDS = frozenset({"Cc", "Cf", "Cs", "Co", "Zl", "Zp"})
 """Unicode categories of invisible characters, such as those that change the text's direction."""
@@ -25,16 +23,10 @@ def clean(value: object) -> object:
     """
     if not isinstance(value, str) or isinstance(value, Markup):
         return value
-    text = _load_redact_function()(value)
+    text = redact(value)
     return text if text.isprintable() else "".join(map(_escape_if_invisible, text))
 
 
 def _escape_if_invisible(character: str) -> str:
     hidden = character not in KEPT and unicodedata.category(character) in HIDDEN_KINDS
     return f"\\u{ord(character):04x}" if hidden else character
-
-
-@cache
-def _load_redact_function() -> Callable[[str], str]:
-    found: Callable[[str], str] = content.module_util("common.redact").redact
-    return found

@@ -12,13 +12,13 @@ from orchestrator import __version__
 from orchestrator.console.explanations import explanations
 from orchestrator.console.findings import Shown
 from orchestrator.model.disks.forecast import Forecast
-from orchestrator.model.formats import wording
-from orchestrator.model.formats.wording import format_bytes
 from orchestrator.model.plan import Reason
 from orchestrator.report import crush_tree, sections
 from orchestrator.report.cleaning import clean
 from orchestrator.report.record import Ending, RunRecord
 from orchestrator.report.timeline import duration, timeline
+from orchestrator.shared import wording
+from orchestrator.shared.wording import format_bytes
 
 HERE = Path(__file__).parent
 

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Change
 from orchestrator.report.record import PlaybookRun, RunRecord, SeenHost
 from orchestrator.report.tasks import TaskResult, TaskState
 from orchestrator.report.timeline import BAD, Span
+from orchestrator.shared import wording
 
 SLOWEST = 12
 NAMES = 6

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.derived import grouped
-from orchestrator.model.formats import wording
 from orchestrator.report.tasks import TaskResult, TaskState
+from orchestrator.shared import wording
 
 AXIS = 1000.0
 MOST_LANES = 60

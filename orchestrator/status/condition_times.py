@@ -19,10 +19,10 @@ from typing import Any
 
 from orchestrator.model.applications import losses, redundancy, replication
 from orchestrator.model.facts import Cluster
-from orchestrator.model.formats import wording
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Loss
+from orchestrator.shared import wording
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
 DELETION_IS_BLOCKED = "DeletionIsBlocked"

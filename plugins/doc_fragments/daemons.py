@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from ..module_utils.common import daemon_types
+from ..module_utils.shared import daemon_types
 
 _NAMED = f"""
 options:

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.errors import AnsibleFilterError
 
-from ..module_utils.common import daemon_types
-from ..module_utils.common.letters import letter
 from ..module_utils.mon import mon_election
+from ..module_utils.shared import daemon_types
 from ..module_utils.shared.certificates import certificates
+from ..module_utils.shared.letters import letter
 from ..plugin_utils.members import placed_mgrs, placed_mons
 from ..plugin_utils.mon_identity import mon_identity
 from ..plugin_utils.osd_work import osd_outcome, osd_work

@@ -102,9 +102,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import config_dump, config_removal, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
-from ..module_utils.common import redact
 from ..module_utils.common.failure import Failure
-from ..module_utils.shared import config_value
+from ..module_utils.shared import config_value, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

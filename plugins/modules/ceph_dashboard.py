@@ -84,7 +84,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import config_keys, config_view, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, intents
-from ..module_utils.common import redact
+from ..module_utils.shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Callable

@@ -50,8 +50,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types, managed_file
+from ..module_utils.common import managed_file
 from ..module_utils.host import firewall
+from ..module_utils.shared import daemon_types
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

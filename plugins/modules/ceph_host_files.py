@@ -69,13 +69,14 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import cluster
-from ..module_utils.common import as_found, daemon_types, layout, managed_file
+from ..module_utils.common import as_found, layout, managed_file
 from ..module_utils.common.managed_file import ManagedFile
 from ..module_utils.conf import ceph_conf, conf_record
 from ..module_utils.daemon import container_setup, daemon_description, found_daemons, removal
 from ..module_utils.host import bucket_files, client_keyrings, file_paths
 from ..module_utils.mon import mon_store
 from ..module_utils.osd import prepare_records
+from ..module_utils.shared import daemon_types
 from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:

@@ -38,9 +38,9 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import redact
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
+from ..module_utils.shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping

@@ -50,10 +50,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import letters
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity as kubernetes_identity
+from ..module_utils.shared import letters
 
 
 def with_raised_max_mon_id(

@@ -48,12 +48,12 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import desired as kubernetes_desired
 from ..module_utils.kubernetes.updates import maintenance as kubernetes_maintenance
 from ..module_utils.kubernetes.updates import one_by_one
+from ..module_utils.shared import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -162,7 +162,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types, layout, managed_file, program, records
+from ..module_utils.common import layout, managed_file, program, records
 from ..module_utils.daemon import (
     container_setup,
     conversion,
@@ -173,6 +173,7 @@ from ..module_utils.daemon import (
     removal,
     serving_setup,
 )
+from ..module_utils.shared import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

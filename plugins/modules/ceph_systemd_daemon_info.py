@@ -42,7 +42,8 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types, managed_file
+from ..module_utils.common import managed_file
+from ..module_utils.shared import daemon_types
 from ..module_utils.systemd import systemctl
 from ..module_utils.systemd.supervisor import SUPERVISOR
 

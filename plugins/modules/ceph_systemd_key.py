@@ -48,9 +48,10 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import keyring
-from ..module_utils.common import daemon_types, keyring_record, layout, managed_file
+from ..module_utils.common import keyring_record, layout, managed_file
 from ..module_utils.common.managed_file import HostError, ManagedFile
 from ..module_utils.conf import ceph_conf
+from ..module_utils.shared import daemon_types
 from ..module_utils.systemd.supervisor import SUPERVISOR
 
 if TYPE_CHECKING:

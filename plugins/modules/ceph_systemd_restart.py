@@ -41,7 +41,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common import daemon_types, managed_file
+from ..module_utils.common import managed_file
+from ..module_utils.shared import daemon_types
 from ..module_utils.systemd.supervisor import SUPERVISOR
 
 _SECONDS = 3600.0  # an OSD may take long to open its disks, and its unit has a limit of its own

@@ -53,10 +53,10 @@ def test_some_rule_asks_each_question(question):
     ],
 )
 def test_one_file_knows_units_and_installed_programs(knowledge):
-    hosts_table, our_own_unit = "model/daemons/daemon_names.py", "workstation/watching/systemd.py"
+    our_own_unit = "workstation/watching/systemd.py"
     on_a_host = "workstation/shells/programs/log.py"
 
-    (knower,) = files_with(knowledge) - {hosts_table, our_own_unit, on_a_host}
+    (knower,) = files_with(knowledge) - {our_own_unit, on_a_host}
 
     assert knower in {"model/daemons/supervisor.py", "model/daemons/supervised.py"}
 

@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import daemon_types
 
 from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.shared import daemon_types
 from tests.contract.paths import ROOT
 
 

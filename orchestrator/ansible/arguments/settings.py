@@ -13,7 +13,7 @@ from dataclasses import asdict
 from typing import Any
 
 from orchestrator.model.plan import ConfigSetting, ConfigStep, MgrStep, ModuleSetting, MonStep
-from orchestrator.planning.options import option_values
+from orchestrator.shared import redact
 
 
 def new_cluster_variables(step: MonStep) -> dict[str, Any]:
@@ -68,7 +68,7 @@ def mgr_variables(step: MgrStep) -> dict[str, Any]:
 
 
 def _is_secret_setting(setting: ConfigSetting) -> bool:
-    return setting.secret is not None or option_values.is_secret(setting.name)
+    return setting.secret is not None or redact.is_secret(setting.name)
 
 
 def _setting(setting: ConfigSetting) -> dict[str, Any]:

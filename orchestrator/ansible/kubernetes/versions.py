@@ -12,10 +12,9 @@ from dataclasses import dataclass
 from orchestrator.ansible.kubernetes import nodes
 from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
-from orchestrator.model.formats import wording
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
-from orchestrator.shared import kube_names
+from orchestrator.shared import kube_names, wording
 
 NAME = "rook-ceph-detect-version"
 TRIAL = "rook-ceph-try-image"

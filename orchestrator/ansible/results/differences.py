@@ -10,9 +10,9 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference
+from orchestrator.shared.wording import pluralize
 
 
 def secret_changes_summary(host: HostName, count: int) -> Difference:

@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from orchestrator.cli.common import texts
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 from orchestrator.workstation.watching.fingerprints import VARIABLES
 
 _NAMED = 3

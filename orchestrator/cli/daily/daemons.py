@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, TypeVar
 import click
 
 from orchestrator.cli.common import ending, options
-from orchestrator.model.daemons.daemon_names import TYPES
+from orchestrator.shared.daemon_types import TYPES
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

@@ -76,7 +76,7 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     changed since.
     """
     from orchestrator.backups import contents
-    from orchestrator.model.formats.wording import pluralize
+    from orchestrator.shared.wording import pluralize
     from orchestrator.workstation.procedures.backup import read_cluster
 
     save = _saver(target) if _names_cluster(target) else None

@@ -11,7 +11,6 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
@@ -22,6 +21,7 @@ from orchestrator.planning.mons import mon_members
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps
+from orchestrator.shared.wording import pluralize
 
 
 def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:

@@ -17,12 +17,12 @@ from orchestrator.kinds.mirror_daemons.spec import MirrorSpec
 from orchestrator.model import names
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import describe
+from orchestrator.shared.wording import pluralize
 
 
 def daemon_ids(kind: DaemonType, count: int) -> tuple[str, ...]:

@@ -8,9 +8,9 @@ from orchestrator.kinds.joining import joined
 from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.planning.mgrs import failed_modules
+from orchestrator.shared.wording import pluralize
 
 ROLE, VARIABLE = "mirroring", "mirroring_wanted"
 UNKNOWN = Reason(

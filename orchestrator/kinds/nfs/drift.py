@@ -7,8 +7,8 @@ from orchestrator.kinds import known
 from orchestrator.kinds.nfs.spec import Export
 from orchestrator.model.applications.file_facts import AccessRule, Files, NfsExport, Tree
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
+from orchestrator.shared import wording
 
 _MOST_NAMES = 5
 

@@ -16,12 +16,12 @@ from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared.wording import pluralize
 
 ROLE = MODULE = "nfs"
 UNKNOWN = Reason(

@@ -15,12 +15,12 @@ from orchestrator.model.daemons.resources import DaemonResources
 from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.formats.raw import text_at
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice
+from orchestrator.shared.wording import pluralize
 
 RGW = DaemonType.RGW
 

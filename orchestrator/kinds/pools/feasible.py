@@ -10,8 +10,8 @@ from itertools import chain
 from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.facts import Cluster, Osd
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
+from orchestrator.shared import wording
 
 OSD, HOST, ROOT = "osd", "host", "root"
 

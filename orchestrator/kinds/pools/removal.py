@@ -12,12 +12,12 @@ from orchestrator.kinds.mirroring.changes import after_deletion
 from orchestrator.kinds.pools import mirroring, owners, planning
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
+from orchestrator.shared import wording
 
 VARIABLE = "pools_removed"
 FORCED = "rook.io/force-deletion"

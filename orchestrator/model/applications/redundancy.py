@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from math import ceil
 
 from orchestrator.model.facts import Cluster, CrushRule, Pool
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 
 CONDITION = "Redundant"
 OSD, HOST = "osd", "host"

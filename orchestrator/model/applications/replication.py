@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
-from orchestrator.model.formats import wording
 from orchestrator.model.names import ObjectKey
+from orchestrator.shared import wording
 
 CONDITION = "Replicating"
 _MOST_NAMES = 10

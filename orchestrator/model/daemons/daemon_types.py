@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-from orchestrator.model.daemons import daemon_names
+from orchestrator.shared import daemon_types as daemon_names
 
 _SIDECAR = "mgr-sidecar"
 """The key in `spec.resources` for the sidecar container in a mgr's pod."""

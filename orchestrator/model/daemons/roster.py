@@ -9,8 +9,8 @@ from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.daemons.supervised import Supervised
 from orchestrator.model.facts import Daemon, DaemonType, Facts, FoundAddon, Host
 from orchestrator.model.formats.raw import mapping_at, text_at
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
+from orchestrator.shared.wording import join_limited
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

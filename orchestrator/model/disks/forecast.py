@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model.formats.wording import format_duration
 from orchestrator.model.names import OsdId
+from orchestrator.shared.wording import format_duration
 
 Edit = Mapping[str, Any]
 """A change of Ceph's maps, as the option `question` of the module ceph_host_info describes it."""

@@ -1,7 +1,7 @@
 """Names the full OSDs of a cluster and the ways out, for the plan and for the status."""
 
 from orchestrator.model.facts import Cluster
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 
 NAMED = 6
 WAYS_OUT = "Add disks, delete data, or raise spec.storage.fullRatio a little to gain time"

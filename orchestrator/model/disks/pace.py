@@ -10,7 +10,7 @@ from typing import Any
 from orchestrator.model.disks.forecast import Move, time_text
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import value_at
-from orchestrator.model.formats.wording import format_bytes, join_limited, pluralize
+from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
 RECORD, REQUESTED_STATE = "move/current", "move/wish"

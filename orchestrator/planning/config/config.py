@@ -53,6 +53,7 @@ from orchestrator.planning.osds import osd_updates
 from orchestrator.planning.services import host_services
 from orchestrator.planning.upgrades import autoscaler
 from orchestrator.planning.users import caps, csi_users
+from orchestrator.shared import redact
 
 Key = tuple[str, str]
 Current = Mapping[Key, str]
@@ -124,7 +125,7 @@ def for_new_cluster(
     own = [
         one
         for one in settings_from_spec(spec, mons, mgrs, unsupported_options)
-        if not option_values.is_secret(one.name)
+        if not redact.is_secret(one.name)
     ]
     named = {_key(setting) for setting in own}
     defaults = (
@@ -281,7 +282,7 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     named = {_key(setting) for setting in own}
     found = (one for one in secrets.resolve_options(context).settings if _key(one) not in named)
     if cluster is None:
-        return _sort_settings((*(one for one in own if option_values.is_secret(one.name)), *found))
+        return _sort_settings((*(one for one in own if redact.is_secret(one.name)), *found))
     begun = cluster.osds or context.facts.daemons(DaemonType.MGR)
     lacked = mon_release.unknown_options(context)
     first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)

@@ -12,13 +12,13 @@ from dataclasses import dataclass
 
 from orchestrator.model.adoption import RunningOption
 from orchestrator.model.facts import Daemon, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.handover import as_found, file_options
 from orchestrator.planning.options import option_values
 from orchestrator.planning.options.option_names import option_key
+from orchestrator.shared.wording import join_limited
 
 ORIGINS = {
     "file": "a line that ceph.conf had at the start",

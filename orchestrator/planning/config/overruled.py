@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from orchestrator.model.facts import Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.handover import file_options
 from orchestrator.planning.options import option_values
+from orchestrator.shared.wording import join_limited
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

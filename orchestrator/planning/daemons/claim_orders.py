@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from orchestrator.model.disks.volume_claims import VolumeClaim
-from orchestrator.model.formats import wording
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared import wording
 
 ClaimChanges = tuple[tuple[Change, ...], dict[str, Any]]
 """A pair: the changes to show in the plan, and the input that tells Ansible to make them.

@@ -2,7 +2,7 @@
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.formats.wording import join_limited
+from orchestrator.shared.wording import join_limited
 
 
 def waits(host: Host, daemon: Daemon) -> bool:

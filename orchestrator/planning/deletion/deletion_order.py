@@ -13,7 +13,6 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.disks import volume_claims
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import (
     AbsentStep,
@@ -36,6 +35,7 @@ from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.identity.identity import fsid_conflict
 from orchestrator.planning.osds import osd_reasons
 from orchestrator.planning.services import host_services
+from orchestrator.shared import wording
 
 NAMED = 6
 CONF = Subject(Noun.FILE, "/etc/ceph/ceph.conf")

@@ -12,13 +12,13 @@ If Ceph does not report what the pools contain, there are two cases:
 from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.deletion import cluster_parts
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
 from orchestrator.planning.mons import mon_members
+from orchestrator.shared.wording import pluralize
 
 REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 

@@ -8,12 +8,12 @@ from dataclasses import dataclass, field, replace
 
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Device as Disk
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import Fsid
 from orchestrator.planning.disks import metadata
 from orchestrator.planning.disks.osd_settings import WHOLE, Narrowing, OsdSettings
 from orchestrator.planning.disks.refusals import MINIMUM_BYTES, Tree, refusals
 from orchestrator.planning.disks.selectors import device_names
+from orchestrator.shared.wording import join_limited
 
 _MIB = 1 << 20
 _ENOUGH = 0.99  # LVM keeps a little of each device

@@ -11,12 +11,12 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from orchestrator.model.facts import Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec, Node
 from orchestrator.planning.disks.selectors import Selector, selector
+from orchestrator.shared.wording import join_limited
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,10 +4,10 @@ from collections.abc import Collection, Iterator, Sequence
 
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import patterns
 from orchestrator.planning.disks.selectors import Selector
+from orchestrator.shared.wording import join_limited
 
 SHOWN = 8
 """How many reasons or names one message lists. A host can have hundreds of devices."""

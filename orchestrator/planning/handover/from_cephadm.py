@@ -6,10 +6,10 @@ from dataclasses import replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import whole_cluster
+from orchestrator.shared.wording import join_limited
 
 MODULE = Subject(Noun.MGR_MODULE, "cephadm")
 STILL_ON = Reason(

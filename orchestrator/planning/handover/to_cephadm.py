@@ -6,11 +6,11 @@ from typing import Any
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Cluster, Facts, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import as_found, from_cephadm
+from orchestrator.shared.wording import join_limited
 
 INTENT = "adoption/cephadm"
 _OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")

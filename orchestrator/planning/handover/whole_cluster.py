@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Reason
+from orchestrator.shared.wording import join_limited
 
 
 def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:

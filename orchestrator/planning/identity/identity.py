@@ -14,11 +14,11 @@ from orchestrator.model.consent import DESPITE
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Reason
 from orchestrator.planning.identity import other_clusters
+from orchestrator.shared.wording import pluralize
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -10,9 +10,9 @@ from dataclasses import dataclass
 
 from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.shared.wording import join_limited
 
 SHOWN = 5
 

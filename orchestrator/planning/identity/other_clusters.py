@@ -12,10 +12,10 @@ from dataclasses import dataclass
 
 from orchestrator.model.consent import DESPITE
 from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherCluster
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.shared.wording import join_limited
 
 SHOWN = 3
 CONTAINERS, ANOTHER_NAME = "ceph-ansible", "another name"

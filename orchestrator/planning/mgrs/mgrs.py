@@ -7,7 +7,6 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     Action,
@@ -31,6 +30,7 @@ from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice, host_rules
 from orchestrator.planning.placement.host_rules import Rules
 from orchestrator.planning.users import caps, unfinished_creation
+from orchestrator.shared.wording import pluralize
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

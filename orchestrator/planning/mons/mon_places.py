@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -36,6 +35,7 @@ from orchestrator.planning.mons.monmap_order import (
 from orchestrator.planning.network import addresses
 from orchestrator.planning.options import resources
 from orchestrator.planning.placement import host_choice
+from orchestrator.shared.wording import pluralize
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,9 +8,9 @@ from dataclasses import replace
 
 from orchestrator.model.disks.forecast import Edit, Forecast
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
 from orchestrator.planning.moves import edits
+from orchestrator.shared.wording import join_limited
 
 _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 

@@ -7,12 +7,12 @@ from orchestrator.model.disks import pace
 from orchestrator.model.disks.forecast import Move
 from orchestrator.model.disks.pace import Pace
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, Step
 from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import edits
+from orchestrator.shared.wording import pluralize
 
 UNFINISHED = Reason(
     code="DataHeld",

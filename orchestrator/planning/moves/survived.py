@@ -5,8 +5,8 @@ from typing import Any
 
 from orchestrator.model.daemons import overview, survival
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.planning.moves.what_if import Judge, LossVerdict
+from orchestrator.shared.wording import join_limited
 
 FIELD = "survives"
 

@@ -15,9 +15,9 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Damage, Edit, Forecast, Healing
 from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush import topology
+from orchestrator.shared.wording import join_limited, pluralize
 
 Ask = Callable[[Mapping[str, Any]], Forecast]
 """Takes the option `question` of the module ceph_host_info."""

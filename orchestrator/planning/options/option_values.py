@@ -5,20 +5,15 @@ Ceph stores values in its own form. For example, the size `4G` becomes 429496729
 """
 
 import hashlib
-import re
 
 from orchestrator.shared import config_value
+from orchestrator.shared.redact import is_secret
 
 TRUE, FALSE = config_value.TRUE, config_value.FALSE
 DIGEST = "sha256:"
 """The prefix of the digests that replace secret values in the facts."""
 
 SHOWN = len(DIGEST) + 12
-
-_SECRET = re.compile(
-    r"passw|secret|token|credential|api[ _-]?key|private|encryption[ _-]?key", re.IGNORECASE
-)
-"""Finds names of options whose values are secret. redact.py in plugins/module_utils has a copy."""
 
 
 def display_value(name: str, value: str) -> str:
@@ -27,11 +22,6 @@ def display_value(name: str, value: str) -> str:
     For a secret, only the start of its digest is shown.
     """
     return short_digest(value) if is_secret(name) or value.startswith(DIGEST) else value
-
-
-def is_secret(name: str) -> bool:
-    """Return whether the name of an option says that its value is a secret."""
-    return bool(_SECRET.search(name))
 
 
 def short_digest(value: str) -> str:

@@ -13,8 +13,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model import deltas
 from orchestrator.model.deltas import Delta, Description
-from orchestrator.model.formats import wording
-from orchestrator.planning.options import option_values
+from orchestrator.shared import redact, wording
 
 FORMAT = 1
 """Increase this number when the Ansible roles change how they set up a daemon.
@@ -44,7 +43,7 @@ def describe(**settings: object) -> Description:
 def as_texts(settings: Mapping[str, object]) -> dict[str, str]:
     """Flatten nested settings. Of what may be a secret, only a short hash is kept."""
     return {
-        name: config_hash(text=text)[:6] if option_values.is_secret(name) else text
+        name: config_hash(text=text)[:6] if redact.is_secret(name) else text
         for name, text in _flatten("", settings)
     }
 
@@ -69,7 +68,7 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     wanted, was = _with_whole_probes(wanted, was), _with_whole_probes(was, wanted)
     return tuple(
         Delta(name, "(secret)", None)
-        if option_values.is_secret(name)
+        if redact.is_secret(name)
         else Delta(name, wanted.get(name, ""), was.get(name, "") if was else None)
         for name in {**wanted, **was}
         if wanted.get(name) != was.get(name) and (was or name not in _IDENTITY)

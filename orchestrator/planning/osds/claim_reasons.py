@@ -9,12 +9,12 @@ from collections.abc import Iterator, Sequence
 from orchestrator.model.disks import claim_templates
 from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd, ClaimJob, JobState
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders
 from orchestrator.planning.osds import claim_groups, claim_steps
 from orchestrator.planning.osds.claim_groups import Group
+from orchestrator.shared import wording
 
 PATIENCE_SECONDS = 120.0
 """Seconds that a Job may wait to start before we report it as stuck.

@@ -11,7 +11,6 @@ from typing import Any
 from orchestrator.model.disks import claim_templates, key_stores
 from orchestrator.model.disks.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
@@ -23,6 +22,7 @@ from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import claim_settings
 from orchestrator.planning.osds.claim_groups import Group
 from orchestrator.planning.placement import device_sets
+from orchestrator.shared import wording
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:

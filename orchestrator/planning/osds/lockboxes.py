@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator
 
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
+from orchestrator.shared.wording import join_limited
 
 
 def lost_reasons(facts: Facts, among: Collection[OsdId] | None = None) -> Iterator[Reason]:

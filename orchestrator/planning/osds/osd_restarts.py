@@ -9,12 +9,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.model.facts import NO_RESTARTS, Restarts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning import gate, stop_consent
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import lockboxes, osd_trials
+from orchestrator.shared.wording import join_limited
 
 REGARDLESS = (
     "wait, or set spec.continueUpgradeAfterChecksEvenIfNotHealthy to restart them one at a time; "

@@ -14,13 +14,13 @@ from dataclasses import dataclass
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import Daemon, DaemonType, Host
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.upgrades import parts
+from orchestrator.shared.wording import pluralize
 
 
 def startup_options_hash(record: str) -> str:

@@ -14,12 +14,12 @@ from functools import cached_property
 from orchestrator.model.disks import claim_templates, retirement
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import claim_groups
+from orchestrator.shared.wording import join_limited
 
 CERTAIN = frozenset({"ExistingOsd", "PartlyPrepared"})
 """The disk check results which mean that the OSD ids on the disk are reliable.

@@ -21,7 +21,6 @@ from orchestrator.model.facts import (
     OsdLabel,
     Restarts,
 )
-from orchestrator.model.formats import wording
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.spec import CephClusterSpec
@@ -48,6 +47,7 @@ from orchestrator.planning.osds import (
     osd_restarts,
     osd_trials,
 )
+from orchestrator.shared import wording
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

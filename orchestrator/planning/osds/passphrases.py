@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from orchestrator.model.disks import key_stores
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import last_backup
 from orchestrator.model.plan import Reason
+from orchestrator.shared.wording import join_limited
 
 
 def notices(facts: Facts) -> Iterator[Reason]:

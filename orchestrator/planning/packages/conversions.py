@@ -9,10 +9,10 @@ from dataclasses import replace
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, OsdStep, Plan, Reason, Step
 from orchestrator.planning.upgrades import releases
+from orchestrator.shared.wording import join_limited
 
 
 def with_turns(facts: Facts) -> Facts:

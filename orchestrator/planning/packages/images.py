@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.containers import Image, Runtime
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ImageStep, Plan, Reason
@@ -21,6 +20,7 @@ from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.packages import demands, needs
 from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
+from orchestrator.shared.wording import join_limited
 
 _FULL_NAME = re.compile(r"(?:localhost|[\w-]{1,63}[.:][\w.:-]{1,200})/[a-z0-9][\w./:@-]{0,400}")
 _LONG_DIGEST = re.compile(r"(sha256:[0-9a-f]{12})[0-9a-f]{52}")

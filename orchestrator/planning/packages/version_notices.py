@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import host_target, releases
+from orchestrator.shared import wording
 
 
 def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons.recovery import HostScan, RecoveryInputs
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import PlacedMon
+from orchestrator.shared.wording import join_limited
 
 BACKUP_TOO_LATE = (
     "the mons have their store, so the backup is not read now. If the recovery began without it, "

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.recovery import (
     HostScan,
@@ -27,6 +26,7 @@ from orchestrator.planning.placement import host_choice
 from orchestrator.planning.recovery import census, choice, losses
 from orchestrator.planning.recovery.census import CountedMon, MonState
 from orchestrator.planning.recovery.choice import Method, RefusedError
+from orchestrator.shared.wording import join_limited
 
 
 def plan(

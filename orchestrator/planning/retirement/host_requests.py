@@ -6,7 +6,6 @@ from dataclasses import replace
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, Source
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host, Osd
-from orchestrator.model.formats import wording
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
 from orchestrator.planning.crush.crush_names import Buckets
@@ -17,6 +16,7 @@ from orchestrator.planning.retirement.proposal import (
     RefusedError,
     require_cluster,
 )
+from orchestrator.shared import wording
 
 
 def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = False) -> Proposal:

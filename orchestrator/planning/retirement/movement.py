@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from orchestrator.model.facts import Cluster
-from orchestrator.model.formats import wording
 from orchestrator.planning import stop_consent
+from orchestrator.shared import wording
 
 UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
 """Placement group (PG) states which mean that the PG is waiting for a `down` OSD."""

@@ -6,7 +6,6 @@ from dataclasses import replace
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.retirement import DESTROYED, OsdGoal, OsdRequest, Source
 from orchestrator.model.facts import Cluster, Facts, Host, Osd
-from orchestrator.model.formats import wording
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.disks import retired_disks
@@ -19,6 +18,7 @@ from orchestrator.planning.retirement.proposal import (
     require_cluster,
 )
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
+from orchestrator.shared import wording
 
 ANNOTATION = "osd.rook.io/replace"
 SHOWN = 20

@@ -13,7 +13,6 @@ from orchestrator.model.daemons import roster, survival
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.formats.wording import format_duration, join_limited, pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action
 from orchestrator.model.subjects import Noun, Subject
@@ -22,6 +21,7 @@ from orchestrator.planning.retirement import host_requests, work
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError, require_cluster
 from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.planning.upgrades import releases
+from orchestrator.shared.wording import format_duration, join_limited, pluralize
 
 PREFIX, LAST = "reboot/", "reboots/last"
 MARKS = "marks"

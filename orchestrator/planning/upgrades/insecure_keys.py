@@ -9,10 +9,10 @@ from collections.abc import Iterator
 
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import health_checks, known_versions, releases
+from orchestrator.shared import wording
 
 KEYS, TICKETS = "AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS"
 SECURE = "aes256k"

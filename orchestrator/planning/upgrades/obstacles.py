@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
 from orchestrator.model.facts import Cluster, DaemonType
-from orchestrator.model.formats import wording
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import health_checks, mds_ranks
+from orchestrator.shared import wording
 
 
 def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[tuple[str, str]]:

@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats import wording
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import (
@@ -16,6 +15,7 @@ from orchestrator.planning.upgrades import (
     releases,
     version_warnings,
 )
+from orchestrator.shared import wording
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:

@@ -12,10 +12,10 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import AuthEntity, Cluster, Facts
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.shared.wording import pluralize
 
 NAME = "csi"
 AES, AES256K = "aes", "aes256k"

@@ -11,10 +11,10 @@ from orchestrator.console import plans
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.facts import Facts, Host
-from orchestrator.model.formats.wording import join_limited, pluralize
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import ImageStep, PackageStep, Plan
 from orchestrator.planning.network.addresses import is_allowed_ip, permanent_addresses
+from orchestrator.shared.wording import join_limited, pluralize
 from orchestrator.workstation import shells
 from orchestrator.workstation.shells.ssh_shell import SshShell
 

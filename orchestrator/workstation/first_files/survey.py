@@ -15,10 +15,10 @@ from orchestrator.ansible.results.facts import parse_host
 from orchestrator.console.progress import ProgressView
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Device, Facts, Host
-from orchestrator.model.formats import wording
 from orchestrator.model.manifest import parse_files
 from orchestrator.planning.disks import refusals
 from orchestrator.reconcile import one_round
+from orchestrator.shared import wording
 from orchestrator.stores import files
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.first_files import INVENTORY, MANIFESTS, checks

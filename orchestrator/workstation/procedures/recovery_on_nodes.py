@@ -14,13 +14,13 @@ from orchestrator.backups.contents import Backup
 from orchestrator.backups.inputs import gather
 from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model.formats.raw import Raw, value_at
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.mons.recovery import RecoveryInputs
 from orchestrator.model.objects import Objects
 from orchestrator.planning.recovery import losses, on_nodes
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import Rebuild, Recovery
+from orchestrator.shared.wording import join_limited
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import children
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of

@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterator
 
 from orchestrator.console import plans
 from orchestrator.model.facts import Facts
-from orchestrator.model.formats.wording import join_limited
 from orchestrator.model.plan import Plan
 from orchestrator.planning import stop_consent
+from orchestrator.shared.wording import join_limited
 from orchestrator.workstation import on_hosts
 from orchestrator.workstation.procedures import mon_playbooks
 

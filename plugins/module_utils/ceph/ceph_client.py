@@ -14,7 +14,8 @@ import time
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ..common import bindings, child, redact
+from ..common import bindings, child
+from ..shared import redact
 from . import repeated_commands
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..common import redact
+from ..shared import redact
 from . import config_keys, owned
 
 if TYPE_CHECKING:

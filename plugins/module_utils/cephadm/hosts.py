@@ -8,11 +8,12 @@ import pwd
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import daemon_types, layout, managed_file
+from ..common import layout, managed_file
 from ..common.managed_file import HostError, ManagedFile
 from ..conf import conf_record
 from ..daemon import container_facts, container_unit
 from ..host import container_confs
+from ..shared import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

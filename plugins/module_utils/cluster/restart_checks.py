@@ -6,8 +6,7 @@ import errno
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
-from ..common import daemon_types
-from ..shared import polling
+from ..shared import daemon_types, polling
 from . import cluster, intents
 from .osds import stoppable
 

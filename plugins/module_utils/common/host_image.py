@@ -12,7 +12,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from . import daemon_types, image_view, layout
+from ..shared import daemon_types
+from . import image_view, layout
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

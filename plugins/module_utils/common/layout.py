@@ -13,7 +13,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ..conf import ceph_conf
-from . import daemon_types, image_view, records
+from ..shared import daemon_types
+from . import image_view, records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..conf import ceph_conf, conf_record
-from . import host_image, redact
+from ..shared import redact
+from . import host_image
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping

@@ -14,7 +14,8 @@ import time
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from . import host_image, redact
+from ..shared import redact
+from . import host_image
 from .managed_file import HostError
 
 if TYPE_CHECKING:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from . import daemon_types
+from ..shared import daemon_types
 
 FOLDER = Path("/var/lib/ceph-orchestrator")
 SYS = Path("/sys/class/block")

@@ -10,10 +10,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import managed_file, program, records, redact
+from ..common import managed_file, program, records
 from ..common.managed_file import HostError, ManagedFile
 from ..host import firewall, found_addons
 from ..packages import installation
+from ..shared import redact
 from ..systemd import systemctl
 from . import readiness
 

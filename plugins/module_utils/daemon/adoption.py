@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import cluster
-from ..common import as_found, daemon_types, layout, managed_file
+from ..common import as_found, layout, managed_file
 from ..conf import ceph_conf
+from ..shared import daemon_types
 from ..systemd import unit_states
 from . import container_unit, found_daemons
 

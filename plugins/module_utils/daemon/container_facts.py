@@ -6,10 +6,11 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, host_image, image_view, layout
+from ..common import host_image, image_view, layout
 from ..common.managed_file import HostError
 from ..host import container_confs
 from ..packages import images
+from ..shared import daemon_types
 from ..systemd import unit_states
 from ..systemd.supervisor import Programs
 from . import container_setup, container_unit

@@ -13,9 +13,10 @@ import shlex
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, image_view, layout
+from ..common import image_view, layout
 from ..common.host_image import CRASH_KEYRING
 from ..common.managed_file import HostError, ManagedFile
+from ..shared import daemon_types
 from ..systemd.supervisor import MGR_MODULES
 
 if TYPE_CHECKING:

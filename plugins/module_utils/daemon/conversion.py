@@ -12,9 +12,10 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import daemon_types, host_image, layout, managed_file
+from ..common import host_image, layout, managed_file
 from ..common.managed_file import HostError
 from ..host import mounts
+from ..shared import daemon_types
 from ..systemd import systemctl
 from . import container_setup, removal
 

@@ -9,10 +9,11 @@ from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, host_image, layout
+from ..common import host_image, layout
 from ..common.managed_file import ManagedFile
 from ..host import container_confs
 from ..nfs import host_server
+from ..shared import daemon_types
 from ..systemd import systemctl
 from . import container_unit, given_files
 

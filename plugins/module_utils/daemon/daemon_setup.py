@@ -12,9 +12,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import cluster
-from ..common import daemon_types, managed_file, program
+from ..common import managed_file, program
 from ..common.managed_file import HostError, ManagedFile
 from ..nfs import host_server
+from ..shared import daemon_types
 from ..systemd import systemctl
 from . import (
     container_setup,

@@ -6,9 +6,9 @@ import re
 from pathlib import Path
 
 from ..cluster import cluster
-from ..common import daemon_types, managed_file
+from ..common import managed_file
 from ..conf import ceph_conf
-from ..shared import rgw_frontends
+from ..shared import daemon_types, rgw_frontends
 from ..shared.rgw_frontends import Endpoint
 
 TYPES = ("rgw", "nfs")

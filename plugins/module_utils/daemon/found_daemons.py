@@ -15,11 +15,11 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring, owned
 from ..ceph.ceph_client import CephError
-from ..common import daemon_types, host_image, layout, records
+from ..common import host_image, layout, records
 from ..host import listeners
 from ..mon import mon_reach, monmap, store_problem
 from ..osd import osd_sizes
-from ..shared import polling
+from ..shared import daemon_types, polling
 from ..systemd import unit_states
 from ..systemd.supervisor import SUPERVISOR
 from . import container_facts, endpoints, running_version, serving

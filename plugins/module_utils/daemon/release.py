@@ -11,10 +11,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ..cluster import cluster
-from ..common import as_found, daemon_types, layout, managed_file, records
+from ..common import as_found, layout, managed_file, records
 from ..common.host_image import CRASH_KEYRING
 from ..conf import ceph_conf, conf_record, conf_restore
 from ..host import file_paths
+from ..shared import daemon_types
 from ..systemd import systemctl, unit_states
 from . import adoption, container_setup, container_unit
 

@@ -10,7 +10,8 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import admin_socket, ceph_client, owned
-from ..common import daemon_types, layout, managed_file, redact
+from ..common import layout, managed_file
+from ..shared import daemon_types, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

@@ -10,7 +10,8 @@ import re
 
 from ..ceph import admin_socket
 from ..ceph.ceph_client import CephError
-from ..common import daemon_types, layout
+from ..common import layout
+from ..shared import daemon_types
 
 
 def ask_daemon(kind: str, daemon_id: str) -> str:

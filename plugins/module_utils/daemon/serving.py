@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import cluster
-from ..common import daemon_types, layout, managed_file
+from ..common import layout, managed_file
 from ..common.managed_file import HostError
 from ..conf import ceph_conf
 from ..host import probes
-from ..shared import rgw_frontends
+from ..shared import daemon_types, rgw_frontends
 from ..systemd import systemctl
 from . import endpoints, running_options
 

@@ -10,7 +10,8 @@ import re
 from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
-from ..common import answer, child, redact
+from ..common import answer, child
+from ..shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

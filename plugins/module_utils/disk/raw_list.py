@@ -11,7 +11,8 @@ import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ..common import answer, child, redact
+from ..common import answer, child
+from ..shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

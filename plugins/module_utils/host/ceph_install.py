@@ -6,9 +6,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import owned
-from ..common import layout, redact
+from ..common import layout
 from ..conf import ceph_conf, conf_record
 from ..nfs import host_server
+from ..shared import redact
 from . import container_confs
 
 if TYPE_CHECKING:

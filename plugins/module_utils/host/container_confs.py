@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from ..common import daemon_types, layout, managed_file, redact
+from ..common import layout, managed_file
 from ..conf import ceph_conf
+from ..shared import daemon_types, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

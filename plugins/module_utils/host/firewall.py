@@ -9,7 +9,8 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import daemon_types, managed_file, program
+from ..common import managed_file, program
+from ..shared import daemon_types
 from . import ufw
 
 if TYPE_CHECKING:

@@ -14,8 +14,9 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, host_image, layout
+from ..common import host_image, layout
 from ..conf import ceph_conf
+from ..shared import daemon_types
 from ..systemd import unit_states
 
 if TYPE_CHECKING:

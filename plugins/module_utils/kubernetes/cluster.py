@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types
+from ..shared import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

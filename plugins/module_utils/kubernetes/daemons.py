@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from ..common import daemon_types, letters
+from ..shared import daemon_types, letters
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
 from . import identity as kubernetes_identity

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
-from ..common import daemon_types, letters
+from ..shared import daemon_types, letters
 from . import cluster as kubernetes_cluster
 from .clients import csi as kubernetes_csi
 from .pods import mon as kubernetes_mon

@@ -18,8 +18,9 @@ from collections import Counter
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import managed_file, program, redact
+from ..common import managed_file, program
 from ..common.managed_file import HostError
+from ..shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

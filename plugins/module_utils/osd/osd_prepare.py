@@ -19,9 +19,9 @@ from ..ceph.ceph_client import CephClient, CephError
 from ..cluster import cluster
 from ..common import managed_file
 from ..common.managed_file import HostError
-from ..common.wording import pluralize
 from ..disk import blank, bluestore_label, device_hold
 from ..shared import polling
+from ..shared.wording import pluralize
 from . import (
     ceph_volume_commands,
     ceph_volume_run,

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import program
 from ..common.managed_file import HostError
-from ..common.wording import pluralize
 from ..disk import blank, lvm_list
+from ..shared.wording import pluralize
 from . import ceph_volume_commands, nvme_format, osd_volumes
 
 if TYPE_CHECKING:

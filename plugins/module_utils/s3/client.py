@@ -16,8 +16,8 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING
 from xml.etree import ElementTree as ET
 
-from ..common import redact
 from ..common.managed_file import HostError
+from ..shared import redact
 from . import signing
 
 if TYPE_CHECKING:

@@ -10,7 +10,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..common import child, daemon_types, layout
+from ..common import child, layout
+from ..shared import daemon_types
 from . import systemctl
 
 if TYPE_CHECKING:

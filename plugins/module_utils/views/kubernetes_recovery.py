@@ -7,13 +7,13 @@ from dataclasses import asdict
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
-from ..common import daemon_types, letters
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import cluster as kubernetes_cluster
 from ..kubernetes import identity
 from ..kubernetes.pods import mon as mon_pods
 from ..kubernetes.volumes import volume_claims
 from ..recovery import users
+from ..shared import daemon_types, letters
 from . import in_pod
 
 if TYPE_CHECKING:

@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import ceph_client
 from ..cluster import made_objects
-from ..common import daemon_types
 from ..kubernetes import api as kubernetes_api
 from ..kubernetes import budgets as kubernetes_budgets
 from ..kubernetes import cluster as kubernetes_cluster
@@ -40,6 +39,7 @@ from ..kubernetes.pods import services as kubernetes_services
 from ..kubernetes.volumes import claim_report as kubernetes_claim_report
 from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
 from ..mon import monmap
+from ..shared import daemon_types
 from . import cluster_view, in_pod, questions
 
 if TYPE_CHECKING:

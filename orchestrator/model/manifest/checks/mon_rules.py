@@ -4,9 +4,9 @@ import ipaddress
 from collections.abc import Iterator
 
 from orchestrator.model.formats import durations
-from orchestrator.model.formats.wording import pluralize
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.shared.wording import pluralize
 
 
 def check_zone_count(spec: CephClusterSpec) -> Iterator[Finding]:

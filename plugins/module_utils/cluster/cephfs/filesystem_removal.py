@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common.wording import pluralize
+from ...shared.wording import pluralize
 from ..commands import Command
 from ..pool import pool_removal
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common.wording import pluralize
+from ...shared.wording import pluralize
 from ..commands import Command
 
 if TYPE_CHECKING:

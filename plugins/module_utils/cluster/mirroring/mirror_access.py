@@ -12,8 +12,9 @@ import os
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from ...common import bindings, child, redact
+from ...common import bindings, child
 from ...common.managed_file import HostError
+from ...shared import redact
 from .. import cluster
 from . import mirror_tokens
 

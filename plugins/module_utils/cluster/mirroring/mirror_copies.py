@@ -13,7 +13,8 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from ...common import bindings, child, redact
+from ...common import bindings, child
+from ...shared import redact
 from . import mirror_access, mirror_source
 
 if TYPE_CHECKING:

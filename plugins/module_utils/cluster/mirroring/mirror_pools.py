@@ -16,7 +16,7 @@ from ...ceph import config_keys
 from ...ceph.ceph_client import CephError
 from ...common import program
 from ...common.managed_file import HostError
-from ...common.wording import pluralize
+from ...shared.wording import pluralize
 from .. import cluster
 from ..pool import pool_removal
 from . import mirror_access, mirror_steps, mirror_tokens

@@ -10,7 +10,7 @@ import shlex
 from typing import TYPE_CHECKING, Any
 
 from ...common import program
-from ...common.wording import pluralize
+from ...shared.wording import pluralize
 from ..commands import Command
 from ..made_objects import NEW_POOL
 from . import pool_records

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common import daemon_types
+from ...shared import daemon_types
 from . import pod as kubernetes_pod
 from . import scheduling as kubernetes_scheduling
 

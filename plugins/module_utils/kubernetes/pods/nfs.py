@@ -8,8 +8,8 @@ from __future__ import annotations
 import hashlib
 from typing import TYPE_CHECKING, Any
 
-from ...common import daemon_types
 from ...nfs import ganesha_conf
+from ...shared import daemon_types
 from .. import cluster as kubernetes_cluster
 from . import nfs_security as kubernetes_nfs_security
 from . import pod as kubernetes_pod

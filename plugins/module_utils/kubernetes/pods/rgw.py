@@ -11,9 +11,8 @@ from __future__ import annotations
 import mimetypes
 from typing import TYPE_CHECKING, Any
 
-from ...common import daemon_types
 from ...common.managed_file import HostError
-from ...shared import rgw_frontends
+from ...shared import daemon_types, rgw_frontends
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import rgw_additions

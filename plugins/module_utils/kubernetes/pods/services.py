@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common import daemon_types
-from ...shared import kube_names
+from ...shared import daemon_types, kube_names
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from .. import report as kubernetes_report

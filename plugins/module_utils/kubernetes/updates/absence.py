@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common import daemon_types
+from ...shared import daemon_types
 from .. import api as kubernetes_api
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity

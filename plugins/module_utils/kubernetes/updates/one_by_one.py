@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from ...common import daemon_types
+from ...shared import daemon_types
 from .. import api as kubernetes_api
 from .. import cluster as kubernetes_cluster
 from ..pods import services

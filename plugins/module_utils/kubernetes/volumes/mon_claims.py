@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...common import letters, managed_file
+from ...common import managed_file
+from ...shared import letters
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from . import volume_claims as kubernetes_volume_claims

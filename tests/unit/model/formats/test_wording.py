@@ -2,7 +2,7 @@
 
 import pytest
 
-from orchestrator.model.formats import wording
+from orchestrator.shared import wording
 
 
 @pytest.mark.parametrize(

@@ -4,10 +4,9 @@ In each pair, the left value has the form that Ceph stores.
 """
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
 
 from orchestrator.planning.options import option_values
-from orchestrator.shared import config_value
+from orchestrator.shared import config_value, redact
 
 
 @pytest.mark.parametrize(
@@ -80,7 +79,6 @@ def test_a_plan_shows_no_secret(name, value, expected):
 
 @pytest.mark.parametrize("name", ["rgw_crypt_s3_kms_encryption_keys", "mgr/alerts/smtp_password"])
 def test_the_name_of_an_option_says_that_it_is_a_secret(name):
-    assert option_values.is_secret(name)
     assert redact.is_secret(name)
 
 

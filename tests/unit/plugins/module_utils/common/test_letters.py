@@ -1,5 +1,5 @@
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import letters
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import letters
 
 PLACES = [(0, "a"), (25, "z"), (26, "aa"), (27, "ab"), (701, "zz"), (702, "aaa")]
 

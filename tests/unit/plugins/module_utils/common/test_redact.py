@@ -2,7 +2,7 @@ import base64
 import struct
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import redact
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import redact
 
 
 def key(kind: int, secret: bytes) -> str:

@@ -1,10 +1,8 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import (
-    child,
-    daemon_types,
-)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import daemon_types
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd import unit_states
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.systemd.supervisor import (
     SUPERVISOR,

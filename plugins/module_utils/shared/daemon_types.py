@@ -1,7 +1,4 @@
-"""Defines the names (on hosts and in Kubernetes) and the ports of each type of Ceph daemon.
-
-The planner has a link to this file. Import only Python's own library here.
-"""
+"""Defines the names (on hosts and in Kubernetes) and the ports of each type of Ceph daemon."""
 
 from __future__ import annotations
 

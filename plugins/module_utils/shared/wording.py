@@ -1,6 +1,11 @@
 """Formats lists and numbers, so that all messages write them in the same way."""
 
-from collections.abc import Sequence
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
 
 UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
 

@@ -1,1 +1,0 @@
-../../../plugins/module_utils/common/daemon_types.py
