@@ -20,9 +20,10 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.disks import refusals
 from orchestrator.planning.mgrs import failed_modules
+from orchestrator.shared.stored import ORCH_MODULE
 
-NAME, MODULE = "orch-backend", "ceph_orchestrator"
-_FOLDER = f"/usr/share/ceph/mgr/{MODULE}"
+NAME = "orch-backend"
+_FOLDER = f"/usr/share/ceph/mgr/{ORCH_MODULE}"
 
 
 def _is_asked(cluster: CephCluster) -> bool:
@@ -30,7 +31,7 @@ def _is_asked(cluster: CephCluster) -> bool:
 
 
 def is_on(facts: Facts) -> bool:
-    return bool(facts.cluster and MODULE in facts.cluster.mgr_modules.enabled)
+    return bool(facts.cluster and ORCH_MODULE in facts.cluster.mgr_modules.enabled)
 
 
 def _backend(facts: Facts) -> str:
@@ -40,7 +41,7 @@ def _backend(facts: Facts) -> str:
 
 def _refusals(facts: Facts) -> Iterator[Reason]:
     yield from failed_modules.blocking_reasons(facts, "orchestrator", addon_requests.ORCH_BACKEND)
-    if _backend(facts) not in {"", MODULE}:
+    if _backend(facts) not in {"", ORCH_MODULE}:
         text = f"`ceph orch` uses {_backend(facts)}; turn that off, "
         text += f"or remove {addon_requests.ORCH_BACKEND}"
         yield Reason(code="OtherBackend", message=text)
@@ -57,7 +58,7 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
         f"{_FOLDER}/__init__.py": "from .module import Module\n",
     }
     hosts = (host for host in facts.hosts.values() if host.daemons_of(DaemonType.MGR))
-    why = f"the files of the mgr module {MODULE}"
+    why = f"the files of the mgr module {ORCH_MODULE}"
     return Group(
         names=(NAME,),
         addons=[Addon(name=NAME, host=host, reason=why, files=files) for host in hosts],
@@ -74,11 +75,13 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
 
 def steps(cluster: CephCluster, plan: Plan, facts: Facts) -> Iterator[AddonStep]:
     asked, is_known = _is_asked(cluster), facts.cluster and not facts.cluster.unanswered
-    if {is_on(facts), _backend(facts) == MODULE} == {asked} or (asked and any(_refusals(facts))):
+    if {is_on(facts), _backend(facts) == ORCH_MODULE} == {asked} or (
+        asked and any(_refusals(facts))
+    ):
         return
     change = Change(
         action=Action.ENABLE if asked else Action.DISABLE,
-        subject=Subject(Noun.MGR_MODULE, MODULE),
+        subject=Subject(Noun.MGR_MODULE, ORCH_MODULE),
         reason=f"{addon_requests.ORCH_BACKEND} is {'on' if asked else 'off'}; all mgrs restart",
     )
     if plan.admin_host and is_known:

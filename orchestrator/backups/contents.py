@@ -10,23 +10,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from orchestrator.backups import BackupError
+from orchestrator.shared.stored import PASSPHRASES, VOLATILE_KEYS
 
 FORMAT = 1
 _FOR_CEPH = ("keyring", "mon.keyring", "monmap", "crushmap")
-_OPTIONS, _PASSPHRASES = "config/", "dm-crypt/osd/"
-_VOLATILE_KEYS = (
-    "ceph-orchestrator/intents/backup/",
-    "ceph-orchestrator/snapshot/",
-    "device/",
-    "mgr/crash/",
-    "mgr/dashboard/jwt_token_block_list",
-    "mgr/devicehealth/",
-    "mgr/insights/",
-    "mgr/progress/",
-    "mgr/prometheus/health_history",
-    "mgr/telemetry/",
-)
-"""Volatile config-keys, left out of comparisons. A backup with old values is still enough."""
+_OPTIONS = "config/"
 
 
 @dataclass(frozen=True, slots=True, order=True)
@@ -61,7 +49,7 @@ class Backup:
     def passphrases(self) -> dict[str, str]:
         """The LUKS passphrases of the encrypted OSDs, by uuid."""
         keys = json.loads(self.files["config-keys.json"])
-        return {key.split("/")[2]: keys[key] for key in keys if key.startswith(_PASSPHRASES)}
+        return {key.split("/")[2]: keys[key] for key in keys if key.startswith(PASSPHRASES)}
 
 
 def read(archive: bytes) -> Backup:
@@ -121,9 +109,9 @@ def _config_keys(parsed: Mapping[str, Any]) -> Iterator[tuple[Item, object]]:
         key: base64.b64decode(text) for key, text in parsed["config-keys.base64.json"].items()
     }
     for key, value in (parsed["config-keys.json"] | binaries).items():
-        if osd := osds.get(key.removeprefix(_PASSPHRASES).removesuffix("/luks")):
+        if osd := osds.get(key.removeprefix(PASSPHRASES).removesuffix("/luks")):
             yield Item("passphrase", osd), value
         elif key.startswith(_OPTIONS):
             yield Item("option", key.removeprefix(_OPTIONS)), value
-        elif not key.startswith(_VOLATILE_KEYS):
+        elif not key.startswith(VOLATILE_KEYS):
             yield Item("config-key", key), value

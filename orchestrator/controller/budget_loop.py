@@ -25,6 +25,7 @@ from orchestrator.model.plan import Plan, Step
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import budgets, stop_consent
 from orchestrator.planning.osds import drains
+from orchestrator.shared.well_known import PDB_STATE
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import DELETION_IS_BLOCKED
 from orchestrator.stores import StoreError
@@ -34,8 +35,7 @@ from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 
 PULSE_SECONDS = 2.0
 FAILURE_SECONDS = 10.0
-STATE = "rook-ceph-pdbstatemap"
-WATCHED = (STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
+WATCHED = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
 """How the names of the budgets begin, and those of the OSDs' Deployments."""
 
 
@@ -113,7 +113,7 @@ class BudgetLoop:
             return None
         spec = _own_fields(raw)
         is_wanted = spec.disruption_management.manage_pod_budgets
-        if not (is_wanted or connection.get(CONFIG_MAP, key.namespace, STATE)):
+        if not (is_wanted or connection.get(CONFIG_MAP, key.namespace, PDB_STATE)):
             return None
         return spec if owns_ceph_cluster(connection, key.namespace, self.managed.uid) else None
 

@@ -11,8 +11,8 @@ from orchestrator.ansible.results import facts as answers
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.verdict import RESYNC_SECONDS, Ending, Verdict
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.mons import mon_objects
 from orchestrator.model.spec import CephCluster
+from orchestrator.shared.well_known import MON_ENDPOINTS, MON_SECRET, OPERATOR_CREDENTIALS
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind
@@ -24,10 +24,10 @@ UNANSWERED = (
 )
 
 IMPORTED: tuple[tuple[Kind, str], ...] = (
-    (CONFIG_MAP, mon_objects.ENDPOINTS),
+    (CONFIG_MAP, MON_ENDPOINTS),
     (CONFIG_MAP, "rook-config-override"),
-    (SECRET, mon_objects.SECRET),
-    (SECRET, mon_objects.CREDENTIALS),
+    (SECRET, MON_SECRET),
+    (SECRET, OPERATOR_CREDENTIALS),
     (SECRET, "rook-csi-rbd-provisioner"),
     (SECRET, "rook-csi-rbd-node"),
     (SECRET, "rook-csi-cephfs-provisioner"),

@@ -31,6 +31,7 @@ from orchestrator.model.manifest import kind as kinds
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec.health import HealthCheck
 from orchestrator.model.thorough import is_thorough
+from orchestrator.shared.well_known import DO_NOT_RECONCILE, PROVISIONER_LABEL
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
@@ -70,7 +71,7 @@ _PARTS_OF_CLAIMS = tuple(
     Subject(
         kind=kind,
         view=object_changes.owned_view,
-        labels=claims.LABEL if kind.name in claims.DELIVERED else "",
+        labels=PROVISIONER_LABEL if kind.name in claims.DELIVERED else "",
         metadata_only=True,
         optional=True,
     )
@@ -463,7 +464,7 @@ class Manager:
 
         This is the case if the Deployment of a mon has the label do-not-reconcile.
         """
-        labels = f"app=rook-ceph-mon,{object_changes.SKIP_LABEL}"
+        labels = f"app=rook-ceph-mon,{DO_NOT_RECONCILE}"
         return bool(self.inputs.connection.list(DEPLOYMENT, key.namespace, labels=labels))
 
 

@@ -16,8 +16,8 @@ from enum import StrEnum
 
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.names import ClusterKey
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 
-SKIP_LABEL = "ceph.rook.io/do-not-reconcile"
 OLDER_SKIP_LABEL = "do_not_reconcile"
 """An older form of SKIP_LABEL. Rook skips an object if this label has the value `true`."""
 
@@ -98,7 +98,7 @@ def cluster_view(raw: Raw) -> ClusterView:
     return ClusterView(
         generation=generation if isinstance(generation, int) else 0,
         deleting=bool(meta.get("deletionTimestamp")),
-        skipped=SKIP_LABEL in labels or labels.get(OLDER_SKIP_LABEL) == "true",
+        skipped=DO_NOT_RECONCILE in labels or labels.get(OLDER_SKIP_LABEL) == "true",
         labels=_sorted_pairs(labels),
         annotations=_sorted_pairs(mapping_at(meta, "annotations")),
     )

@@ -19,11 +19,7 @@ from orchestrator.controller import external, verdict
 from orchestrator.controller.announcements import Tell, announce, announce_plan
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.object_changes import (
-    OLDER_SKIP_LABEL,
-    SKIP_LABEL,
-    cluster_view,
-)
+from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
 from orchestrator.controller.tokens import Token
 from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.model.facts import Cluster
@@ -33,6 +29,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning.services.host_services import UNSERVED
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.reconcile.one_round import Result
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
@@ -81,7 +78,7 @@ class Passes:
         structlog.contextvars.bind_contextvars(generation=view.generation)
         if view.skipped:
             labels = raw["metadata"]["labels"]
-            label = SKIP_LABEL if SKIP_LABEL in labels else OLDER_SKIP_LABEL
+            label = DO_NOT_RECONCILE if DO_NOT_RECONCILE in labels else OLDER_SKIP_LABEL
             text = f'reconcile of CephCluster "{managed.key}" is skipped: it has label {label}'
             self.tell(raw, NORMAL, "ReconcileSkipped", text)
             return Verdict(ending=Ending.SKIPPED, text=text)

@@ -13,14 +13,9 @@ from orchestrator.kinds import known, takeover
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Child, Objects
+from orchestrator.shared.stored import EXTERNAL_STORE, STORE_LAYOUT, ZONE_STORE
 
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
-STORE = "ZoneStore"
-"""A type of record in the mons. Each such record maps an object store to its zone."""
-LAYOUT = "StoreLayout"
-"""The record of a store with `sharedPools`: their hash, and the shared pool for metadata."""
-EXTERNAL = "ExternalStore"
-"""The record of a store whose gateways run elsewhere: a hash of their addresses and our keys."""
 ROOT = ".rgw.root"
 """The pool that holds the realms and zones. All object stores share this pool."""
 
@@ -72,7 +67,7 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     root, found = known.pools(cluster).get(ROOT), {}
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
-            own = text if kind == STORE else text.removeprefix(takeover.TAKEN)
+            own = text if kind == ZONE_STORE else text.removeprefix(takeover.TAKEN)
             found[name] = SiteRecord(tuple(own.split("/")), taken=own != text)
     return found
 
@@ -98,7 +93,7 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
 
 
 def is_external(store: str, cluster: Cluster | None) -> bool:
-    return store in known.records(EXTERNAL, cluster)
+    return store in known.records(EXTERNAL_STORE, cluster)
 
 
 def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
@@ -125,7 +120,7 @@ def of_store(store: str, cluster: Cluster | None, wanted: Objects | None = None)
 
     Return None if the store does not use a CephObjectZone.
     """
-    if record := records(STORE, cluster).get(store):
+    if record := records(ZONE_STORE, cluster).get(store):
         return of_zone(record.words[-1], cluster, wanted) or Site(*record.words)
     child = find("CephObjectStore", store, wanted) if wanted else None
     return of_zone(child.spec.zone.name, cluster, wanted) if child else None
@@ -144,7 +139,7 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
 
 def shared_pool(store: str, cluster: Cluster | None) -> str:
     """Return the shared pool in which we have put the metadata of a single store, if any."""
-    record = records(LAYOUT, cluster).get(store)
+    record = records(STORE_LAYOUT, cluster).get(store)
     return "/".join(record.words[1:]) if record else ""
 
 

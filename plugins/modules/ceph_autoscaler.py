@@ -46,11 +46,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import cluster, intents
+from ..module_utils.shared.stored import AUTOSCALER_INTENT
 
 if TYPE_CHECKING:
     from ..module_utils.ceph.ceph_client import CephClient
 
-FLAG, NOTE = "noautoscale", "upgrade/autoscaler"
+FLAG = "noautoscale"
 
 
 class Hold(NamedTuple):
@@ -59,7 +60,10 @@ class Hold(NamedTuple):
 
 
 def observe(client: CephClient) -> Hold:
-    return Hold(FLAG in client.command("osd dump")["flags_set"], NOTE in intents.read_all(client))
+    return Hold(
+        FLAG in client.command("osd dump")["flags_set"],
+        AUTOSCALER_INTENT in intents.read_all(client),
+    )
 
 
 def wanted(current: Hold, state: str) -> Hold:
@@ -74,11 +78,11 @@ def apply(client: CephClient, hold: Hold) -> None:
     `osd pool set noautoscale` is not used. It overwrites `osd_pool_default_pg_autoscale_mode`.
     """
     if hold.ours:
-        intents.put(client, NOTE, {"flag": FLAG})
+        intents.put(client, AUTOSCALER_INTENT, {"flag": FLAG})
         client.command("osd set", key=FLAG)
     else:
         client.command("osd unset", key=FLAG)
-        intents.remove(client, NOTE)
+        intents.remove(client, AUTOSCALER_INTENT)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:

@@ -124,6 +124,7 @@ from ..module_utils.kubernetes.updates import privileges
 from ..module_utils.kubernetes.updates import renewal as kubernetes_renewal
 from ..module_utils.kubernetes.volumes import mon_claims as kubernetes_mon_claims
 from ..module_utils.shared import kube_names
+from ..module_utils.shared.well_known import DASHBOARD_SECRET, DETECT_VERSION, PDB_STATE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -175,7 +176,7 @@ class Keeper:
 
     @cached_property
     def _version_labels(self) -> dict[str, str]:
-        detected = self._api.get("ConfigMap", kubernetes_versions.DETECTED)
+        detected = self._api.get("ConfigMap", DETECT_VERSION)
         return kubernetes_versions.labels(self._cluster.image, detected)
 
     def _conf_map_name(self) -> str:
@@ -188,7 +189,7 @@ class Keeper:
         daemons = [self._with_store(self._with_certificate_type(one)) for one in descriptions]
         kinds = {str(one["type"]) for one in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
-        drains = self._api.get("ConfigMap", kubernetes_budgets.STATE) if "mon" in kinds else None
+        drains = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
         away = kubernetes_budgets.mons_away(drains)
         for body in kubernetes_desired.shared_objects(self._cluster, kinds, version, away):
             self._ensure_object(body)
@@ -293,14 +294,14 @@ class Keeper:
 
     def _ensure_dashboard_password(self) -> None:
         """Generate a random password for the dashboard, unless its Secret already exists."""
-        if self._api.get("Secret", _DASHBOARD):
+        if self._api.get("Secret", DASHBOARD_SECRET):
             return
         letters = string.ascii_letters + string.digits + "!#$%()*+,-./:;<=>?@[]^_|~"
         password = "".join(secrets.choice(letters) for _turn in range(_PASSWORD_LENGTH))
-        secret = kubernetes_identity.secret(self._cluster, _DASHBOARD, {"password": password})
+        secret = kubernetes_identity.secret(self._cluster, DASHBOARD_SECRET, {"password": password})
         # The tasks for two new mgrs run at the same time. The first password stays.
         if self._check or self._api.create_if_missing(secret):
-            self.run.actions.append(f"create Secret {_DASHBOARD}")
+            self.run.actions.append(f"create Secret {DASHBOARD_SECRET}")
 
     def _ensure_object(self, body: dict[str, Any]) -> None:
         keep = kubernetes_api.SERVICE_KEEPS if body["kind"] == "Service" else ()
@@ -421,7 +422,6 @@ class Keeper:
         )
 
 
-_DASHBOARD = "rook-ceph-dashboard-password"
 _PASSWORD_LENGTH = 20
 _VOLUME_SECONDS = 30.0
 _VERBS = {"created": "create", "changed": "change"}

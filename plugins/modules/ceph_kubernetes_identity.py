@@ -84,6 +84,7 @@ from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_c
 from ..module_utils.kubernetes.clients import csi_objects as kubernetes_csi_objects
 from ..module_utils.kubernetes.identity import Mon
 from ..module_utils.kubernetes.pods import mon as kubernetes_mon
+from ..module_utils.shared.well_known import MON_ENDPOINTS, MON_SECRET
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -98,7 +99,7 @@ def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[s
     Otherwise return "". The message never contains a key.
     """
     held = kubernetes_identity.read_identity(mon_secret)
-    where = f"the Secret {kubernetes_identity.MON}"
+    where = f"the Secret {MON_SECRET}"
     if held.fsid and held.fsid != parameters["fsid"].lower():
         return f"{where} belongs to the cluster {held.fsid}, not to {parameters['fsid']}: refused"
     for entity, key, given in (
@@ -221,7 +222,7 @@ def _ensure_mon_service(cluster: Cluster, writer: Writer, api: Api, mon: str, ad
 def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    problem = conflict_message(api.get("Secret", kubernetes_identity.MON), parameters)
+    problem = conflict_message(api.get("Secret", MON_SECRET), parameters)
     if problem:
         raise managed_file.HostError(problem)
     keys = parameters["mon_key"], parameters["admin_key"]
@@ -229,7 +230,7 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
     for body in kubernetes_identity.identity_secrets(cluster, parameters["fsid"].lower(), *keys):
         writer.once(body)
     writer.once(kubernetes_identity.override_config_map(cluster), users=True)
-    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
+    stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     known = kubernetes_client_conf.read_mon_map(api)
     mons = assign_mon_addresses(cluster, writer, api, parameters["mons"], known)
     wanted = replace(known, mons=mons, out=())  # only Rook keeps `outOfQuorum` up to date

@@ -87,13 +87,14 @@ from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity as kubernetes_identity
 from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
 from ..module_utils.kubernetes.pods import versions as kubernetes_versions
+from ..module_utils.shared.well_known import DETECT_VERSION, MON_SECRET
 
 
 def conflict_message(identity: kubernetes_identity.Identity, wanted_fsid: str) -> str:
     if not wanted_fsid or identity.fsid in ("", wanted_fsid):
         return ""
     return (
-        f"the Secret {kubernetes_identity.MON} belongs to {identity.fsid}, not to {wanted_fsid}. "
+        f"the Secret {MON_SECRET} belongs to {identity.fsid}, not to {wanted_fsid}. "
         "Nothing was changed. If that cluster is gone, remove the Secret by hand"
     )
 
@@ -128,7 +129,7 @@ def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     problem = conflict_message(held, parameters["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
-    detected = api.get("ConfigMap", kubernetes_versions.DETECTED)
+    detected = api.get("ConfigMap", DETECT_VERSION)
     only_aes = kubernetes_versions.knows_only_aes(cluster.image, detected)
     offer = keyring.generate_identity(held.mon_key, held.admin_key, only_aes=only_aes)
     return result(held, found, parameters["node"], offer)

@@ -57,6 +57,7 @@ from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity
 from ..module_utils.kubernetes.clients import client_conf
 from ..module_utils.kubernetes.updates import one_by_one
+from ..module_utils.shared.well_known import MON_SECRET
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -74,7 +75,7 @@ def secret_names(user: str) -> list[str]:
     """
     own = identity.keyring_name(user)
     if user in _IDENTITY_FIELDS:
-        return list(dict.fromkeys((identity.MON, own, identity.keyring_name("mon."))))
+        return list(dict.fromkeys((MON_SECRET, own, identity.keyring_name("mon."))))
     return [] if user.startswith("osd.") else [own]
 
 

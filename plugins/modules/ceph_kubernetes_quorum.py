@@ -54,6 +54,7 @@ from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity as kubernetes_identity
 from ..module_utils.shared import letters
+from ..module_utils.shared.well_known import MON_ENDPOINTS
 
 
 def with_raised_max_mon_id(
@@ -65,7 +66,7 @@ def with_raised_max_mon_id(
 def _record_quorum(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
+    stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     found = kubernetes_identity.parse_mon_map(stored.get("data"))
     wanted = with_raised_max_mon_id(found, parameters["mons"])
     if wanted != found and not check:

@@ -74,6 +74,7 @@ from ..module_utils.kubernetes.pods import services as kubernetes_services
 from ..module_utils.kubernetes.updates import adoption as kubernetes_adoption
 from ..module_utils.kubernetes.updates import drift as kubernetes_drift
 from ..module_utils.kubernetes.updates import privileges
+from ..module_utils.shared.well_known import MON_ENDPOINTS, PDB_STATE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -131,7 +132,7 @@ class Keeper:
         The ConfigMap is written last, because its `record` annotation marks the work as done. So
         after an interruption, the next run repeats the work.
         """
-        stored = self._api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
+        stored = self._api.get("ConfigMap", MON_ENDPOINTS) or {}
         mons = kubernetes_identity.parse_mon_map(stored.get("data"))
         version = self._api.newest(kubernetes_slices.KIND)
         wanted = kubernetes_slices.slices(self._cluster, mons, version)
@@ -160,7 +161,7 @@ class Keeper:
         for one in (*wanted, *kubernetes_desired.budgets(self._cluster, kinds, version, away)):
             self._ensure_object(one)
         self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
-        live = self._api.get("ConfigMap", kubernetes_budgets.STATE)
+        live = self._api.get("ConfigMap", PDB_STATE)
         now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
         self._ensure_object(
             kubernetes_budgets.drain_config_map(self._cluster, drain_settings, record, live, now)
@@ -196,9 +197,9 @@ class Keeper:
         """
         if name == kubernetes_budgets.NAME:
             self._delete_osd_budgets(set())
-            if kubernetes_budgets.mons_away(self._api.get("ConfigMap", kubernetes_budgets.STATE)):
+            if kubernetes_budgets.mons_away(self._api.get("ConfigMap", PDB_STATE)):
                 self._delete_object(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
-            self._delete_object("ConfigMap", kubernetes_budgets.STATE)
+            self._delete_object("ConfigMap", PDB_STATE)
             return
         if name == kubernetes_monitors.NAME:
             for monitor in kubernetes_monitors.PORTS:

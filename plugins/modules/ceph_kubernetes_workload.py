@@ -97,13 +97,12 @@ from ..module_utils.kubernetes.api import KubernetesError, ObjectsError
 from ..module_utils.kubernetes.clients import client_conf as kubernetes_client_conf
 from ..module_utils.kubernetes.pods import cosi as kubernetes_cosi
 from ..module_utils.kubernetes.pods import nvmeof as kubernetes_nvmeof
+from ..module_utils.shared.stored import NVMEOF_IMAGE_OPTION
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     Object = dict[str, Any]
-
-_IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
 
 
 class Workloads:
@@ -178,12 +177,15 @@ class Workloads:
 def _default_image(user: str) -> str:
     try:
         with ceph_client.CephClient(name=user) as client:
-            image, why = client.command("config get", who="mgr", key=_IMAGE_OPTION), "it is empty"
+            image, why = (
+                client.command("config get", who="mgr", key=NVMEOF_IMAGE_OPTION),
+                "it is empty",
+            )
     except ceph_client.CephError as error:
         image, why = "", error.message
     if not image:
         raise KubernetesError(
-            f"Ceph's option {_IMAGE_OPTION} names no image ({why}). Set spec.image"
+            f"Ceph's option {NVMEOF_IMAGE_OPTION} names no image ({why}). Set spec.image"
         )
     return str(image).strip()
 

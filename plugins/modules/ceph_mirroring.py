@@ -163,6 +163,7 @@ from ..module_utils.cluster.mirroring import (
 from ..module_utils.cluster.pool import pool_removal
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
+from ..module_utils.shared.stored import RBD_PEER_USER
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -186,7 +187,7 @@ class MirroringSetup:
         Peer clusters connect as this user. The key is rotated if the option `peer_key_generation`
         is higher than the key's current generation number.
         """
-        client, user = self._client, mirror_tokens.POOL_USER
+        client, user = self._client, RBD_PEER_USER
         generation, key_type = (
             self._parameters[f"peer_key_{one}"] for one in ("generation", "type")
         )
@@ -294,7 +295,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
         session = mirror_steps.Session(client, check=module.check_mode)
         work = MirroringSetup(session, module.params)
-        failures = list(_attempt(f"key of {mirror_tokens.POOL_USER}", work.keep_peer_key))
+        failures = list(_attempt(f"key of {RBD_PEER_USER}", work.keep_peer_key))
         for one in entries:
             failures += _attempt(_subject(one["name"]), partial(work.apply, one))
     return commands.result_or_fail(module, session.done, failures)

@@ -63,7 +63,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, commands, intents
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.placement import gentle_move, move_record
+from ..module_utils.placement import gentle_move
+from ..module_utils.shared.stored import MOVE_INTENT, MOVE_REQUEST
 
 _TRIES = 20
 
@@ -72,11 +73,11 @@ def _wish(module: AnsibleModule) -> dict[str, Any]:
     wish = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
-        if move_record.KEY not in stored or stored.get(move_record.REQUESTED_STATE) == wish:
+        if MOVE_INTENT not in stored or stored.get(MOVE_REQUEST) == wish:
             return commands.result([])
         if not module.check_mode:
-            intents.put(client, move_record.REQUESTED_STATE, wish)
-    return commands.result([f"config-key set {intents.PREFIX}{move_record.REQUESTED_STATE}"])
+            intents.put(client, MOVE_REQUEST, wish)
+    return commands.result([f"config-key set {intents.PREFIX}{MOVE_REQUEST}"])
 
 
 def _read(client: CephClient, *, check: bool) -> gentle_move.Move:

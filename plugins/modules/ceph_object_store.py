@@ -151,9 +151,10 @@ from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
+from ..module_utils.shared.stored import STORE_LAYOUT
 from ..module_utils.sites import external, store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
-from ..module_utils.sites.records import LAYOUT, Records
+from ..module_utils.sites.records import Records
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -286,7 +287,7 @@ def _remove_store(
             command_log.append(command.shown)
         if not check:
             gateway_options.forget(client, name)
-            made_objects.delete_record(client, LAYOUT, name)
+            made_objects.delete_record(client, STORE_LAYOUT, name)
     except (CephError, HostError) as error:
         yield Failure(f"object store {name}", error)
 

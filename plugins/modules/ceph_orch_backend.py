@@ -46,11 +46,12 @@ from ..module_utils.ceph import config_keys
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, commands
 from ..module_utils.daemon import readiness
+from ..module_utils.shared.stored import ORCH_MODULE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-_MODULE, _OPTION = "ceph_orchestrator", "mgr/orchestrator/orchestrator"
+_OPTION = "mgr/orchestrator/orchestrator"
 _PREFIX = "ceph-orchestrator/snapshot/"
 _SECONDS = 120.0
 
@@ -67,17 +68,18 @@ def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
 
 def _is_backend(client: CephClient) -> bool:
     return any(
-        (one["name"], one["value"]) == (_OPTION, _MODULE) for one in client.command("config dump")
+        (one["name"], one["value"]) == (_OPTION, ORCH_MODULE)
+        for one in client.command("config dump")
     )
 
 
 def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
     """The mgrs find the module when they restart, and the option allows only Ceph's own names."""
     try:
-        client.command("mgr module enable", module=_MODULE, force=True)
+        client.command("mgr module enable", module=ORCH_MODULE, force=True)
     except CephError:  # until Ceph 16, the flag is a word
-        client.command("mgr module enable", module=_MODULE, force="--force")
-    client.command("config set", who="mgr", name=_OPTION, value=_MODULE, force=True)
+        client.command("mgr module enable", module=ORCH_MODULE, force="--force")
+    client.command("config set", who="mgr", name=_OPTION, value=ORCH_MODULE, force=True)
 
     def look() -> readiness.Look:
         try:
@@ -89,14 +91,14 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
 
     for why in readiness.wait_until_ready(look, _SECONDS)[0].missing:
         _disable(client)
-        raise CephError(errno.EIO, f"{_MODULE} does not answer, and is off again: {why}")
+        raise CephError(errno.EIO, f"{ORCH_MODULE} does not answer, and is off again: {why}")
 
 
 def _disable(client: CephClient) -> None:
     if _is_backend(client):
         client.command("config rm", who="mgr", name=_OPTION)
     _store(client, {})
-    client.command("mgr module disable", module=_MODULE)
+    client.command("mgr module disable", module=ORCH_MODULE)
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
@@ -107,10 +109,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not module.check_mode:
                 _store(client, given["snapshot"])
         if enabled is not None and {
-            _MODULE in client.command("mgr dump")["modules"],
+            ORCH_MODULE in client.command("mgr dump")["modules"],
             _is_backend(client),
         } != {enabled}:
-            done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {_MODULE}")
+            done.append(f"ceph mgr module {'enable' if enabled else 'disable'} {ORCH_MODULE}")
             if not module.check_mode:
                 _enable(client, given) if enabled else _disable(client)
     return commands.result(done)

@@ -21,7 +21,8 @@ from ansible import release
 from ansible.module_utils import basic
 from ansible.plugins.action.normal import ActionModule as Normal
 
-VARIABLE = "CEPH_ORCHESTRATOR_IN_PROCESS"
+from ..module_utils.shared.well_known import IN_PROCESS
+
 SWITCH = "CEPH_ORCHESTRATOR_PLAIN_ANSIBLE"
 TESTED = ("2.19.", "2.22.")
 """The releases of Ansible that the tests run. This plugin uses private names of them."""
@@ -39,7 +40,7 @@ def action(name: str) -> type[InProcess]:
 
 def _is_in_process_enabled() -> bool:
     """Return whether modules should run inside Ansible's worker process."""
-    wanted = bool(os.environ.get(VARIABLE)) and not os.environ.get(SWITCH)
+    wanted = bool(os.environ.get(IN_PROCESS)) and not os.environ.get(SWITCH)
     return wanted and str(release.__version__).startswith(TESTED)
 
 

@@ -8,9 +8,9 @@ import pytest
 import yaml
 
 from orchestrator.ansible import content
-from orchestrator.ansible.kubernetes.runner import IN_PROCESS
 from orchestrator.ansible.launch import Order
 from orchestrator.ansible.run import Runner
+from orchestrator.shared.well_known import IN_PROCESS
 from tests.contract.paths import ROOT
 
 CLUSTER = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": {}}

@@ -15,6 +15,7 @@ from orchestrator.ansible.kubernetes.inventory import CONTAINER
 from orchestrator.model import ownership
 from orchestrator.model.operator_settings import HOSTNAME
 from orchestrator.shared import kube_names
+from orchestrator.shared.well_known import OSD_ENVIRONMENT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -85,8 +86,6 @@ WAITING = (
 On a bare host, the Ceph packages create these directories.
 """
 
-OSD_ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-"""Rook's ConfigMap with environment variables for OSDs and for the Jobs that prepare them."""
 
 _DATA = "rook-data"
 

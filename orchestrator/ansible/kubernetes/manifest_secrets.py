@@ -11,8 +11,7 @@ from collections.abc import Callable, Iterable
 
 from orchestrator.model import certificates
 from orchestrator.model.formats.raw import Raw
-
-DASHBOARD = "rook-ceph-dashboard-password"
+from orchestrator.shared.well_known import DASHBOARD_SECRET
 
 Values = dict[str, dict[str, str]]
 
@@ -22,7 +21,7 @@ def names(spec: Raw) -> tuple[str, ...]:
     sections = (spec.get("cephConfigFromSecret") or {}).values()
     found = [str(one["name"]) for options in sections for one in options.values()]
     asked = spec.get("dashboard") or {}
-    dashboard = [DASHBOARD] if asked.get("enabled") else []
+    dashboard = [DASHBOARD_SECRET] if asked.get("enabled") else []
     certificate = asked.get("sslCertificateRef") or certificates.DASHBOARD
     secure = [certificate] if dashboard and asked.get("ssl") else []
     return tuple(dict.fromkeys((*found, *dashboard, *secure)))

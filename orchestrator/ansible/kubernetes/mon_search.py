@@ -12,9 +12,9 @@ from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.nodes import Node
 from orchestrator.model import consent
 from orchestrator.model.formats.raw import Raw
-from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
+from orchestrator.shared.well_known import MON_SECRET
 
 MonData = Mapping[HostName, tuple[mon_folders.Folder, ...]]
 
@@ -52,7 +52,7 @@ class MonSearch:
         if not names:
             return outcome
         seen = earlier if earlier.keys() == set(names) else self._search(names)
-        secret, folder = self.api.secret(mon_objects.SECRET), jobs.data_dir(self.cluster["spec"])
+        secret, folder = self.api.secret(MON_SECRET), jobs.data_dir(self.cluster["spec"])
         others = {
             name: mon_folders.from_other_clusters(one, secret, folder) for name, one in seen.items()
         }
@@ -76,4 +76,4 @@ class MonSearch:
         """
         fsid = recorded_fsid(self.stored)
         despite = consent.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
-        return bool(fsid) and fsid not in despite and self.api.secret(mon_objects.SECRET) is None
+        return bool(fsid) and fsid not in despite and self.api.secret(MON_SECRET) is None

@@ -17,12 +17,12 @@ from orchestrator.ansible.kubernetes.api import Api
 from orchestrator.ansible.kubernetes.disks import Disks
 from orchestrator.ansible.kubernetes.looking import LookError
 from orchestrator.model.formats.raw import Raw, mapping_at
-from orchestrator.model.mons import mon_objects
 from orchestrator.model.mons.recovery import HostScan, MonStore, RecoveryInputs, ScannedOsd
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import Rebuild, Recovery
+from orchestrator.shared.well_known import MON_ENDPOINTS, MON_SECRET
 from orchestrator.stores.kubernetes.connection import Kind
 
 _PROGRAM = "module_utils.views.kubernetes_recovery"
@@ -59,7 +59,7 @@ class NodeRecoveryRunner:
     @cached_property
     def known(self) -> Raw:
         """The fsid, mons and OSDs that the namespace records; the mons may be the backup's."""
-        return self._step("read", self._saved(mon_objects.ENDPOINTS))
+        return self._step("read", self._saved(MON_ENDPOINTS))
 
     @property
     def listed(self) -> Raw:
@@ -186,7 +186,7 @@ class NodeRecoveryRunner:
         try:
             return self._on_node(newest.node, task="keys", mon=newest.mon)
         except LookError as error:
-            data = self._saved(mon_objects.SECRET).get("data", {})
+            data = self._saved(MON_SECRET).get("data", {})
             if "ceph-secret" not in data:
                 raise
             warn(f"Warning: the keys are those of the backup, as the store tells none: {error}")

@@ -54,6 +54,13 @@ from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
 from orchestrator.shared.certificates import certificates
+from orchestrator.shared.well_known import (
+    COMMAND_SECONDS,
+    IN_PROCESS,
+    MON_ENDPOINTS,
+    MON_SECRET,
+    OPERATOR_CREDENTIALS,
+)
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import Connection
 
@@ -77,12 +84,6 @@ To save time, the disks are scanned while the pods of these mons start.
 """
 
 PAUSE_SECONDS = 0.3
-
-IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
-"""This environment variable makes local modules run inside Ansible's process, which is faster."""
-
-SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
-"""The environment variable that gives our Ansible modules the timeout for a Ceph command."""
 
 
 class ClusterRunner:
@@ -122,7 +123,7 @@ class ClusterRunner:
         environment = {
             "CEPH_CONF": str(home / "ceph" / "ceph.conf"),
             IN_PROCESS: "1",
-            SECONDS: str(settings.command_seconds),
+            COMMAND_SECONDS: str(settings.command_seconds),
         }
         if operator_namespace:
             environment["POD_NAMESPACE"] = operator_namespace
@@ -288,17 +289,17 @@ class ClusterRunner:
         return self._ask_mons(module=PULSE)
 
     def _ask_mons(self, **question: object) -> Raw | None:
-        secret = self._api.secret(mon_objects.SECRET)
-        endpoints = self._api.config_map(mon_objects.ENDPOINTS)
+        secret = self._api.secret(MON_SECRET)
+        endpoints = self._api.config_map(MON_ENDPOINTS)
         if secret is None or endpoints is None:
             return None
         stored = {
-            f"Secret/{mon_objects.SECRET}": secret,
-            f"ConfigMap/{mon_objects.ENDPOINTS}": endpoints,
+            f"Secret/{MON_SECRET}": secret,
+            f"ConfigMap/{MON_ENDPOINTS}": endpoints,
         }
         if "ceph-secret" not in (secret.get("data") or {}):
-            credentials = self._api.secret(mon_objects.CREDENTIALS) or {}
-            stored[f"Secret/{mon_objects.CREDENTIALS}"] = credentials
+            credentials = self._api.secret(OPERATOR_CREDENTIALS) or {}
+            stored[f"Secret/{OPERATOR_CREDENTIALS}"] = credentials
         asked = {"stored": stored, "timeout": self._settings.command_seconds, **question}
         found = self._looker.look(asked)["cluster"]
         if isinstance(found, Mapping):
@@ -461,7 +462,7 @@ class ClusterRunner:
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
-        if not (self._visits and self._is_outside and self._api.secret(mon_objects.SECRET)):
+        if not (self._visits and self._is_outside and self._api.secret(MON_SECRET)):
             return ""
         raw = self._cluster()  # the spec of a preview may name an image that does not exist
         running = text_at(raw, "status", "version", "image")

@@ -15,8 +15,8 @@ from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
 from orchestrator.shared import kube_names, wording
+from orchestrator.shared.well_known import DETECT_VERSION
 
-NAME = "rook-ceph-detect-version"
 TRIAL = "rook-ceph-try-image"
 SECONDS = 900.0
 PAUSE_SECONDS = 0.2
@@ -94,12 +94,12 @@ def detection_job(cluster: Raw) -> Object:
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
     version = spec.get("cephVersion") or {}
-    labels = {"app": NAME, "rook_cluster": metadata["namespace"]}
+    labels = {"app": DETECT_VERSION, "rook_cluster": metadata["namespace"]}
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
         "metadata": {
-            "name": NAME,
+            "name": DETECT_VERSION,
             "namespace": metadata["namespace"],
             "labels": labels,
             "ownerReferences": [ownership.reference(metadata)],
@@ -239,7 +239,7 @@ class Detector:
 
         The cache holds the result for only one image. For any other image, this returns {}.
         """
-        known = (self._api().config_map(NAME) or {}).get("data") or {}
+        known = (self._api().config_map(DETECT_VERSION) or {}).get("data") or {}
         return known if known.get("image") == image else {}
 
     def _run_detection_job(self, cluster: Raw) -> str:
@@ -306,13 +306,13 @@ class Detector:
             api.delete_pod(pod["metadata"]["name"])
 
     def _delete_job_and_pods(self, api: Api) -> None:
-        api.delete_job(NAME)
+        api.delete_job(DETECT_VERSION)
         for pod in api.pods(self._selector):
             api.delete_pod(pod["metadata"]["name"])
 
     @property
     def _selector(self) -> str:
-        return f"app={NAME},{self._of_cluster}"
+        return f"app={DETECT_VERSION},{self._of_cluster}"
 
     @property
     def _of_cluster(self) -> str:
@@ -325,9 +325,9 @@ class Detector:
                 "apiVersion": "v1",
                 "kind": "ConfigMap",
                 "metadata": {
-                    "name": NAME,
+                    "name": DETECT_VERSION,
                     "namespace": metadata["namespace"],
-                    "labels": {"app": NAME},
+                    "labels": {"app": DETECT_VERSION},
                     "ownerReferences": [ownership.reference(metadata)],
                 },
                 "data": {

@@ -11,18 +11,18 @@ from orchestrator.kinds.object_stores import placements
 from orchestrator.kinds.object_stores.user_namespaces import RESERVED
 from orchestrator.model.formats import quantities
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 OWNER = "bucketOwner"
 OF_USER = ("maxObjects", "maxSize")
-VERSIONING, LOCK, RETENTION = "bucketVersioning", "bucketObjectLock", "bucketDefaultRetention"
 OF_BUCKET = (
     "bucketMaxObjects",
     "bucketMaxSize",
     "bucketPolicy",
     "bucketLifecycle",
-    VERSIONING,
-    LOCK,
-    RETENTION,
+    BUCKET_VERSIONING,
+    BUCKET_LOCK,
+    BUCKET_RETENTION,
 )
 OF_PLACE = ("bucketPlacement", "bucketStorageClass")
 """These choose the pools of a new bucket. A bucket that exists is only compared with them."""
@@ -94,9 +94,9 @@ _CONVERTERS: Mapping[str, Callable[[str], int | str]] = {
     "bucketLifecycle": _lifecycle,
     OWNER: _owner,
     **dict.fromkeys(OF_PLACE, _place),
-    VERSIONING: partial(_one_of, (ENABLED, "Suspended")),
-    LOCK: partial(_one_of, (ENABLED,)),
-    RETENTION: _retention,
+    BUCKET_VERSIONING: partial(_one_of, (ENABLED, "Suspended")),
+    BUCKET_LOCK: partial(_one_of, (ENABLED,)),
+    BUCKET_RETENTION: _retention,
 }
 KEYS = tuple(_CONVERTERS)
 

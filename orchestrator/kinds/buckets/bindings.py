@@ -14,14 +14,14 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.buckets import additional_config, names
 from orchestrator.kinds.buckets.context import BucketClass, Context, ObjectBucket
 from orchestrator.kinds.buckets.spec import ClaimSpec
-from orchestrator.kinds.object_stores.user_namespaces import USERS_OF_CLAIMS
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
+from orchestrator.shared.stored import OBC_USER_PREFIXES
 
 RETAINED = "RetainedBucket"
 """The key prefix for retained buckets in the records that we store in the mons.
 
-A retained bucket still exists, although its PVC was deleted.
+A retained bucket still exists, although its OBC was deleted.
 """
 
 Claim = Child[ClaimSpec]
@@ -156,7 +156,7 @@ def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding
        only if this user owns it.
     """
     user = found.state["cephUser"]
-    own_user = user.startswith(USERS_OF_CLAIMS) and not found.state.get(additional_config.OWNER)
+    own_user = user.startswith(OBC_USER_PREFIXES) and not found.state.get(additional_config.OWNER)
     guessed = asked.bucket == found.bucket if asked else not own_user
     return Binding(
         store=found.state.get("objectStoreName") or (asked.store if asked else ""),

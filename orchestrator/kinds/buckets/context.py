@@ -16,13 +16,9 @@ from orchestrator.model.formats.raw import Raw, text_at, texts_at, value_at
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.platform import Platform
+from orchestrator.shared.well_known import DIGEST_ANNOTATION
 
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
-DIGEST = "ceph-orchestrator/digest"
-"""An annotation on a bucket claim's Secret. It holds a hash of the S3 keys.
-
-We use the hash to notice if somebody edits the keys. Rook does not write this annotation.
-"""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -203,5 +199,5 @@ def _data(raw: Raw | None) -> dict[str, str]:
 
 def _has_keys(secret: Raw | None) -> bool:
     values = [_data(secret).get(name, "") for name in KEYS]
-    written = text_at(secret, "metadata", "annotations", DIGEST)
+    written = text_at(secret, "metadata", "annotations", DIGEST_ANNOTATION)
     return all(values) and written in {"", hashlib.sha256(json.dumps(values).encode()).hexdigest()}

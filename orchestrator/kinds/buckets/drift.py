@@ -9,13 +9,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.kinds.buckets import additional_config, bindings, names
-from orchestrator.kinds.buckets.additional_config import ENABLED, LOCK, RETENTION, VERSIONING
+from orchestrator.kinds.buckets.additional_config import ENABLED
 from orchestrator.kinds.buckets.bindings import Binding, Claim
 from orchestrator.kinds.object_stores import contents
-from orchestrator.kinds.object_stores.user_namespaces import USERS_OF_CLAIMS
 from orchestrator.model.applications.store_contents import Bucket, User
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Facts
+from orchestrator.shared.stored import OBC_USER_PREFIXES
+from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,9 +82,9 @@ def _changed_keys(
     if "bucketLifecycle" in wanted and not intact:
         yield "bucketLifecycle"
     present = {
-        VERSIONING: bucket.versioning,
-        LOCK: ENABLED if bucket.object_lock else "",
-        RETENTION: bucket.retention,
+        BUCKET_VERSIONING: bucket.versioning,
+        BUCKET_LOCK: ENABLED if bucket.object_lock else "",
+        BUCKET_RETENTION: bucket.retention,
     }
     asked = claim.spec.additional_config
     yield from (key for key, text in present.items() if key in wanted and asked[key] != text)
@@ -93,7 +94,7 @@ def _is_same_policy(present: str, wanted: str, guests: Sequence[str]) -> bool:
     """The statements that let other claims in do not count."""
 
     def is_grant(name: str) -> bool:
-        return name.startswith(USERS_OF_CLAIMS) or name in guests
+        return name.startswith(OBC_USER_PREFIXES) or name in guests
 
     own, every = _statements(wanted), _statements(present)
     return own == [rule for rule in every if rule in own or not is_grant(str(rule.get("Sid")))]

@@ -2,16 +2,11 @@
 
 from collections.abc import Collection, Iterator
 
-from orchestrator.kinds.buckets.additional_config import (
-    ENABLED,
-    LOCK,
-    OF_PLACE,
-    RETENTION,
-    VERSIONING,
-)
+from orchestrator.kinds.buckets.additional_config import ENABLED, OF_PLACE
 from orchestrator.kinds.buckets.bindings import Claim
 from orchestrator.model.applications.store_contents import Bucket
 from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 
 def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
@@ -23,29 +18,32 @@ def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
                 f"{key} is {config[key]}, but bucket {name} has {present}, and Ceph cannot change "
                 f"that: write {present}, remove the key, or make another OBC"
             )
-    versioning = config.get(VERSIONING, bucket.versioning)
+    versioning = config.get(BUCKET_VERSIONING, bucket.versioning)
     if bucket.object_lock and versioning == "Suspended":
-        yield f"bucket {name} has object lock, so {VERSIONING} cannot be Suspended: write Enabled"
-    elif LOCK in config and not bucket.object_lock and versioning != ENABLED:
+        yield (
+            f"bucket {name} has object lock, so {BUCKET_VERSIONING} cannot be Suspended: "
+            "write Enabled"
+        )
+    elif BUCKET_LOCK in config and not bucket.object_lock and versioning != ENABLED:
         since = ", ".join(map(releases.format_version, known_versions.LATE_OBJECT_LOCK.firsts))
         yield (
-            f"bucket {name} exists, so {LOCK} needs {VERSIONING}: Enabled, and Ceph {since} or "
-            "newer: add that key, or make another OBC"
+            f"bucket {name} exists, so {BUCKET_LOCK} needs {BUCKET_VERSIONING}: Enabled, "
+            f"and Ceph {since} or newer: add that key, or make another OBC"
         )
 
 
 def effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
     """Say what stays for good after these keys were added, edited or removed."""
     config = claim.spec.additional_config
-    for key in (key for key in (*OF_PLACE, VERSIONING, LOCK) if key in changed):
+    for key in (key for key in (*OF_PLACE, BUCKET_VERSIONING, BUCKET_LOCK) if key in changed):
         if key not in config:
             yield f"without {key} the bucket stays as it is"
-        elif key == VERSIONING:
+        elif key == BUCKET_VERSIONING:
             yield "versioning can be suspended, but never removed"
-        elif key == LOCK:
+        elif key == BUCKET_LOCK:
             yield "object lock can never be turned off"
-    if RETENTION in changed:
-        mode, _, period = config.get(RETENTION, "").partition(" ")
+    if BUCKET_RETENTION in changed:
+        mode, _, period = config.get(BUCKET_RETENTION, "").partition(" ")
         if mode == "COMPLIANCE":
             yield f"no S3 user can delete a new version for {period}"
         elif not mode:

@@ -9,7 +9,6 @@ from orchestrator.model.subjects import Noun, Subject
 KIND = "ObjectBucketClaim"
 GROUP, VERSION = "objectbucket.io", "v1alpha1"
 FINALIZER = f"{GROUP}/finalizer"
-LABEL = "bucket-provisioner"
 PROVISIONER = "ceph.rook.io/bucket"
 LONGEST_BUCKET = 63
 

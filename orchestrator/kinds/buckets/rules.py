@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator, Mapping
 
 from orchestrator.kinds.buckets import additional_config, names
-from orchestrator.kinds.buckets.additional_config import LOCK, RETENTION, VERSIONING
 from orchestrator.kinds.buckets.context import BucketClass, Context
 from orchestrator.kinds.buckets.spec import ClaimSpec
 from orchestrator.model import operator_settings
 from orchestrator.model.manifest.mistakes.fields import suggest_name
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child
+from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 _CLASS = ("spec", "storageClassName")
 _BUCKET = re.compile(r"(?!.*(\.\.|\.-|-\.))(?![0-9.]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]")
@@ -37,12 +37,16 @@ def check(claim: Child[ClaimSpec]) -> Iterator[Finding]:
 
 def _check_object_lock(config: Mapping[str, str]) -> Iterator[Finding]:
     path = ("spec", "additionalConfig")
-    if RETENTION in config and LOCK not in config:
-        remedy = f"add {LOCK}: Enabled, which can never be turned off"
-        yield Finding((*path, RETENTION), "needs object lock", remedy, config[RETENTION])
-    if LOCK in config and config.get(VERSIONING) == "Suspended":
-        remedy = f"write Enabled, or remove {LOCK}"
-        yield Finding((*path, VERSIONING), "is impossible with object lock", remedy, "Suspended")
+    if BUCKET_RETENTION in config and BUCKET_LOCK not in config:
+        remedy = f"add {BUCKET_LOCK}: Enabled, which can never be turned off"
+        yield Finding(
+            (*path, BUCKET_RETENTION), "needs object lock", remedy, config[BUCKET_RETENTION]
+        )
+    if BUCKET_LOCK in config and config.get(BUCKET_VERSIONING) == "Suspended":
+        remedy = f"write Enabled, or remove {BUCKET_LOCK}"
+        yield Finding(
+            (*path, BUCKET_VERSIONING), "is impossible with object lock", remedy, "Suspended"
+        )
 
 
 def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:

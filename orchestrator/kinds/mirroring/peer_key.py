@@ -7,12 +7,12 @@ user's key.
 from orchestrator.kinds import known
 from orchestrator.kinds.mirroring.changes import ROLE
 from orchestrator.model.daemons import key_generations
-from orchestrator.model.daemons.key_generations import PEER_USER
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.keys import releases
+from orchestrator.shared.stored import RBD_PEER_USER
 
 
 def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
@@ -27,14 +27,14 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
     roles = {ROLE: {"mirroring_peer_key_generation": generation, **typed}}
     if cluster and (cluster.intents is None or not cluster.auth):
         return ObjectPlan(roles={ROLE: typed} if needed else {})
-    if cluster is None or PEER_USER not in known.users(PEER_USER, cluster):
+    if cluster is None or RBD_PEER_USER not in known.users(RBD_PEER_USER, cluster):
         first = generation == key_generations.FIRST
         return ObjectPlan(roles=({ROLE: typed} if first else roles) if needed else {})
     if generation <= key_generations.generation(key_generations.peer_status(facts)):
         return ObjectPlan()
     if why := releases.why_too_old(cluster):
-        text = f"{PEER_USER} keeps its key despite rbdMirrorPeer.keyGeneration: {why}"
+        text = f"{RBD_PEER_USER} keeps its key despite rbdMirrorPeer.keyGeneration: {why}"
         return ObjectPlan(blocked=(Reason(code="ClientKeepsKey", message=text),))
     reason = f"to generation {generation}; each peer needs the new token to connect again"
-    change = Change(action=Action.ROTATE, subject=Subject(Noun.KEY, PEER_USER), reason=reason)
+    change = Change(action=Action.ROTATE, subject=Subject(Noun.KEY, RBD_PEER_USER), reason=reason)
     return ObjectPlan(changes=(change,), roles=roles)

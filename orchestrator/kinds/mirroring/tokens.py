@@ -10,13 +10,12 @@ from orchestrator.kinds import user_secrets
 from orchestrator.kinds.mirroring.changes import ROLE
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.applications.access import Access
-from orchestrator.model.daemons.key_generations import PEER_USER
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
+from orchestrator.shared.stored import FS_MIRROR_USER, RBD_PEER_USER
 
-FILESYSTEM_USER = "client.mirror"
 _SHORT = {"CephBlockPool": "pool", "CephFilesystem": "fs", "CephCluster": "cluster"}
 
 
@@ -67,7 +66,7 @@ def access(child: Child[Any], target: Target, facts: Facts) -> Access:
         text = "it is not mirrored yet; set spec.mirroring.enabled, and run `orchestrator run`"
         return Access(problem=text)
     return Access(
-        user=PEER_USER if target.kind == POOL else FILESYSTEM_USER,
+        user=RBD_PEER_USER if target.kind == POOL else FS_MIRROR_USER,
         values={_SHORT[child.key.kind]: target.name},
         peer=_request(target, child),
     )

@@ -18,8 +18,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
-
-RECORDS = "NfsExport"
+from orchestrator.shared.stored import NFS_EXPORT
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +34,7 @@ def records(name: str, facts: Facts) -> dict[str, str]:
 
     The records are stored in the mons.
     """
-    found = known.records(f"{RECORDS}/{name}", facts.cluster)
+    found = known.records(f"{NFS_EXPORT}/{name}", facts.cluster)
     return {f"/{path}": text for path, text in found.items()}
 
 

@@ -11,9 +11,9 @@ from orchestrator.model.names import daemon_letter
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
 from orchestrator.planning.upgrades import turns
+from orchestrator.shared.stored import NVMEOF_IMAGE_OPTION
 
 KIND = "CephNVMeOFGateway"
-_IMAGE_OPTION = "mgr/cephadm/container_image_nvmeof"
 _LONGEST_SERVICE = 63
 
 
@@ -56,7 +56,7 @@ def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) ->
         cluster.ceph_version.image,
         cluster.ceph_version.image_pull_policy,
         cluster.network.provider == "host" or cluster.network.host_network,
-        [one.value for one in options if one.name == _IMAGE_OPTION and not spec.image],
+        [one.value for one in options if one.name == NVMEOF_IMAGE_OPTION and not spec.image],
     )
 
 

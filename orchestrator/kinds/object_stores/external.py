@@ -8,6 +8,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared.stored import EXTERNAL_STORE
 
 LOGIN = "rgw-admin-ops-user"
 """The Secret that Rook's import script makes."""
@@ -37,7 +38,7 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     plain, secure = reported.endpoints(store)
     urls = secure or plain
     record = config_hash(urls=urls, login=list(digests.values()))
-    if known.records(sites.EXTERNAL, facts.cluster).get(name) == record:
+    if known.records(EXTERNAL_STORE, facts.cluster).get(name) == record:
         return ObjectPlan()
     sources = {use: {"name": secret, "key": key} for use, (secret, key) in login.items()}
     entry = {"name": name, "urls": urls, "login": sources, "record": record}

@@ -13,6 +13,7 @@ from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.stored import EXTERNAL_STORE, STORE_LAYOUT, ZONE_STORE
 
 RGW = DaemonType.RGW
 
@@ -82,14 +83,14 @@ def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """
     if facts.cluster is None:
         return
-    in_zones = sites.records(sites.STORE, facts.cluster)
+    in_zones = sites.records(ZONE_STORE, facts.cluster)
     for name, record in in_zones.items():
         key, zone = ObjectKey(planning.KIND, facts.namespace, name), Zone(name=record.words[-1])
         yield Child(key=key, spec=ObjectStoreSpec(zone=zone))
-    layouts = sites.records(sites.LAYOUT, facts.cluster)
+    layouts = sites.records(STORE_LAYOUT, facts.cluster)
     sharing = [name for name in layouts if sites.shared_pool(name, facts.cluster)]
     made = (name for name in sharing if not layouts[name].taken)
-    for name in (*made, *known.records(sites.EXTERNAL, facts.cluster)):
+    for name in (*made, *known.records(EXTERNAL_STORE, facts.cluster)):
         yield Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=ObjectStoreSpec())
     pool = PoolSpec(replicated=Replicated(size=1))
     for name in owners.creator_names(planning.KIND, facts.cluster):

@@ -9,6 +9,7 @@ from orchestrator.kinds.object_stores.spec import SharedPools
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Reason
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared.stored import STORE_LAYOUT
 
 
 class StoreLayout:
@@ -56,7 +57,7 @@ class StoreLayout:
         new = [f"{part} in {at}" for part, at in self._wanted() if self._present.get(part) != at]
         if new and was_read:
             return ", ".join(new)
-        record = sites.records(sites.LAYOUT, self._cluster).get(self._store)
+        record = sites.records(STORE_LAYOUT, self._cluster).get(self._store)
         if self._layout and (record is None or record.text != self._record):
             return f"placements {', '.join(self._layout['placements'])}"
         return ""

@@ -9,13 +9,12 @@ from orchestrator.kinds.object_stores.user_keys import User
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
+from orchestrator.shared.stored import OBC_USER_PREFIXES
 
 KIND = "CephObjectStoreUser"
 TRUSTED = "ceph-orchestrator/trusted-namespaces"
 """An annotation of a store. Users in these namespaces may do all that the cluster's own may."""
 RESERVED = frozenset({"rgw-admin-ops-user", "anonymous", "dashboard", "dashboard-admin", "cosi"})
-USERS_OF_CLAIMS = ("obc-", "ceph-user-")
-"""How the names of the users of claims begin. Old releases of Rook use the second."""
 
 
 def _name(user: User) -> str:
@@ -79,7 +78,7 @@ def obstacles(
 
 def _powers(user: User) -> Iterator[str]:
     name = user.key.name
-    if name in RESERVED or name.startswith(USERS_OF_CLAIMS) or name.endswith("-system-user"):
+    if name in RESERVED or name.startswith(OBC_USER_PREFIXES) or name.endswith("-system-user"):
         yield "this name"
     if user.spec.capabilities.model_dump(exclude_none=True):
         yield "spec.capabilities"

@@ -6,8 +6,9 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.stored import RBD_STATS_OPTION
 
-SECTION, OPTION = "mgr", "mgr/prometheus/rbd_stats_pools"
+SECTION = "mgr"
 
 
 def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | None:
@@ -15,12 +16,12 @@ def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | N
 
     Always None if the CephCluster sets `rbd_stats_pools` in `cephConfig`.
     """
-    if cluster and OPTION in cluster.owned.settings.get(SECTION, {}):
+    if cluster and RBD_STATS_OPTION in cluster.owned.settings.get(SECTION, {}):
         return None
     found = (
         one.value
         for one in (cluster.config if cluster else ())
-        if (one.section, one.name) == (SECTION, OPTION)
+        if (one.section, one.name) == (SECTION, RBD_STATS_OPTION)
     )
     on = name in next(found, "").replace(";", ",").replace(" ", ",").split(",")
     return None if spec.enable_rbd_stats == on else spec.enable_rbd_stats

@@ -19,9 +19,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Subject
-
-LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
-"""The annotation that names the buckets which may go although no other zone has their objects."""
+from orchestrator.shared.well_known import LOSE_BUCKETS
 
 
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:

@@ -11,6 +11,7 @@ from typing import Any
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec.security import KeyPolicy
+from orchestrator.shared.stored import RBD_PEER_USER
 
 FIRST = 1
 STATUS_FIELDS = {
@@ -31,9 +32,6 @@ CSI_USER = "client.csi-rbd-node"
 
 CSI has several users, but their keys are rotated together. So it is enough to read one user.
 """
-
-PEER_USER = "client.rbd-mirror-peer"
-"""The Ceph user in the peer token. Other clusters use this token to mirror pools."""
 
 
 def wanted_generation(policy: KeyPolicy) -> int:
@@ -88,7 +86,7 @@ def peer_status(facts: Facts) -> Mapping[str, Any]:
     If we never rotated this key, the previous entry is kept, because Rook may have rotated the key.
     """
     inherited = facts.cephx_status.get("rbdMirrorPeer")
-    return record(facts, f"client/{PEER_USER}") or inherited or {"keyGeneration": FIRST}
+    return record(facts, f"client/{RBD_PEER_USER}") or inherited or {"keyGeneration": FIRST}
 
 
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
@@ -107,7 +105,7 @@ def cluster_status(facts: Facts) -> dict[str, Any]:
         return {}
     groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}
     types = {one.entity: one.key_type for one in facts.cluster.auth}
-    if PEER_USER in types:
+    if RBD_PEER_USER in types:
         groups["rbdMirrorPeer"] = dict(peer_status(facts))
     return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}
 

@@ -20,8 +20,6 @@ PAUSE_VALUES = ("true", "false", *map(str, ORDER))
 If the value is a daemon type, the upgrade pauses before the daemons of that type.
 """
 
-AUTOSCALER_INTENT = "upgrade/autoscaler"
-"""The key of the note in the mons that an upgrade has set the flag `noautoscale`."""
 
 TIMES_PREFIX = "upgrade/times/"
 """The prefix of the keys under which the mons store the durations of upgrades.

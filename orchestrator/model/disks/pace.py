@@ -10,10 +10,10 @@ from typing import Any
 from orchestrator.model.disks.forecast import Move, time_text
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import value_at
+from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
 from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
-RECORD, REQUESTED_STATE = "move/current", "move/wish"
 STATUS_FIELD = "recoveryBytesPerSecond"
 _USUAL_SHARE = "5%"  # as Ceph's target_max_misplaced_ratio
 _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
@@ -75,7 +75,7 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
 
 
 def record(cluster: Cluster) -> Mapping[str, Any]:
-    return (cluster.intents or {}).get(RECORD, {})
+    return (cluster.intents or {}).get(MOVE_INTENT, {})
 
 
 def stored(cluster: Cluster) -> Pace:
@@ -83,7 +83,7 @@ def stored(cluster: Cluster) -> Pace:
 
 
 def requested_state(cluster: Cluster) -> str:
-    return str((cluster.intents or {}).get(REQUESTED_STATE, {}).get("wish", ""))
+    return str((cluster.intents or {}).get(MOVE_REQUEST, {}).get("wish", ""))
 
 
 def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:

@@ -10,9 +10,9 @@ from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import as_found, from_cephadm
+from orchestrator.shared.stored import CEPHADM_INTENT
 from orchestrator.shared.wording import join_limited
 
-INTENT = "adoption/cephadm"
 _OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")
 _OSDS = "osd.orchestrator"
 _ZONE = ("rgw_realm", "rgw_zonegroup", "rgw_zone")
@@ -23,7 +23,7 @@ Daemons = Mapping[str, Mapping[str, str]]
 
 def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> Plan:
     intents = cluster.intents or {}
-    if from_cephadm.is_in_charge(facts) and INTENT not in intents:
+    if from_cephadm.is_in_charge(facts) and CEPHADM_INTENT not in intents:
         return Plan(fsid=usual.fsid)
     if refused := [
         Reason(code="ReleaseWaits", message=text) for text in _obstacles(facts, cluster)
@@ -33,7 +33,7 @@ def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> P
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
     ]
     daemons = {host.hostname: dict(_services(host, cluster)) for host in hosts}
-    before = intents.get(INTENT, {}).get("daemons", {})
+    before = intents.get(CEPHADM_INTENT, {}).get("daemons", {})
     changed, found = _changed_services(before, daemons), as_found.stored_record(cluster)
     collects = any(one.startswith("crash.") for host in hosts for one in host.containers.made_here)
     variables = {

@@ -14,10 +14,10 @@ from orchestrator.model.consent import DESPITE
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.inventory_groups import GROUPS
 from orchestrator.model.facts import DaemonType, Facts, Host
-from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Reason
 from orchestrator.planning.identity import other_clusters
+from orchestrator.shared.well_known import MON_SECRET
 from orchestrator.shared.wording import pluralize
 
 
@@ -110,7 +110,7 @@ SHOWN = 3
 
 _IDENTITY_LOST = Reason(
     code="ClusterStateUnknown",
-    message=f"the Secret {mon_objects.SECRET} is missing, or has no fsid. Restore it; its keys are "
+    message=f"the Secret {MON_SECRET} is missing, or has no fsid. Restore it; its keys are "
     "also in the Secret rook-ceph-mons-keyring. The daemons go on, and nothing was changed",
 )
 NO_MEMBER = (
@@ -166,7 +166,7 @@ def format_locations(locations: Sequence[str]) -> str:
 def _unreadable_mon_reasons(facts: Facts) -> Iterator[Reason]:
     for host, mon in facts.daemons(DaemonType.MON):
         if mon.data and not mon.fsid:
-            if mon_objects.SECRET in mon.lost_secrets:
+            if MON_SECRET in mon.lost_secrets:
                 yield _IDENTITY_LOST
                 return
             yield Reason(

@@ -17,8 +17,9 @@ from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import RetirementChange, store_order
+from orchestrator.shared.well_known import REPLACE_OSD
 
-ANNOTATION = osd_requests.ANNOTATION
+ANNOTATION = REPLACE_OSD
 
 
 def work(

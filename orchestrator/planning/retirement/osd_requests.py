@@ -19,8 +19,8 @@ from orchestrator.planning.retirement.proposal import (
 )
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.shared import wording
+from orchestrator.shared.well_known import REPLACE_OSD
 
-ANNOTATION = "osd.rook.io/replace"
 SHOWN = 20
 
 
@@ -91,7 +91,7 @@ def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
         raise RefusedError(
             f"an annotation asks to replace {request.name}; remove it with "
             f"`kubectl -n {osd.facts.namespace} annotate deployment "
-            f"rook-ceph-osd-{request.id} {ANNOTATION}-`"
+            f"rook-ceph-osd-{request.id} {REPLACE_OSD}-`"
         )
     if goal is OsdGoal.REPLACE and osd.host is None:
         raise RefusedError(

@@ -31,6 +31,7 @@ from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import records, resources
 from orchestrator.planning.options.records import describe
 from orchestrator.planning.users import caps, csi_users
+from orchestrator.shared.well_known import LOG_PERIODS
 
 CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME
 BUDGETS, MONITORS, PRUNER = "budgets", "monitors", "pruner"
@@ -51,8 +52,6 @@ OF_IMAGE = (CRASH, EXPORTER, PRUNER)
 """The services whose pods run Ceph's image. They are upgraded after all daemons."""
 
 PROGRAMS = {CRASH: "ceph-crash", EXPORTER: "ceph-exporter"}
-PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""Maps each log rotation period that Rook accepts to the matching logrotate keyword."""
 
 MEGABYTE = 1000**2
 
@@ -194,7 +193,7 @@ def _logrotate(spec: CephClusterSpec) -> tuple[bool, dict[str, object]]:
     collector = spec.log_collector
     size = int(quantities.exact(collector.max_log_size) // MEGABYTE)
     settings = {
-        "periodicity": PERIODS.get(collector.periodicity, collector.periodicity),
+        "periodicity": LOG_PERIODS.get(collector.periodicity, collector.periodicity),
         "max_size_mb": max(1, size),
         **_limits(spec, "logcollector"),
     }

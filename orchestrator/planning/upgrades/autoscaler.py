@@ -7,11 +7,11 @@ batch of OSDs would wait for that. A flag that an admin has set is not ours, and
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model.daemons.upgrade import AUTOSCALER_INTENT
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep, Plan, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import known_versions, releases, target, turns
+from orchestrator.shared.stored import AUTOSCALER_INTENT
 
 FLAG, _TARGET = "noautoscale", "mon_target_pg_per_osd"
 _SUBJECT = Subject(Noun.PART, FLAG)

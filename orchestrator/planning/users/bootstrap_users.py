@@ -14,9 +14,9 @@ from orchestrator.model.facts import Owned
 from orchestrator.model.plan import Action, Change, ConfigStep, OsdStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
+from orchestrator.shared.stored import OSD_CLEANER
 
-OURS = "client.ceph-orchestrator-osd"
-SHORT_LIVED = ("client.bootstrap-osd", OURS)
+SHORT_LIVED = ("client.bootstrap-osd", OSD_CLEANER)
 """The temporary Ceph users of an OSD preparation, in the order of their removal."""
 
 
@@ -29,7 +29,7 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
     if cluster is None or any(host.devices for step in osd_steps for host in step.hosts):
         return
     users = {one.entity for one in cluster.auth}
-    if OURS not in users:
+    if OSD_CLEANER not in users:
         return
     yield removal(context, [_change(user, cluster.owned) for user in SHORT_LIVED if user in users])
 

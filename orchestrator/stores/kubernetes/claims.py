@@ -6,11 +6,11 @@ When a claim is deleted, its ObjectBucket, Secret and ConfigMap must be deleted 
 from functools import partial
 
 from orchestrator.kinds.buckets import context
-from orchestrator.kinds.buckets.names import FINALIZER, GROUP, LABEL, VERSION, object_bucket_name
+from orchestrator.kinds.buckets.names import FINALIZER, GROUP, VERSION, object_bucket_name
 from orchestrator.stores.kubernetes.clusters import change_finalizers, key_of, metadata, uid_of
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind, Object
 
-__all__ = ["DELIVERED", "LABEL", "OBJECT_BUCKET", "STORAGE_CLASS", "WITHOUT_NAMESPACE", "release"]
+__all__ = ["DELIVERED", "OBJECT_BUCKET", "STORAGE_CLASS", "WITHOUT_NAMESPACE", "release"]
 
 OBJECT_BUCKET = Kind(f"{GROUP}/{VERSION}", "ObjectBucket")
 STORAGE_CLASS = Kind("storage.k8s.io/v1", "StorageClass")
@@ -18,7 +18,7 @@ WITHOUT_NAMESPACE = {kind.name: kind for kind in (OBJECT_BUCKET, STORAGE_CLASS)}
 DELIVERED = {kind.name: kind for kind in (SECRET, CONFIG_MAP)}
 """The kinds of objects that are created in a bucket claim's namespace: Secret and ConfigMap.
 
-Both objects have the label `LABEL`.
+Both objects have the label `PROVISIONER_LABEL`.
 """
 
 

@@ -12,6 +12,7 @@ from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.shared.well_known import PROVISIONER_LABEL
 from orchestrator.stores.kubernetes import claims
 from orchestrator.stores.kubernetes.clusters import key_of
 from orchestrator.stores.kubernetes.connection import Connection, ForbiddenError, Kind, Object
@@ -110,7 +111,7 @@ class Finder:
         reads each object separately, which only costs more API requests.
         """
         try:
-            return self._list(kind, "", labels=claims.LABEL)
+            return self._list(kind, "", labels=PROVISIONER_LABEL)
         except ForbiddenError:
             return self._lists.setdefault((kind, ""), {})
 

@@ -19,6 +19,7 @@ from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.formats.raw import value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import ClusterKey, Fsid
+from orchestrator.shared.well_known import DISASTER_PROTECTION, MON_ENDPOINTS, MON_SECRET
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import clusters
 from orchestrator.stores.kubernetes.clusters import metadata
@@ -30,8 +31,6 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
 )
-
-PROTECTION = "ceph.rook.io/disaster-protection"
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,11 +69,11 @@ class IdentityObjects:
 
         Kubernetes then deletes both together with the CephCluster.
         """
-        for kind, name in ((SECRET, mon_objects.SECRET), (CONFIG_MAP, mon_objects.ENDPOINTS)):
+        for kind, name in ((SECRET, MON_SECRET), (CONFIG_MAP, MON_ENDPOINTS)):
             self._remove_finalizer(kind, key.namespace, name)
 
     def _fsid_from_secret(self, key: ClusterKey) -> Fsid | None:
-        secret = self.connection.get(SECRET, key.namespace, mon_objects.SECRET)
+        secret = self.connection.get(SECRET, key.namespace, MON_SECRET)
         return _fsid(secret, key) if secret else None
 
     def _fsid_from_status(self, key: ClusterKey) -> Fsid | None:
@@ -89,7 +88,7 @@ class IdentityObjects:
         return Fsid(str(ceph["fsid"])) if ceph.get("fsid") else None
 
     def _had_quorum(self, key: ClusterKey) -> bool:
-        found = self.connection.get(CONFIG_MAP, key.namespace, mon_objects.ENDPOINTS)
+        found = self.connection.get(CONFIG_MAP, key.namespace, MON_ENDPOINTS)
         return mon_objects.had_quorum(found)
 
     def _remove_finalizer(self, kind: Kind, namespace: str, name: str) -> None:
@@ -97,7 +96,7 @@ class IdentityObjects:
             self.connection,
             kind,
             lambda: self.connection.get(kind, namespace, name),
-            lambda names: [one for one in names if one != PROTECTION],
+            lambda names: [one for one in names if one != DISASTER_PROTECTION],
         )
 
 
@@ -107,7 +106,7 @@ def owns_ceph_cluster(connection: Connection, namespace: str, uid: str) -> bool:
     The owner references of the mons' Secret decide. If the Secret has no owner, the answer is
     True for every uid. If the Secret is missing, those of the Deployments decide.
     """
-    secret = connection.get(SECRET, namespace, mon_objects.SECRET)
+    secret = connection.get(SECRET, namespace, MON_SECRET)
     if secret is None:
         return owns_daemons(connection, namespace, uid)
     owners = _owners(secret)
@@ -131,5 +130,5 @@ def _fsid(secret: Mapping[str, Any], key: ClusterKey) -> Fsid | None:
         return Fsid(str(uuid.UUID(text.strip()))) if text else None
     except (binascii.Error, UnicodeDecodeError, ValueError) as error:
         raise StoreError(
-            f"Secret {key.namespace}/{mon_objects.SECRET}: fsid is not a UUID; restore the Secret"
+            f"Secret {key.namespace}/{MON_SECRET}: fsid is not a UUID; restore the Secret"
         ) from error

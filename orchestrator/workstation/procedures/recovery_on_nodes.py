@@ -12,7 +12,6 @@ from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.backups.contents import Backup
 from orchestrator.backups.inputs import gather
-from orchestrator.controller.object_changes import SKIP_LABEL
 from orchestrator.model.formats.raw import Raw, value_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.mons.recovery import RecoveryInputs
@@ -20,6 +19,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.planning.recovery import losses, on_nodes
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.planning.recovery.on_nodes import Rebuild, Recovery
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.shared.wording import join_limited
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import children
@@ -239,10 +239,10 @@ def _is_unfinished(runner: NodeRecoveryRunner) -> bool:
 
 
 def _label(cluster: Raw) -> object:
-    return value_at(cluster, "metadata", "labels", SKIP_LABEL)
+    return value_at(cluster, "metadata", "labels", DO_NOT_RECONCILE)
 
 
 def _set_label(runner: NodeRecoveryRunner, value: str | None) -> None:
     if uid_of(runner.cluster):
-        key, body = key_of(runner.cluster), {"metadata": {"labels": {SKIP_LABEL: value}}}
+        key, body = key_of(runner.cluster), {"metadata": {"labels": {DO_NOT_RECONCILE: value}}}
         runner.api.connection.patch(CEPH_CLUSTER, key.namespace, key.name, body)

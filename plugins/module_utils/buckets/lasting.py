@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common.managed_file import HostError
 from ..s3.client import S3Error
+from ..shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -18,7 +19,6 @@ if TYPE_CHECKING:
     User = Mapping[str, Any]
     Config = Mapping[str, Any]
 
-_VERSIONING, _LOCK, _RETENTION = "bucketVersioning", "bucketObjectLock", "bucketDefaultRetention"
 _PLACE = {"bucketPlacement": "placement", "bucketStorageClass": "storage_class"}
 
 
@@ -29,7 +29,7 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
     body = _document("CreateBucketConfiguration", constraint) if placement else b""
     headers = {
         "x-amz-storage-class": config.get("bucketStorageClass"),
-        "x-amz-bucket-object-lock-enabled": config.get(_LOCK) and "true",
+        "x-amz-bucket-object-lock-enabled": config.get(BUCKET_LOCK) and "true",
     }
     sent = {name: value for name, value in headers.items() if value}
     store.s3(user).bucket("PUT", bucket, body=body, headers=sent)
@@ -52,16 +52,16 @@ def protect(
     store: Store, user: User, bucket: str, config: Config, changed: Collection[str]
 ) -> None:
     """Set versioning, object lock and the default retention. Only the last ends with its key."""
-    if _VERSIONING in changed and (status := config.get(_VERSIONING)):
+    if BUCKET_VERSIONING in changed and (status := config.get(BUCKET_VERSIONING)):
         body = _document("VersioningConfiguration", f"<Status>{status}</Status>")
         store.s3(user).bucket("PUT", bucket, {"versioning": ""}, body)
         store.note(f"set the versioning of bucket {bucket}")
-    if _LOCK in changed or _RETENTION in changed:
+    if BUCKET_LOCK in changed or BUCKET_RETENTION in changed:
         # One request does both. It would clear the retention that an application has set, and
         # lock a bucket whose claim no longer asks for that.
         is_locked = store.has_object_lock(bucket, user)
-        if _RETENTION in changed if is_locked else config.get(_LOCK):
-            _lock(store, user, bucket, config.get(_RETENTION, ""))
+        if BUCKET_RETENTION in changed if is_locked else config.get(BUCKET_LOCK):
+            _lock(store, user, bucket, config.get(BUCKET_RETENTION, ""))
 
 
 def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
@@ -75,8 +75,8 @@ def _lock(store: Store, user: User, bucket: str, retention: str) -> None:
         if error.code != "InvalidBucketState":
             raise
         raise HostError(
-            f"bucket {bucket} exists, so {_LOCK} needs {_VERSIONING}: Enabled, and Ceph 18.2.8, "
-            f"19.2.3 or newer: add that key, or make another OBC ({error})"
+            f"bucket {bucket} exists, so {BUCKET_LOCK} needs {BUCKET_VERSIONING}: Enabled, "
+            f"and Ceph 18.2.8, 19.2.3 or newer: add that key, or make another OBC ({error})"
         ) from None
     store.note(f"set the object lock of bucket {bucket}")
 

@@ -6,6 +6,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ..s3.client import S3Error
+from ..shared.stored import OBC_USER_PREFIXES
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
@@ -15,7 +16,6 @@ if TYPE_CHECKING:
     Policy = dict[str, Any]
 
 _QUERY = {"policy": ""}
-_OF_CLAIMS = ("obc-", "ceph-user-")  # older releases of Rook used the second
 _ALLOWED = (
     "AbortMultipartUpload",
     "DeleteObject",
@@ -81,7 +81,7 @@ def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
     own = _statements(wanted)
     ids = [one.get("Sid") for one in own if isinstance(one, dict)]
     named = ((str(one.get("Sid")), one) for one in _statements(policy))
-    grants = [one for name, one in named if name.startswith(_OF_CLAIMS) or name in guests]
+    grants = [one for name, one in named if name.startswith(OBC_USER_PREFIXES) or name in guests]
     return {**wanted, "Statement": [*own, *(one for one in grants if one["Sid"] not in ids)]}
 
 

@@ -13,6 +13,7 @@ from ..ceph.ceph_client import CephError
 from ..cluster import intents
 from ..common import host_image
 from ..daemon import readiness
+from ..shared.stored import CEPHADM_INTENT
 from . import state, take_over
 from .take_over import orch
 
@@ -34,8 +35,8 @@ def configure(client: CephClient, given: Mapping[str, Any]) -> list[str]:
 def enable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     before = client.command("mgr dump")
     if not state.is_on(before):
-        if state.INTENT not in intents.read_all(client):
-            intents.put(client, state.INTENT, {})
+        if CEPHADM_INTENT not in intents.read_all(client):
+            intents.put(client, CEPHADM_INTENT, {})
         _forget_former_hosts(client, given["hosts"])
         client.command("config-key set", key=f"{state.PREFIX}pause", val="true")
         client.command("mgr module enable", module=state.MODULE)
@@ -112,7 +113,7 @@ def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     ]
     wanted = {(names[host], name) for host, own in given["daemons"].items() for name in own}
     take_over.wait(given, lambda fresh: _difference(fresh, wanted))
-    found = intents.read_all(client).get(state.INTENT, {})
+    found = intents.read_all(client).get(CEPHADM_INTENT, {})
     seen = [one for one in orch(client, "ps") if one["daemon_type"] != "agent"]
     present = state.specs(keys)
     for name, spec in _changed_specs(seen, present, given):

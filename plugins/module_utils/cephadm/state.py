@@ -16,7 +16,6 @@ if TYPE_CHECKING:
 MODULE = "cephadm"
 PREFIX = "mgr/cephadm/"
 BACKEND = "mgr/orchestrator/orchestrator"
-INTENT = "adoption/cephadm"
 _NEED_THE_MODULE = {
     "use_agent": "its agents",
     "secure_monitoring_stack": "the passwords and certificates of its monitoring",

@@ -11,6 +11,7 @@ from ..cluster import cluster, intents
 from ..common import managed_file
 from ..daemon import readiness
 from ..host.file_paths import CEPHADM_STATE
+from ..shared.stored import CEPHADM_INTENT
 from . import state
 
 if TYPE_CHECKING:
@@ -25,11 +26,11 @@ def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     keys, options = state.current(client), client.command("config dump")
     for why in state.obstacles(keys, options):
         raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {why}")
-    if state.INTENT not in intents.read_all(client):
+    if CEPHADM_INTENT not in intents.read_all(client):
         text = json.dumps({"config-key": keys, "config": options}, indent=1)
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
         found = {"paused": keys.get("pause") == "true", "daemons": without_osds(given["daemons"])}
-        intents.put(client, state.INTENT, found)
+        intents.put(client, CEPHADM_INTENT, found)
     if any((one["name"], one["value"]) == (state.BACKEND, state.MODULE) for one in options):
         wait(given, lambda fresh: orch(fresh, "pause") and "")
     return [f"write {CEPHADM_STATE}", "ceph orch pause"]

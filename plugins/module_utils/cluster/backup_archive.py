@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph.ceph_client import CephError
 from ..common import program
 from ..common.managed_file import HostError
+from ..shared.stored import PASSPHRASES, VOLATILE_KEYS
 from . import intents, locks
 
 if TYPE_CHECKING:
@@ -27,19 +28,6 @@ if TYPE_CHECKING:
 
 FORMAT = 1
 RECORD = "backup/last"
-VOLATILE_KEYS = (
-    "ceph-orchestrator/intents/backup/",
-    "ceph-orchestrator/snapshot/",
-    "device/",
-    "mgr/crash/",
-    "mgr/dashboard/jwt_token_block_list",
-    "mgr/devicehealth/",
-    "mgr/insights/",
-    "mgr/progress/",
-    "mgr/prometheus/health_history",
-    "mgr/telemetry/",
-)
-"""Volatile config-keys, left out of the digest. They are no reason for a new backup."""
 _AS_JSON = {
     "users.json": "auth ls",
     "options.json": "config dump",
@@ -55,7 +43,6 @@ _AS_CEPH_READS_THEM = {
 _LEFT_OUT = ("config-history/", locks.PREFIX)
 _BINARY = "<<< binary blob of length "
 """What `config-key dump` shows for a value that is not printable ASCII, such as one with an é."""
-_PASSPHRASES = "dm-crypt/osd/"
 _AGE_SECONDS = 60
 
 
@@ -73,7 +60,7 @@ def collect(
     if objects:
         documents["kubernetes.json"] = {"apiVersion": "v1", "kind": "List", "items": objects}
     mon_keyring = client.read_bytes("auth get", entity="mon.")
-    passphrases = (key for key in (*texts, *binaries) if key.startswith(_PASSPHRASES))
+    passphrases = (key for key in (*texts, *binaries) if key.startswith(PASSPHRASES))
     summary = {
         "format": FORMAT,
         "fsid": documents["mons.json"]["fsid"],

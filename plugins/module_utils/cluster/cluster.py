@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph.ceph_client import CephClient, CephError
 from ..common import layout
 from ..mon import own_mon
+from ..shared.well_known import COMMAND_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -20,8 +21,6 @@ if TYPE_CHECKING:
 CONF = own_mon.CONF
 ADMIN_KEYRING = own_mon.ADMIN_KEYRING
 MON_KEYRING = "/etc/ceph/ceph.mon.keyring"
-
-SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
 
 
 def _from_environment(name: str) -> str:
@@ -33,7 +32,11 @@ def _from_environment(name: str) -> str:
 # Options of every module that talks to the cluster; doc_fragments/cluster.py documents them.
 ARGUMENTS: dict[str, dict[str, Any]] = {
     "fsid": {"type": "str", "default": ""},
-    "timeout": {"type": "float", "default": 15.0, "fallback": (_from_environment, [SECONDS])},
+    "timeout": {
+        "type": "float",
+        "default": 15.0,
+        "fallback": (_from_environment, [COMMAND_SECONDS]),
+    },
 }
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..shared import kube_names
+from ..shared.well_known import PDB_STATE
 from . import cluster as kubernetes_cluster
 from . import report as kubernetes_report
 from .pods import mon as kubernetes_mon
@@ -23,7 +24,6 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 NAME = "budgets"
-STATE = "rook-ceph-pdbstatemap"
 DEFAULT = "rook-ceph-osd"
 _DRAINING, _SINCE, _NOOUT = (
     "draining-failure-domain",
@@ -112,7 +112,7 @@ def drain_config_map(
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
-        "metadata": cluster.metadata(STATE, annotations={kubernetes_cluster.RECORD: record}),
+        "metadata": cluster.metadata(PDB_STATE, annotations={kubernetes_cluster.RECORD: record}),
         "data": {
             _DRAINING: draining,
             _SINCE: since if draining else "",

@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types
+from ..shared.well_known import DO_NOT_RECONCILE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -35,7 +36,6 @@ At adoption, we build our own pod template and store its hash here. The Deployme
 pod template as long as ours still has this hash.
 """
 
-LEFT_ALONE = "ceph.rook.io/do-not-reconcile"
 
 SECRET_TYPE = "kubernetes.io/rook"  # noqa: S105 - a type, no secret
 HOSTNAME = "kubernetes.io/hostname"
@@ -255,7 +255,7 @@ def has_do_not_reconcile(live: Mapping[str, Any] | None) -> bool:
     """Return whether the Kubernetes object has Rook's `do-not-reconcile` label or annotation."""
     metadata = (live or {}).get("metadata") or {}
     marks = {**(metadata.get("labels") or {}), **(metadata.get("annotations") or {})}
-    return LEFT_ALONE in marks
+    return DO_NOT_RECONCILE in marks
 
 
 def parse_timestamp(text: object) -> float:

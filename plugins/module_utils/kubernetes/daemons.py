@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types, letters
+from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET
 from . import cluster as kubernetes_cluster
 from . import desired as kubernetes_desired
 from . import identity as kubernetes_identity
@@ -62,7 +63,7 @@ class Known:
     pods: Sequence[Mapping[str, Any]] = ()
     services: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     budgets: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
-    maps: frozenset[str] = frozenset((kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE))
+    maps: frozenset[str] = frozenset((MON_ENDPOINTS, CONFIG_OVERRIDE))
     overrides: frozenset[str] = frozenset()
     csi: Mapping[str, Any] | None = None
     csi_objects: Mapping[str, Any] = field(default_factory=dict)
@@ -244,7 +245,7 @@ def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
     noted = letters.place(mon) <= snapshot.mons.highest
     if noted or not _is_member(snapshot, mon):
         return []
-    return [f"ConfigMap {kubernetes_identity.ENDPOINTS}: mon.{mon} is above maxMonId"]
+    return [f"ConfigMap {MON_ENDPOINTS}: mon.{mon} is above maxMonId"]
 
 
 def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> Object:
@@ -331,7 +332,7 @@ def _mon_report(report: Object, snapshot: Known) -> Object:
     return {
         **report,
         "fsid": snapshot.identity.fsid,
-        **({} if snapshot.identity.fsid else {"lost_secrets": [kubernetes_identity.MON]}),
+        **({} if snapshot.identity.fsid else {"lost_secrets": [MON_SECRET]}),
         "mon_state": _mon_state(
             snapshot, str(report["id"]), runs=report.get("running_seconds", -1) >= 0
         ),
@@ -581,7 +582,7 @@ def _stale_endpoints(snapshot: Known) -> list[str]:
         if letters.place(name) <= listed.highest
     }
     names = ", ".join(f"mon.{name}" for name in sorted(wrong))
-    return [f"ConfigMap {kubernetes_identity.ENDPOINTS} is wrong about {names}"] if wrong else []
+    return [f"ConfigMap {MON_ENDPOINTS} is wrong about {names}"] if wrong else []
 
 
 def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
@@ -590,7 +591,7 @@ def _missing_config_maps(snapshot: Known, kind: str) -> list[str]:
     Return a message for each missing ConfigMap. The check is done only for mons, because
     only the setup of a mon can create these ConfigMaps.
     """
-    needed = (kubernetes_identity.ENDPOINTS, kubernetes_identity.OVERRIDE)
+    needed = (MON_ENDPOINTS, CONFIG_OVERRIDE)
     lost = [name for name in needed if name not in snapshot.maps] if kind == "mon" else []
     return [f"ConfigMap {name}: missing" for name in lost]
 

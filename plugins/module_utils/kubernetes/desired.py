@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 from ..common.managed_file import HostError
+from ..shared.well_known import CONFIG_OVERRIDE
 from . import budgets as kubernetes_budgets
 from . import cluster as kubernetes_cluster
 from .pods import mds as kubernetes_mds
@@ -17,7 +18,6 @@ from .pods import mirrors as kubernetes_mirrors
 from .pods import mon as kubernetes_mon
 from .pods import nfs as kubernetes_nfs
 from .pods import osd as kubernetes_osd
-from .pods import pod as kubernetes_pod
 from .pods import rgw as kubernetes_rgw
 from .volumes import osd_on_claims as kubernetes_osd_on_claims
 
@@ -40,7 +40,7 @@ class Daemons:
     mons: Mapping[str, str] = field(default_factory=dict)
     conf: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
     programs: Mapping[str, str] = field(default_factory=dict)
-    override: str = kubernetes_pod.CONF_MAP
+    override: str = CONFIG_OVERRIDE
 
     def deployment(self, daemon: Mapping[str, Any]) -> Object:
         """Build a daemon's Deployment from the description that an Ansible role provides."""

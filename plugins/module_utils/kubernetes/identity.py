@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
 from ..shared import daemon_types, letters
+from ..shared.well_known import CONFIG_OVERRIDE, DISASTER_PROTECTION, MON_ENDPOINTS, MON_SECRET
 from . import cluster as kubernetes_cluster
 from .clients import csi as kubernetes_csi
 from .pods import mon as kubernetes_mon
@@ -26,13 +27,8 @@ if TYPE_CHECKING:
 
     Object = dict[str, Any]
 
-MON = "rook-ceph-mon"
 ADMIN_KEYRING = "rook-ceph-admin-keyring"
-CREDENTIALS = "rook-ceph-operator-creds"
 CONFIG = "rook-ceph-config"
-ENDPOINTS = "rook-ceph-mon-endpoints"
-OVERRIDE = "rook-config-override"
-PROTECTION = "ceph.rook.io/disaster-protection"
 ADMIN = "client.admin"
 
 _ADDRESS = "--public-addr="
@@ -168,11 +164,11 @@ def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
     mons = _sorted_mons(mon_map)
     listed = mon_endpoints(mon_map)
     places = {mon.name: _node_entry(mon) for mon in mons}
-    metadata = cluster.metadata(ENDPOINTS)
+    metadata = cluster.metadata(MON_ENDPOINTS)
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
-        "metadata": {**metadata, "finalizers": [PROTECTION]},
+        "metadata": {**metadata, "finalizers": [DISASTER_PROTECTION]},
         "data": {
             "data": ",".join(f"{mon.name}={one}" for mon, one in zip(mons, listed)),
             "mapping": json.dumps({"node": places}, separators=(",", ":")),
@@ -235,7 +231,7 @@ def override_config_map(cluster: Cluster) -> Object:
 
     We only create this ConfigMap. We never update it.
     """
-    metadata = cluster.metadata(OVERRIDE)
+    metadata = cluster.metadata(CONFIG_OVERRIDE)
     return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {"config": ""}}
 
 
@@ -252,8 +248,8 @@ def identity_secrets(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) 
         "ceph-username": ADMIN,
         "ceph-secret": admin_key,
     }
-    first = secret(cluster, MON, own)
-    first["metadata"]["finalizers"] = [PROTECTION]
+    first = secret(cluster, MON_SECRET, own)
+    first["metadata"]["finalizers"] = [DISASTER_PROTECTION]
     return [
         first,
         keyring_secret(cluster, kubernetes_mon.KEYRING, mons),

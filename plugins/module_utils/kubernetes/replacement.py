@@ -9,12 +9,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ..shared.well_known import REPLACE_OSD
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-REQUEST = "osd.rook.io/replace"
-IN_PROGRESS = f"{REQUEST}-in-progress"
-READY_FOR_SWAP = f"{REQUEST}-ready-for-swap"
+IN_PROGRESS = f"{REPLACE_OSD}-in-progress"
+READY_FOR_SWAP = f"{REPLACE_OSD}-ready-for-swap"
 
 STAGES: Mapping[str, tuple[tuple[str, ...], Mapping[str, int]]] = {
     "none": ((), {"replicas": 1}),
@@ -34,8 +35,8 @@ def report(deployment: Mapping[str, Any]) -> dict[str, str]:
     Empty values are left out, so the result is usually {}.
     """
     notes = deployment["metadata"].get("annotations") or {}
-    shown = (one for one in ("ready-for-swap", "in-progress") if f"{REQUEST}-{one}" in notes)
-    found = {"replace_request": notes.get(REQUEST, ""), "replace_stage": next(shown, "")}
+    shown = (one for one in ("ready-for-swap", "in-progress") if f"{REPLACE_OSD}-{one}" in notes)
+    found = {"replace_request": notes.get(REPLACE_OSD, ""), "replace_stage": next(shown, "")}
     return {name: value for name, value in found.items() if value}
 
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from . import cluster, identity
+from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, MON_SECRET
+from . import cluster
 from .volumes import osd_encryption, volume_claims
 
 if TYPE_CHECKING:
@@ -14,8 +15,8 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _MONS = "app=rook-ceph-mon"
-_NAMES = (identity.MON, "rook-ceph-dashboard-password", "rook-ceph-osd-encryption-key-")
-_MAPS = (identity.ENDPOINTS, identity.OVERRIDE, "rook-ceph-osd-env-override")
+_NAMES = (MON_SECRET, "rook-ceph-dashboard-password", "rook-ceph-osd-encryption-key-")
+_MAPS = (MON_ENDPOINTS, CONFIG_OVERRIDE, "rook-ceph-osd-env-override")
 
 
 def read(api: Api) -> tuple[list[Object], list[str]]:

@@ -21,6 +21,7 @@ from ..common import managed_file
 from ..common.managed_file import HostError
 from ..disk import blank, bluestore_label, device_hold
 from ..shared import polling
+from ..shared.stored import OSD_CLEANER
 from ..shared.wording import pluralize
 from . import (
     ceph_volume_commands,
@@ -36,7 +37,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
 _BOOTSTRAP = "client.bootstrap-osd"
-_CLEANER = "client.ceph-orchestrator-osd"
 _KEYRING = "/var/lib/ceph/bootstrap-osd/ceph.keyring"
 _OURS = "# For one preparation; removed at its end.\n"
 _SAVED = "# before: "  # the old keyring stays in these comments, so that it survives a crash
@@ -130,10 +130,10 @@ def connect_for_cleanup(parameters: Mapping[str, Any]) -> Iterator[Osds]:
     managed_file.write(managed_file.conf_file(cluster.CONF, parameters["conf"]))
     with tempfile.TemporaryDirectory(prefix="ceph-orchestrator-") as folder:
         path = f"{folder}/keyring"
-        text = keyring.render(_CLEANER, parameters["cleaner_key"])
+        text = keyring.render(OSD_CLEANER, parameters["cleaner_key"])
         managed_file.write(managed_file.ManagedFile(path, text, 0o600))
         try:
-            with CephClient(_CLEANER, keyring=path, timeout=_CLIENT_SECONDS) as client:
+            with CephClient(OSD_CLEANER, keyring=path, timeout=_CLIENT_SECONDS) as client:
                 yield Osds(client)
         except CephError as error:
             raise HostError(error.message) from error

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph import config_dump
 from ..ceph.ceph_client import CephError
 from ..cluster import commands, intents
+from ..shared.stored import MOVE_INTENT, MOVE_REQUEST
 from . import maps, move_record, upmaps
 from .crush_map import ONE
 from .future import Future
@@ -42,14 +43,12 @@ class Move:
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check, self.maps = client, check, maps.read(client)
         stored = intents.read_all(client)
-        self._saved = stored.get(move_record.KEY)
+        self._saved = stored.get(MOVE_INTENT)
         self.record = (
             Record(**deepcopy(self._saved)) if self._saved else Record(known=packed(self.maps.osds))
         )
-        self.requested_state = (
-            stored.get(move_record.REQUESTED_STATE, {}).get("wish", "") if self._saved else ""
-        )
-        self._has_requested_state = move_record.REQUESTED_STATE in stored
+        self.requested_state = stored.get(MOVE_REQUEST, {}).get("wish", "") if self._saved else ""
+        self._has_requested_state = MOVE_REQUEST in stored
         self._requests = {
             one["id"]: one
             for key, one in stored.items()
@@ -253,8 +252,8 @@ class Move:
         if self._pending_osds or (self.requested_state == "undo" and self.edits):
             self._save()
         elif self._saved:
-            self._forget(move_record.REQUESTED_STATE)
-            self._forget(move_record.KEY)
+            self._forget(MOVE_REQUEST)
+            self._forget(MOVE_INTENT)
 
     def _override_option(self, option: str) -> None:
         if self._options.get(option) != _OUR_VALUES[option]:
@@ -282,12 +281,12 @@ class Move:
 
     def _save(self) -> None:
         if self._has_requested_state and not self._saved:  # it came too late for an earlier move
-            self._forget(move_record.REQUESTED_STATE)
+            self._forget(MOVE_REQUEST)
         if asdict(self.record) != self._saved:
             self._saved = asdict(self.record)
-            self.done.append(f"config-key set {intents.PREFIX}{move_record.KEY}")
+            self.done.append(f"config-key set {intents.PREFIX}{MOVE_INTENT}")
             if not self._check:
-                intents.put(self._client, move_record.KEY, self._saved)
+                intents.put(self._client, MOVE_INTENT, self._saved)
 
     def _forget(self, key: str) -> None:
         self.done.append(f"config-key rm {intents.PREFIX}{key}")

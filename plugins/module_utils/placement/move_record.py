@@ -10,10 +10,6 @@ from zoneinfo import ZoneInfo
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-KEY = "move/current"
-REQUESTED_STATE = "move/wish"
-"""An admin's `pause` or `undo`. It has its own key, because it is written during a run."""
-
 
 @dataclass
 class Record:

@@ -19,6 +19,7 @@ from ..kubernetes import api as kubernetes_api
 from ..kubernetes.clients.record_secret import RecordSecret
 from ..s3 import access, client, given_keys
 from ..s3.signing import Keys
+from ..shared.stored import EXTERNAL_STORE
 from . import master_zone
 
 if TYPE_CHECKING:
@@ -27,7 +28,6 @@ if TYPE_CHECKING:
 
     from ..ceph.ceph_client import CephClient
 
-KIND = "ExternalStore"
 _PREFIX = "ceph-orchestrator/external-stores/"
 _TRIAL_SECONDS = 10.0
 
@@ -49,12 +49,12 @@ def keep(
     _reach(way)
     if not check:
         config_keys.put(ceph, f"{_PREFIX}{store['name']}", way)
-        made_objects.write_record(ceph, KIND, store["name"], store["record"])
+        made_objects.write_record(ceph, EXTERNAL_STORE, store["name"], store["record"])
 
 
 def forget(ceph: CephClient, store: str) -> None:
     ceph.command("config-key rm", key=f"{_PREFIX}{store}")
-    made_objects.delete_record(ceph, KIND, store)
+    made_objects.delete_record(ceph, EXTERNAL_STORE, store)
 
 
 @cache

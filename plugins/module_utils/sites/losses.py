@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from ..cluster.pool import pool_removal
 from ..common.failure import NotEmptyError
 from ..common.managed_file import HostError
+from ..shared.well_known import LOSE_BUCKETS
 from . import copies, gateways, realm_keys
 from .periods import Period
 
@@ -17,7 +18,6 @@ if TYPE_CHECKING:
     from ..s3.client import Client
     from .admin import Admin
 
-ANNOTATION = "ceph-orchestrator/lose-buckets"
 _PROBE_SECONDS = 10.0
 _AT_ONCE = 4
 
@@ -40,7 +40,7 @@ def refuse(admin: Admin, buckets: Sequence[str]) -> None:
             f"buckets: [{pool_removal.abbreviate_names(at_risk)}] are "
             f"not known to be whole in another zone{''.join(f', {text}' for text in problems)}. "
             "Let its RGWs run until they are copied, or set preservePoolsOnDelete: true. To "
-            f"lose their objects, name these buckets in the zone's annotation {ANNOTATION}"
+            f"lose their objects, name these buckets in the zone's annotation {LOSE_BUCKETS}"
         )
 
 

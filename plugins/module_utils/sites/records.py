@@ -14,14 +14,14 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
 from ..cluster import made_objects
+from ..shared.stored import ZONE_STORE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from ..ceph.ceph_client import CephClient
 
-REALM, GROUP, ZONE, STORE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone", "ZoneStore"
-LAYOUT = "StoreLayout"
+REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
 
 
 @dataclass(frozen=True)
@@ -50,7 +50,7 @@ class Records:
             made_objects.delete_record(self.client, kind, name)
 
     def stores_of(self, zone: str) -> list[str]:
-        return self._children(STORE, zone)
+        return self._children(ZONE_STORE, zone)
 
     def groups_of(self, realm: str) -> list[str]:
         return self._children(GROUP, realm)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..cluster.rgw import object_stores
+from ..shared.stored import STORE_LAYOUT
 from . import layouts
-from .records import LAYOUT, SiteRecorder
+from .records import SiteRecorder
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -20,7 +21,7 @@ def ensure(
 ) -> None:
     """The zone gets its pools before the first commit, which would create Ceph's default pools."""
     found, layout = object_stores.observe(admin.zone), store["layout"]
-    work = SiteRecorder(records, LAYOUT, store)
+    work = SiteRecorder(records, STORE_LAYOUT, store)
     work.claim(exists=admin.zone in found.realms or work.was_finished)
     due = list(object_stores.commands(store, found))
     for words in (words for words in due if words != object_stores.COMMIT):

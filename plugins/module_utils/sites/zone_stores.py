@@ -11,9 +11,10 @@ from ..cluster import made_objects
 from ..cluster.rgw import gateway_options, object_store_removal, object_users
 from ..common.failure import Failure
 from ..common.managed_file import HostError
+from ..shared.stored import ZONE_STORE
 from . import removal
 from .admin import Admin
-from .records import STORE, ZONE, Records
+from .records import ZONE, Records
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -30,7 +31,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     """
     for name in () if check else parameters["forgotten"]:
         gateway_options.forget(client, name)
-        for kind in (STORE, object_users.SENT_TO_MASTER):
+        for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
             made_objects.delete_record(client, kind, name)
     wanted, removed = (
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
@@ -41,7 +42,9 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
     records = Records(client, pools[object_store_removal.ROOT]["id"], check)
     for store in wanted:
         if records.text(ZONE, store["zone"]):
-            record = made_objects.OwnerMark(client, STORE, store["name"], records.root, check=check)
+            record = made_objects.OwnerMark(
+                client, ZONE_STORE, store["name"], records.root, check=check
+            )
             record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
     leaving = {store["name"] for store in removed}
     for store in removed:

@@ -14,6 +14,7 @@ from ..kubernetes.pods import mon as mon_pods
 from ..kubernetes.volumes import volume_claims
 from ..recovery import users
 from ..shared import daemon_types, letters
+from ..shared.well_known import MON_ENDPOINTS, MON_SECRET
 from . import in_pod
 
 if TYPE_CHECKING:
@@ -47,10 +48,10 @@ def answer(parameters: Mapping[str, Any]) -> Object:
 
 def _read(api: Api, cluster: Cluster, given: Object) -> Object:
     """Return what the namespace knows of its mons, or else the backup's ConfigMap."""
-    endpoints = api.get("ConfigMap", identity.ENDPOINTS)
+    endpoints = api.get("ConfigMap", MON_ENDPOINTS)
     listed = identity.parse_mon_map((endpoints or given).get("data"))
     return {
-        "fsid": identity.read_identity(api.get("Secret", identity.MON)).fsid,
+        "fsid": identity.read_identity(api.get("Secret", MON_SECRET)).fsid,
         "has_endpoints": endpoints is not None,
         "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
         "addrs": {name: mon.addrs for name, mon in listed.mons.items()},

@@ -40,6 +40,7 @@ from ..kubernetes.volumes import claim_report as kubernetes_claim_report
 from ..kubernetes.volumes import volume_claims as kubernetes_volume_claims
 from ..mon import monmap
 from ..shared import daemon_types
+from ..shared.well_known import CONFIG_OVERRIDE, MON_ENDPOINTS, PDB_STATE
 from . import cluster_view, in_pod, questions
 
 if TYPE_CHECKING:
@@ -95,8 +96,8 @@ class Objects:
         Each ConfigMap is looked up by name, because Rook's ConfigMaps have no label to search for.
         """
         needed = (
-            kubernetes_identity.ENDPOINTS,
-            kubernetes_identity.OVERRIDE,
+            MON_ENDPOINTS,
+            CONFIG_OVERRIDE,
             *kubernetes_daemons.required_config_maps(self.deployments),
         )
         return frozenset(name for name in needed if self.api.get("ConfigMap", name))
@@ -138,7 +139,7 @@ class Objects:
 
     @cached_property
     def drains(self) -> Object | None:
-        return self.api.get("ConfigMap", kubernetes_budgets.STATE)
+        return self.api.get("ConfigMap", PDB_STATE)
 
     @cached_property
     def secrets(self) -> list[Object]:

@@ -9,6 +9,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 from orchestrator.backups import BackupError, age, automatic, contents
 from orchestrator.model.outcome import Outcome
+from orchestrator.shared.stored import VOLATILE_KEYS
 
 HOSTS = ("-f", "F", "-i", "I")
 VERIFY = ("backup", "verify", "saved", "--identity", "key")
@@ -126,7 +127,7 @@ def test_a_backup_is_due_for_the_changes_that_verify_names():
     client = SimpleNamespace(command=answers.get, read_bytes=lambda prefix, **_: prefix.encode())
     secret = {"kind": "Secret", "metadata": {"name": "key"}, "data": {}}
     for part, key, counts in (
-        *((answers["config-key dump"], key, False) for key in backup_archive.VOLATILE_KEYS),
+        *((answers["config-key dump"], key, False) for key in VOLATILE_KEYS),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "epoch", False),
         (answers["fs dump"]["filesystems"][0]["mdsmap"], "max_mds", True),
         (answers["config-key dump"], "config/global/a", True),

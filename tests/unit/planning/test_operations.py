@@ -2,10 +2,10 @@
 
 import pytest
 
-from orchestrator.model.disks import pace
 from orchestrator.model.disks.forecast import Move
 from orchestrator.planning import operations
 from orchestrator.planning.retirement import host_requests
+from orchestrator.shared.stored import MOVE_REQUEST
 from tests.fakes import facts
 from tests.fakes.retirement import asked, cluster, in_ceph, out, purged, with_host
 
@@ -74,7 +74,7 @@ def test_the_last_list_stays_while_the_mons_do_not_answer():
 
 def test_a_drain_under_a_paused_move_goes_on_with_the_move():
     found = asked("drain")
-    stored = {**found.cluster.intents, pace.REQUESTED_STATE: {"wish": "pause"}}
+    stored = {**found.cluster.intents, MOVE_REQUEST: {"wish": "pause"}}
     drain, _ = listed(in_ceph(found, move=Move(osds=(2,), waiting_pgs=3), intents=stored))
     assert (drain["progress"], drain["resume"]) == (
         "its data waits for the backfill",

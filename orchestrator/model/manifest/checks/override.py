@@ -11,8 +11,8 @@ from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.mistakes.problems import Path, Problem, path_text
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.shared.well_known import CONFIG_OVERRIDE
 
-_NAME = "rook-config-override"
 _TEXT: Path = ("data", "config")
 
 
@@ -22,7 +22,7 @@ def is_override_config_map(document: Document, cluster: Document) -> bool:
     A per-node variant of this ConfigMap counts too.
     """
     name = document.key.name
-    named = name == _NAME or name.startswith(f"{_NAME}-")
+    named = name == CONFIG_OVERRIDE or name.startswith(f"{CONFIG_OVERRIDE}-")
     return (
         named and document.kind == "ConfigMap" and document.key.namespace == cluster.key.namespace
     )
@@ -56,7 +56,7 @@ def _ceph_config_section(name: str, section: str) -> str:
     Options from the section `[global]` go to `global`, and so on. Options from the per-node
     ConfigMap `rook-config-override-<node>` go to `osd/host:<node>`.
     """
-    node = name.removeprefix(_NAME).removeprefix("-")
+    node = name.removeprefix(CONFIG_OVERRIDE).removeprefix("-")
     return f"osd/host:{node}" if node else section
 
 

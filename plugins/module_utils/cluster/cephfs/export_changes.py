@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ...ceph.ceph_client import CephError
 from ...common.failure import Failure
 from ...nfs import exports, ganesha_conf, rados_objects
+from ...shared.stored import NFS_EXPORT
 from .. import made_objects
 from . import file_trees
 
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 
     Export = Mapping[str, Any]
 
-KIND, ROOT, REMOUNT = "NfsExport", "NfsRoot", "NfsRemount"
+ROOT, REMOUNT = "NfsRoot", "NfsRemount"
 _LOAD_SECONDS = 30.0
 _PAUSE_SECONDS = 1.0
 _MGR_READS = 8192
@@ -88,7 +89,9 @@ class Exports:
         stored = self._in_pool.get(path)
         differing = exports.differences(stored, wanted) if stored else []
         name = f"{self._cluster}{path}"
-        record = made_objects.OwnerMark(self._client, KIND, name, self._pool, check=self._check)
+        record = made_objects.OwnerMark(
+            self._client, NFS_EXPORT, name, self._pool, check=self._check
+        )
         record.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
         stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
         before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
@@ -148,11 +151,11 @@ class Exports:
 
     def _remove(self, export: Export) -> None:
         path = export["pseudo_path"]
-        record = self._records.get(f"{KIND}/{self._cluster}{path}", "")
+        record = self._records.get(f"{NFS_EXPORT}/{self._cluster}{path}", "")
         is_ours = record.rpartition("-")[2] == str(self._pool)
         if is_ours and not record.startswith(made_objects.TAKEN) and path in self._in_mgr:
             self._delete(path)
-        for kind in () if self._check else (ROOT, KIND):
+        for kind in () if self._check else (ROOT, NFS_EXPORT):
             made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")
 
     # Directories

@@ -12,6 +12,7 @@ from uuid import NAMESPACE_URL, uuid5
 from ...ceph import config_keys
 from ...ceph.ceph_client import CephError
 from ...common.managed_file import HostError
+from ...shared.stored import FS_MIRROR_USER
 from .. import cluster
 from . import mirror_access, mirror_source, mirror_steps, mirror_tokens, snapshot_schedules
 
@@ -75,9 +76,7 @@ class Mirroring:
             self._schedules.refuse_other_retention(wanted["retention"], record.listed("retention"))
         record.begin(wanted, filesystem_id, enabled=enabled)
         if lacks_caps:
-            session.do(
-                f"fs authorize {self._name} {mirror_tokens.FILESYSTEM_USER}", self._authorize
-            )
+            session.do(f"fs authorize {self._name} {FS_MIRROR_USER}", self._authorize)
         if not enabled:
             session.tell_mgr(f"{MIRROR} enable", fs_name=self._name)
             if session.check:
@@ -103,7 +102,7 @@ class Mirroring:
         return peers_in(self._session.client.command("fs dump"), self._name) is not None
 
     def _authorize(self) -> None:
-        user = mirror_tokens.FILESYSTEM_USER
+        user = FS_MIRROR_USER
         client = self._session.client
         client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
 

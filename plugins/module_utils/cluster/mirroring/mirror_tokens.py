@@ -18,13 +18,13 @@ from typing import TYPE_CHECKING, Any
 from ...ceph import cephx_keys
 from ...ceph.ceph_client import CephError
 from ...common.managed_file import HostError
+from ...shared.stored import FS_MIRROR_USER, RBD_PEER_USER
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from ...ceph.ceph_client import CephClient
 
-POOL_USER, FILESYSTEM_USER = "client.rbd-mirror-peer", "client.mirror"
 POOL_FIELDS = ("fsid", "client_id", "key", "mon_host")
 FILESYSTEM_FIELDS = ("fsid", "filesystem", "user", "site_name", "key", "mon_host")
 _POOL_CAPS = ["mon", "profile rbd-mirror-peer", "osd", "profile rbd"]
@@ -40,9 +40,9 @@ def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace
     fsid = str(mon_dump["fsid"])
     mons = ",".join(sorted(_addresses(mon) for mon in mon_dump["mons"]))
     own = (
-        {"filesystem": filesystem, "user": FILESYSTEM_USER, "site_name": fsid}
+        {"filesystem": filesystem, "user": FS_MIRROR_USER, "site_name": fsid}
         if filesystem
-        else {"client_id": POOL_USER.partition(".")[2], "namespace": namespace}
+        else {"client_id": RBD_PEER_USER.partition(".")[2], "namespace": namespace}
     )
     text = json.dumps({"fsid": fsid, "key": key, "mon_host": mons, **own}, sort_keys=True)
     return base64.b64encode(text.encode()).decode()
@@ -55,7 +55,7 @@ def _addresses(mon: Mapping[str, Any]) -> str:
 
 def read_own(client: CephClient, filesystem: str = "", namespace: str = "") -> str:
     """Return this cluster's bootstrap token, or "" if the token's Ceph user does not exist."""
-    user = _find_user(client, FILESYSTEM_USER if filesystem else POOL_USER)
+    user = _find_user(client, FS_MIRROR_USER if filesystem else RBD_PEER_USER)
     return build(client.command("mon dump"), user["key"], filesystem, namespace) if user else ""
 
 
@@ -90,13 +90,13 @@ def _accepts(place: tuple[str, int], seconds: float) -> bool:
 
 
 def lacks_pool_user(client: CephClient) -> bool:
-    return _find_user(client, POOL_USER) is None
+    return _find_user(client, RBD_PEER_USER) is None
 
 
 def create_pool_user(client: CephClient, key_type: str) -> None:
     has_types = key_type and cephx_keys.accepted_types(client.command("quorum_status")["monmap"])
     typed: dict[str, Any] = {"key_type": key_type} if has_types else {}
-    client.command("auth get-or-create", entity=POOL_USER, caps=_POOL_CAPS, **typed)
+    client.command("auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **typed)
 
 
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
@@ -105,11 +105,11 @@ def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
     Raise HostError if an application already has a user with this name. Otherwise, the bootstrap
     token would give the application's key to the peers.
     """
-    user = _find_user(client, FILESYSTEM_USER)
+    user = _find_user(client, FS_MIRROR_USER)
     caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []
     if not all(re.fullmatch(r"allow rwps fsname=\S+", one) for one in caps):
         raise HostError(
-            f"the user {FILESYSTEM_USER} exists for another purpose, and the token would give its "
+            f"the user {FS_MIRROR_USER} exists for another purpose, and the token would give its "
             "key to peers. Let its application use another user, and remove this one"
         )
     return f"allow rwps fsname={filesystem}" not in caps

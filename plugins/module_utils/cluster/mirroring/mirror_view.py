@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from ...ceph import failed_modules, owned
 from ...ceph.ceph_client import CephError
 from ...common.managed_file import HostError
+from ...shared.stored import FS_MIRROR_USER, RBD_PEER_USER
 from .. import intents
 from . import (
     mirror_copies,
@@ -84,9 +85,7 @@ class _Look:
         return found
 
     def _token_digest(self, filesystem: str, record: Entry) -> str:
-        key = self._keys.get(
-            mirror_tokens.FILESYSTEM_USER if filesystem else mirror_tokens.POOL_USER
-        )
+        key = self._keys.get(FS_MIRROR_USER if filesystem else RBD_PEER_USER)
         namespace = record.get("cluster_namespace", "")
         return (
             owned.digest(mirror_tokens.build(self._mons, key, filesystem, namespace)) if key else ""
@@ -173,7 +172,7 @@ class _Look:
         return list(filter(is_mirrored, ours))
 
     def _lost_rights(self, name: str) -> Iterator[str]:
-        caps = self._caps.get(mirror_tokens.FILESYSTEM_USER)
+        caps = self._caps.get(FS_MIRROR_USER)
         granted = map(str.strip, (caps or {}).get("mds", "").split(","))
         if caps is not None and f"allow rwps fsname={name}" not in granted:
             yield "the user of its token may not write to it"

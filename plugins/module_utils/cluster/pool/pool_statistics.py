@@ -7,6 +7,7 @@ import re
 from typing import TYPE_CHECKING
 
 from ...ceph.ceph_client import CephError
+from ...shared.stored import RBD_STATS_OPTION
 from ..commands import Command
 
 if TYPE_CHECKING:
@@ -14,12 +15,10 @@ if TYPE_CHECKING:
 
     from ...ceph.ceph_client import CephClient
 
-_OPTION = "mgr/prometheus/rbd_stats_pools"
-
 
 def read_option(client: CephClient) -> str:
     try:
-        return str(client.command("config get", who="mgr", key=_OPTION))
+        return str(client.command("config get", who="mgr", key=RBD_STATS_OPTION))
     except CephError as error:
         if error.errno == errno.ENOENT:  # no mgr has registered its options yet
             return ""
@@ -37,7 +36,7 @@ def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command
     after = (there | wanted.keys()) - off
     if after == there:
         return
-    place = {"who": "mgr", "name": _OPTION}
+    place = {"who": "mgr", "name": RBD_STATS_OPTION}
     # Also an empty list, because a running mgr does not notice that an option is removed.
     yield Command("config set", {**place, "value": ",".join(sorted(after))})
     if not after:

@@ -7,6 +7,7 @@ import hashlib
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared.well_known import DIGEST_ANNOTATION, PROVISIONER_LABEL
 from ..api import KubernetesError
 
 if TYPE_CHECKING:
@@ -18,8 +19,6 @@ if TYPE_CHECKING:
 
 VERSION, CLAIM, OBJECT_BUCKET = "objectbucket.io/v1alpha1", "ObjectBucketClaim", "ObjectBucket"
 FINALIZER = "objectbucket.io/finalizer"
-LABEL = "bucket-provisioner"
-DIGEST = "ceph-orchestrator/digest"
 
 
 def object_bucket_name(claim: str) -> str:
@@ -32,7 +31,7 @@ def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tup
     The mons have no record of a claim that Rook has bound. `only` names the claims to read.
     """
     if only is None:
-        every = api.elsewhere("").custom(VERSION, "objectbuckets", LABEL) or []
+        every = api.elsewhere("").custom(VERSION, "objectbuckets", PROVISIONER_LABEL) or []
     else:
         every = [api.get(OBJECT_BUCKET, object_bucket_name(claim)) or {} for claim in only]
     specs = (bucket.get("spec") or {} for bucket in every)
@@ -82,7 +81,7 @@ class Delivery:
         if "Secret" in self._entry["outdated"]:
             data = {name: base64.b64encode(keys[name].encode()).decode() for name in sorted(keys)}
             digest = hashlib.sha256(json.dumps(list(data.values())).encode()).hexdigest()
-            self._write_owned("Secret", data, {DIGEST: digest})
+            self._write_owned("Secret", data, {DIGEST_ANNOTATION: digest})
         if "ConfigMap" in self._entry["outdated"]:
             self._write_owned("ConfigMap", variables, {})
         self._write_object_bucket(variables)
@@ -93,7 +92,11 @@ class Delivery:
         return {"apiVersion": VERSION, "kind": CLAIM, "name": self._name, "uid": self._entry["uid"]}
 
     def _metadata(self, name: str) -> Object:
-        return {"name": name, "labels": {LABEL: self._entry["label"]}, "finalizers": [FINALIZER]}
+        return {
+            "name": name,
+            "labels": {PROVISIONER_LABEL: self._entry["label"]},
+            "finalizers": [FINALIZER],
+        }
 
     def _write_owned(self, kind: str, data: Mapping[str, str], notes: Mapping[str, str]) -> None:
         live = self._owned(kind)
@@ -167,7 +170,7 @@ class Delivery:
         if live is None or live["metadata"]["uid"] != self._entry["uid"]:
             return
         named = {"bucketName": bucket, "objectBucketName": object_bucket_name(self._entry["claim"])}
-        labels = {LABEL: self._entry["label"], **(live["metadata"].get("labels") or {})}
+        labels = {PROVISIONER_LABEL: self._entry["label"], **(live["metadata"].get("labels") or {})}
         metadata = {**live["metadata"], "labels": labels}
         self._save(live, {**live, "metadata": metadata, "spec": {**live["spec"], **named}})
 

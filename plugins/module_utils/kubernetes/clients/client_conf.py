@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...ceph import keyring
 from ...common import managed_file
+from ...shared.well_known import MON_ENDPOINTS, MON_SECRET, OPERATOR_CREDENTIALS
 from .. import identity as kubernetes_identity
 
 if TYPE_CHECKING:
@@ -95,9 +96,9 @@ class Stored:
 def objects_for_client(api: Api | Stored) -> dict[str, Any]:
     """Return what a `Stored` needs for `load_and_write_conf`."""
     named = (
-        ("Secret", kubernetes_identity.MON),
-        ("Secret", kubernetes_identity.CREDENTIALS),
-        ("ConfigMap", kubernetes_identity.ENDPOINTS),
+        ("Secret", MON_SECRET),
+        ("Secret", OPERATOR_CREDENTIALS),
+        ("ConfigMap", MON_ENDPOINTS),
     )
     objects = {f"{kind}/{name}": api.get(kind, name) for kind, name in named}
     return {**objects, "Deployment": api.list("Deployment", _MONS)}
@@ -110,10 +111,10 @@ def load_and_write_conf(
 
     Also write a ceph.conf and a keyring, so that local Ceph clients can connect.
     """
-    stored = api.get("Secret", kubernetes_identity.MON)
+    stored = api.get("Secret", MON_SECRET)
     found = kubernetes_identity.read_identity(stored)
     if stored and not found.user_key:
-        given = api.get("Secret", kubernetes_identity.CREDENTIALS)
+        given = api.get("Secret", OPERATOR_CREDENTIALS)
         found = kubernetes_identity.with_credentials(found, given)
     mons = read_mon_map(api)
     namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
@@ -130,7 +131,7 @@ def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:
 
     If the ConfigMap is missing, rebuild the list from the mons' Deployments.
     """
-    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
+    stored = api.get("ConfigMap", MON_ENDPOINTS)
     if stored is not None:
         return kubernetes_identity.parse_mon_map(stored.get("data"))
     return deployed_mons(api)

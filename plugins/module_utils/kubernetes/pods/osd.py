@@ -9,6 +9,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_names
+from ...shared.well_known import CONFIG_OVERRIDE, OSD_ENVIRONMENT
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from . import pod as kubernetes_pod
@@ -32,8 +33,6 @@ wait $!; ended=$?
 exit $ended
 """
 
-ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
-"""Rook's ConfigMap with environment variables for all OSDs. Containers read it at startup."""
 
 ACTIVATION = "activate"
 """The name of the init container that finds the OSD's disk.
@@ -88,9 +87,7 @@ def deployment(
             *kubernetes_pod.log_collector(cluster, "osd", osd, mounted),
         ],
         "volumes": [
-            *kubernetes_pod.volumes(
-                cluster, conf=daemon.get("conf_map") or kubernetes_pod.CONF_MAP
-            ),
+            *kubernetes_pod.volumes(cluster, conf=daemon.get("conf_map") or CONFIG_OVERRIDE),
             {"name": _ADMIN, "secret": {"secretName": _ADMIN, "optional": True}},
             kubernetes_pod.host_path(_DEVICES, "/dev", "Directory"),
             kubernetes_pod.host_path(_UDEV, "/run/udev", "DirectoryOrCreate"),
@@ -175,7 +172,7 @@ def _init_container(  # noqa: PLR0913, PLR0917 - what an init container is made 
     command = ["python3", "-c", text] if text else argv[:1]
     return {
         **_privileged_container(cluster, ACTIVATION, [*volume_mounts, admin_mount()]),
-        "envFrom": [ENVIRONMENT],
+        "envFrom": [OSD_ENVIRONMENT],
         "command": command,
         "args": argv[1:],
         "resources": _resources(cluster, daemon, node),
@@ -264,7 +261,7 @@ def _container(
             *_custom_env(daemon),
             *_flapping_pause_env(cluster),
         ],
-        "envFrom": [ENVIRONMENT],
+        "envFrom": [OSD_ENVIRONMENT],
         **_command(cluster),
         "args": [
             "--foreground",

@@ -10,6 +10,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_names
+from ...shared.well_known import CONFIG_OVERRIDE, LOG_PERIODS
 from .. import cluster as kubernetes_cluster
 from ..updates import drift as kubernetes_drift
 from ..updates import quantities as kubernetes_quantities
@@ -25,7 +26,6 @@ if TYPE_CHECKING:
 KEYRING = "/etc/ceph/keyring-store/keyring"
 _MEGABYTE = 1000**2
 _KEYRING_STORE = "/etc/ceph/keyring-store/"
-CONF_MAP = "rook-config-override"
 CONF_MAP_OF_NODE = "rook-config-override-{}"
 MON_HOST_SECRET = "rook-ceph-config"  # noqa: S105 - a name, no secret
 
@@ -48,8 +48,6 @@ _ASK = (
 """This program does the same as `ceph --admin-daemon SOCKET status`, but needs far less CPU time.
 """
 
-_PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
-"""Maps the log rotation periods that Rook accepts to their names in logrotate."""
 
 _KEPT_LOGS = 7
 _ROTATION = """set -eu
@@ -76,27 +74,27 @@ def conf_map_name(node: str, existing_names: Collection[str]) -> str:
     `rook-config-override`. `existing_names` lists the names of the existing ConfigMaps.
     """
     own = kube_names.object_name(CONF_MAP_OF_NODE, node)
-    return own if own in existing_names else CONF_MAP
+    return own if own in existing_names else CONFIG_OVERRIDE
 
 
 def mounted_conf_map_name(pod: Mapping[str, Any]) -> str:
     """Return the name of the ConfigMap with the pod's ceph.conf, or "" if there is none."""
     for volume in pod.get("volumes") or ():
-        if volume.get("name") == CONF_MAP:
+        if volume.get("name") == CONFIG_OVERRIDE:
             sources = (volume.get("projected") or {}).get("sources") or [volume]
             maps = [one["configMap"] for one in sources if one.get("configMap")]
             return str(maps[0]["name"]) if maps else ""
     return ""
 
 
-def volumes(cluster: Cluster, keyring: str = "", conf: str = CONF_MAP) -> list[Object]:
+def volumes(cluster: Cluster, keyring: str = "", conf: str = CONFIG_OVERRIDE) -> list[Object]:
     """Return a daemon's volumes, as in Rook: ceph.conf, keyring, sockets, logs and crash reports.
 
     The parameter `conf` names the ConfigMap that contains ceph.conf.
     """
     found = [
         {
-            "name": CONF_MAP,
+            "name": CONFIG_OVERRIDE,
             "projected": {
                 "defaultMode": 0o444,
                 "sources": [
@@ -124,7 +122,7 @@ def host_path(name: str, path: str, kind: str = "DirectoryOrCreate") -> Object:
 
 def mounts(keyring: str = "") -> list[Object]:
     found: list[Object] = [
-        {"name": CONF_MAP, "mountPath": "/etc/ceph", "readOnly": True},
+        {"name": CONFIG_OVERRIDE, "mountPath": "/etc/ceph", "readOnly": True},
         {"name": "ceph-daemons-sock-dir", "mountPath": "/run/ceph"},
         {"name": "rook-ceph-log", "mountPath": "/var/log/ceph"},
         {"name": "rook-ceph-crash", "mountPath": "/var/lib/ceph/crash"},
@@ -203,7 +201,7 @@ def _logrotate_settings(cluster: Cluster) -> tuple[str, int, str]:
     period = str(asked.get("periodicity") or "")
     size = kubernetes_drift.quantity(asked.get("maxLogSize") or "500M")
     megabytes = max(1, int((size or 0) // _MEGABYTE))
-    return _PERIODS.get(period, period), _KEPT_LOGS, f"{megabytes}M"
+    return LOG_PERIODS.get(period, period), _KEPT_LOGS, f"{megabytes}M"
 
 
 def _field(path: str) -> Object:

@@ -17,8 +17,6 @@ if TYPE_CHECKING:
 OPERATOR = "0.3.0"
 """The version of this Ansible collection, which is also the operator's version."""
 
-DETECTED = "rook-ceph-detect-version"
-"""The ConfigMap with the output of `ceph --version` from an image."""
 
 _CEPH = re.compile(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?")
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...shared import daemon_types
+from ...shared.well_known import MON_ENDPOINTS
 from .. import api as kubernetes_api
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
@@ -84,7 +85,7 @@ def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
 
 
 def _forget_mons(api: Api, cluster: Cluster, names: Sequence[str]) -> list[str]:
-    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS)
+    stored = api.get("ConfigMap", MON_ENDPOINTS)
     if stored is None:
         return []
     found = kubernetes_identity.parse_mon_map(stored.get("data"))
@@ -96,7 +97,7 @@ def _forget_mons(api: Api, cluster: Cluster, names: Sequence[str]) -> list[str]:
     told = kubernetes_csi_objects.update_mon_addresses(
         api, cluster, kubernetes_identity.mon_endpoints(wanted)
     )
-    return [f"change ConfigMap {kubernetes_identity.ENDPOINTS}", *told]
+    return [f"change ConfigMap {MON_ENDPOINTS}", *told]
 
 
 def _pods(api: Api, cluster: Cluster, daemons: Sequence[Mapping[str, Any]]) -> list[Any]:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...shared import daemon_types
+from ...shared.well_known import DO_NOT_RECONCILE
 from .. import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
@@ -48,7 +49,7 @@ def find_in_deployments(deployments: Iterable[Object]) -> frozenset[tuple[str, s
 
 def fetch_daemons(api: Api) -> frozenset[tuple[str, str]]:
     """Fetch the type and id of each daemon that has a Deployment labelled `do-not-reconcile`."""
-    return find_in_deployments(api.list("Deployment", kubernetes_cluster.LEFT_ALONE))
+    return find_in_deployments(api.list("Deployment", DO_NOT_RECONCILE))
 
 
 def one_deployment_per_daemon(deployments: Iterable[Object]) -> list[Object]:

@@ -11,6 +11,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...shared import kube_names
+from ...shared.well_known import OSD_ENVIRONMENT
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from ..pods import osd as kubernetes_osd
@@ -78,7 +79,7 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str
     conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
     container = {
         **kubernetes_pod.container(cluster, "provision", conf),
-        "envFrom": [kubernetes_osd.ENVIRONMENT],
+        "envFrom": [OSD_ENVIRONMENT],
         "command": ["python3", "-c", program],
         "args": [*osd, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
         "volumeDevices": kubernetes_volume_claims.devices(claims),

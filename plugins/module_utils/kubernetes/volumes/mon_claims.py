@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...common import managed_file
 from ...shared import letters
+from ...shared.well_known import MON_ENDPOINTS
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from . import volume_claims as kubernetes_volume_claims
@@ -53,7 +54,7 @@ def with_store(
 
 def _require_other_mon(api: Api, mon: str) -> None:
     """Refuse an empty store for a mon that was in quorum, if no other mon could fill it."""
-    stored = api.get("ConfigMap", kubernetes_identity.ENDPOINTS) or {}
+    stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
     if letters.place(mon) > kubernetes_identity.parse_mon_map(stored.get("data")).highest:
         return
     name = kubernetes_cluster.deployment_name("mon", mon)

@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared.well_known import CONFIG_OVERRIDE
 from .. import cluster as kubernetes_cluster
 from ..pods import osd as kubernetes_osd
 from ..pods import pod as kubernetes_pod
@@ -49,7 +50,7 @@ def deployment(
         "encrypted": bool(claim.get("key_store")),
         "crush_location": claim["location"],
         "restart_on": claim["restart_on"],
-        **({"conf_map": kubernetes_pod.CONF_MAP} if claim["portable"] else {}),
+        **({"conf_map": CONFIG_OVERRIDE} if claim["portable"] else {}),
     }
     node = data if claim["portable"] else claim["node"]
     built = kubernetes_osd.deployment(cluster, told, fsid, node, programs)

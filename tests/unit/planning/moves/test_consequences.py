@@ -13,6 +13,7 @@ from orchestrator.model.plan import MoveStep
 from orchestrator.planning.moves import consequences, edits
 from orchestrator.planning.retirement import osd_requests
 from orchestrator.reconcile import planner
+from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import SPEC, asked, cluster, in_ceph, with_host, with_osd
 from tests.unit.kinds.pools import test_pool_planning as pools
@@ -48,7 +49,7 @@ def codes(reasons):
 
 
 def moving(found, wish="", **progress):
-    stored = {pace.RECORD: {"share": 0.02, "hours": ""}, pace.REQUESTED_STATE: {"wish": wish}}
+    stored = {MOVE_INTENT: {"share": 0.02, "hours": ""}, MOVE_REQUEST: {"wish": wish}}
     return in_ceph(found, move=Move(**progress), intents=found.cluster.intents | stored)
 
 

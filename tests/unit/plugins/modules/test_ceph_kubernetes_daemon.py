@@ -6,6 +6,9 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.well_known import (
+    DO_NOT_RECONCILE,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_kubernetes_daemon,
     ceph_kubernetes_restart,
@@ -63,7 +66,7 @@ def maintain(server, name):
     twin = copy.deepcopy(own)
     twin["metadata"] = {
         "name": f"{name}-maintenance",
-        "labels": {**own["metadata"]["labels"], kubernetes_cluster.LEFT_ALONE: "true"},
+        "labels": {**own["metadata"]["labels"], DO_NOT_RECONCILE: "true"},
     }
     server.put(twin)
     own["spec"]["replicas"] = 0

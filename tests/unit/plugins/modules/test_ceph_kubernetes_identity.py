@@ -10,8 +10,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
     cluster as kubernetes_cluster,
 )
-from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
-    identity as kubernetes_identity,
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.well_known import (
+    MON_ENDPOINTS,
+    MON_SECRET,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import (
     ceph_kubernetes_daemon,
@@ -59,17 +60,17 @@ def test_rooks_secrets_stay_because_a_change_would_restart_its_mons(written, mon
     as_rook(server)
     before = versions(server, "Secret")
 
-    assert written() == [f"ConfigMap {kubernetes_identity.ENDPOINTS}"]
+    assert written() == [f"ConfigMap {MON_ENDPOINTS}"]
     assert versions(server, "Secret") == before
 
 
 def test_a_secret_without_an_owner_becomes_the_clusters(written, monkeypatch):
     server = api_server.connect(monkeypatch)
     written()
-    del server.find("Secret", kubernetes_identity.MON)["metadata"]["ownerReferences"]
+    del server.find("Secret", MON_SECRET)["metadata"]["ownerReferences"]
 
-    assert written() == [f"Secret {kubernetes_identity.MON}"]
-    found = server.find("Secret", kubernetes_identity.MON)["metadata"]
+    assert written() == [f"Secret {MON_SECRET}"]
+    found = server.find("Secret", MON_SECRET)["metadata"]
     assert found["ownerReferences"] == [kubernetes_cluster.parse(RAW).owner()]
 
 
@@ -108,7 +109,7 @@ def test_a_server_that_refuses_the_drivers_news_does_not_stop_the_mons(written, 
         raise refused if body["kind"] == "CephConnection" else AssertionError(body["kind"])
 
     monkeypatch.setattr(kubernetes_api.Api, "replace", refuse)
-    assert f"ConfigMap {kubernetes_identity.ENDPOINTS}" in written()
+    assert f"ConfigMap {MON_ENDPOINTS}" in written()
 
 
 def test_check_mode_names_what_a_real_run_writes(written, monkeypatch):

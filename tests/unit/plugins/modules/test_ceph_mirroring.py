@@ -11,10 +11,12 @@ import socket
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
-    mirror_tokens,
     mirror_view,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.stored import (
+    FS_MIRROR_USER,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_mirroring
 
 from tests.unit.plugins.modules.conftest import FSID, Answer, refusal
@@ -195,7 +197,7 @@ def test_a_refused_retention_puts_the_old_one_back(run, ceph, records):
 def test_the_key_of_another_user_with_the_same_name_is_not_given_away(run, ceph, records):
     ceph.answers["auth get"] = [{"key": "k", "caps": {"mds": "allow *"}}]
     message = run(ceph_mirroring, mirrored=[{"name": FILES}])["msg"]
-    assert (f"{mirror_tokens.FILESYSTEM_USER} exists for another" in message, records) == (True, {})
+    assert (f"{FS_MIRROR_USER} exists for another" in message, records) == (True, {})
 
 
 def test_a_retention_of_somebody_else_is_not_shortened(run, ceph, records):

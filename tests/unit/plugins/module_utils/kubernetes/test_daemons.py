@@ -31,6 +31,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.updates import (
     drift as kubernetes_drift,
 )
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared.well_known import (
+    DO_NOT_RECONCILE,
+)
 
 from tests.fakes import released
 
@@ -327,7 +330,7 @@ def test_a_missing_configmap_is_reported_once():
 
 def test_shared_objects_are_not_reported_with_a_daemon_that_is_left_alone():
     alone = mon("a", "node-1")
-    alone["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = ""
+    alone["metadata"]["labels"][DO_NOT_RECONCILE] = ""
     found = known(deployments=[alone, mon("b", "node-2")], maps=frozenset())
     first, second = (
         only(kubernetes_daemons.list_on_node(found, node, first=False))
@@ -361,7 +364,7 @@ def maintained(own):
     """
     twin = copy.deepcopy(own)
     twin["metadata"] |= {"name": f"{own['metadata']['name']}-maintenance", "annotations": {}}
-    twin["metadata"]["labels"][kubernetes_cluster.LEFT_ALONE] = "true"
+    twin["metadata"]["labels"][DO_NOT_RECONCILE] = "true"
     stopped = copy.deepcopy(own)
     stopped["spec"]["replicas"] = 0
     return [stopped, twin]

@@ -1,0 +1,45 @@
+"""The fixed names of objects, labels and settings that both sides use. Most are Rook's."""
+
+from __future__ import annotations
+
+# Secrets and ConfigMaps.
+MON_SECRET = "rook-ceph-mon"  # noqa: S105 - the name of an object
+MON_ENDPOINTS = "rook-ceph-mon-endpoints"
+OPERATOR_CREDENTIALS = "rook-ceph-operator-creds"
+"""The Secret with the Ceph user and key for an external cluster.
+
+Only older imports of an external cluster use this Secret.
+"""
+CONFIG_OVERRIDE = "rook-config-override"
+DASHBOARD_SECRET = "rook-ceph-dashboard-password"  # noqa: S105 - the name of an object
+DETECT_VERSION = "rook-ceph-detect-version"
+"""The ConfigMap with the output of `ceph --version` from an image."""
+PDB_STATE = "rook-ceph-pdbstatemap"
+OSD_ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optional": True}}
+"""Rook's ConfigMap with environment variables for OSDs and for the Jobs that prepare them."""
+
+# Labels, annotations and finalizers.
+DO_NOT_RECONCILE = "ceph.rook.io/do-not-reconcile"
+PROVISIONER_LABEL = "bucket-provisioner"
+DIGEST_ANNOTATION = "ceph-orchestrator/digest"
+"""An annotation on a bucket claim's Secret. It holds a hash of the S3 keys.
+
+We use the hash to notice if somebody edits the keys. Rook does not write this annotation.
+"""
+LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
+"""The annotation that names the buckets which may go although no other zone has their objects."""
+REPLACE_OSD = "osd.rook.io/replace"
+DISASTER_PROTECTION = "ceph.rook.io/disaster-protection"
+
+# Keys and values of manifests.
+BUCKET_VERSIONING = "bucketVersioning"
+BUCKET_LOCK = "bucketObjectLock"
+BUCKET_RETENTION = "bucketDefaultRetention"
+LOG_PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
+"""Maps each log rotation period that Rook accepts to the matching logrotate keyword."""
+
+# Environment variables of Ansible's processes.
+IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"
+"""This environment variable makes local modules run inside Ansible's process, which is faster."""
+COMMAND_SECONDS = "CEPH_ORCHESTRATOR_COMMAND_SECONDS"
+"""The environment variable that gives our Ansible modules the timeout for a Ceph command."""
