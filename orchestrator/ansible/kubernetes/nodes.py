@@ -16,12 +16,11 @@ from typing import Any
 
 from orchestrator.ansible.results.facts import Member
 from orchestrator.model.facts import Taint
-from orchestrator.model.formats import quantities
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import HostName
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure
-from orchestrator.shared import kube_objects
+from orchestrator.shared import kube_objects, quantities
 
 USUAL = OperatorSettings()
 NODE_CLASS = "osd.rook.io/device-class"

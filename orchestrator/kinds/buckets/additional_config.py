@@ -9,8 +9,8 @@ from functools import partial
 from orchestrator.kinds.buckets import lifecycle
 from orchestrator.kinds.object_stores import placements
 from orchestrator.kinds.object_stores.user_namespaces import RESERVED
-from orchestrator.model.formats import quantities
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared import quantities
 from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET_VERSIONING
 
 OWNER = "bucketOwner"

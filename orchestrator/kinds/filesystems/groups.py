@@ -15,13 +15,12 @@ from orchestrator.model.applications.client_profiles import ClientProfile
 from orchestrator.model.applications.file_facts import SubvolumeGroup, Tree
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats import quantities
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
-from orchestrator.shared import wording
+from orchestrator.shared import quantities, wording
 
 KIND = "CephFilesystemSubVolumeGroup"
 CSI = "csi"

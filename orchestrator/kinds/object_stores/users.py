@@ -28,13 +28,13 @@ from orchestrator.model import deltas
 from orchestrator.model.applications import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.formats import quantities
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared import quantities
 
 KIND = user_namespaces.KIND
 MOST_BUCKETS = 1000

@@ -12,11 +12,10 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.deltas import Delta
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
-from orchestrator.model.formats import quantities
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
-from orchestrator.shared import wording
+from orchestrator.shared import quantities, wording
 
 
 def pool_changes(

@@ -23,13 +23,13 @@ from orchestrator.kinds.pools import (
 from orchestrator.kinds.pools.placement_groups import Budget, left_to_autoscaler
 from orchestrator.kinds.pools.spec import BlockPoolSpec, PoolSpec
 from orchestrator.model.facts import Cluster, Facts, Pool
-from orchestrator.model.formats import quantities
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.moves import consequences
 from orchestrator.planning.options import earlier_values
+from orchestrator.shared import quantities
 
 KIND = "CephBlockPool"
 ROLE, VARIABLE = "pools", "pools_wanted"

@@ -5,11 +5,11 @@ from collections.abc import Mapping
 from pydantic import ValidationError
 
 from orchestrator.model.disks.volume_claims import DATA, VolumeClaim
-from orchestrator.model.formats import quantities
 from orchestrator.model.mons import mon_zones
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import ClaimSpec, VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
+from orchestrator.shared import quantities
 
 DEVICE_CLASS = "crushDeviceClass"
 INITIAL_WEIGHT = "crushInitialWeight"

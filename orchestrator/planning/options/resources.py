@@ -14,10 +14,10 @@ from dataclasses import asdict
 from orchestrator.model.daemons import daemon_types
 from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.formats import quantities
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec, Node
 from orchestrator.model.spec.kube import Resources
+from orchestrator.shared import quantities
 
 Amounts = Mapping[str, int | str]
 

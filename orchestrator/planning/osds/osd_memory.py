@@ -8,11 +8,11 @@ from typing import NamedTuple
 from orchestrator.model.derived import derived
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
-from orchestrator.model.formats import quantities
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import resources
+from orchestrator.shared import quantities
 from orchestrator.shared.wording import format_bytes, pluralize
 
 OPTION = "osd_memory_target"

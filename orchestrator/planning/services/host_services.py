@@ -9,7 +9,6 @@ from dataclasses import asdict, replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Host, Service
-from orchestrator.model.formats import quantities
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     AbsentStep,
@@ -31,6 +30,7 @@ from orchestrator.planning.daemons.daemon_repair import missing_keyring
 from orchestrator.planning.options import records, resources
 from orchestrator.planning.options.records import describe
 from orchestrator.planning.users import caps, csi_users
+from orchestrator.shared import quantities
 from orchestrator.shared.well_known import LOG_PERIODS
 
 CRASH, LOGROTATE, EXPORTER, CSI = "crash", "logrotate", "exporter", csi_users.NAME

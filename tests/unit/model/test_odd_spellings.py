@@ -1,7 +1,7 @@
 from decimal import Decimal
 
-from orchestrator.model.formats import quantities
 from orchestrator.model.manifest.checks import config_rules
+from orchestrator.shared import quantities
 from tests.fakes.clusters import cluster
 
 

@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.daemons import daemon_types
 from orchestrator.model.daemons.daemon_types import DaemonType, Description
-from orchestrator.model.formats import quantities
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Resources
+from orchestrator.shared import quantities
 
 Amounts = Mapping[str, int | str]
 

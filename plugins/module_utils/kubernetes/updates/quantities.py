@@ -5,30 +5,24 @@ The functions in this file do no I/O.
 
 from __future__ import annotations
 
-import re
 from decimal import Decimal, InvalidOperation
 from typing import Any
 
-_FACTORS: dict[str, Decimal] = {
-    "": Decimal(1),
-    **{unit: Decimal(1000) ** -(power + 1) for power, unit in enumerate("mun")},
-    **{unit: Decimal(1000) ** (power + 1) for power, unit in enumerate("kMGTPE")},
-    **{f"{unit}i": Decimal(1024) ** (power + 1) for power, unit in enumerate("KMGTPE")},
-}
-_FORM = re.compile(r"([0-9.]+)(?:[eE]([+-]?[0-9]{1,2})|([A-Za-z]*))")
+from ...shared.quantities import exact
+
+_UNITS = ("", *"munkMGTPE", *(f"{unit}i" for unit in "KMGTPE"))
+_MOST_DIGITS = 20
 _AMOUNTS = ("limits", "requests")
 
 
 def quantity(value: Any) -> Decimal | None:  # noqa: ANN401 - JSON
     """Convert a Kubernetes quantity, such as 0.5 or 500m, to a number. Return None if invalid."""
-    found = _FORM.fullmatch(str(value))
-    unit = _FACTORS.get(found[3] or "") if found else None
-    if found is None or unit is None:
-        return None
     try:
-        return Decimal(found[1]).scaleb(int(found[2] or 0)) * unit
-    except InvalidOperation:
+        number = exact(value)
+    except (ValueError, KeyError, InvalidOperation):
         return None
+    # A hash such as 12e345 only looks like one.
+    return number if abs(number.adjusted()) < _MOST_DIGITS else None
 
 
 def shortest_form(value: Any) -> Any:  # noqa: ANN401 - JSON
@@ -40,7 +34,7 @@ def shortest_form(value: Any) -> Any:  # noqa: ANN401 - JSON
     number = quantity(value)
     if number is None:
         return value
-    whole = ((number / factor, unit) for unit, factor in _FACTORS.items())
+    whole = ((number / exact(f"1{unit}"), unit) for unit in _UNITS)
     texts = [f"{int(count)}{unit}" for count, unit in whole if count == int(count)]
     return min(texts, key=len) if texts else str(value)
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from orchestrator.model.formats import quantities
+from orchestrator.shared import quantities
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,7 @@ def test_a_quantity_is_a_number_and_has_one_short_text(text, number, short):
     assert quantities.shortest_form(text) == short
 
 
-@pytest.mark.parametrize("text", ["ceph:20", "", "4Zi", "1.2.3"])
+@pytest.mark.parametrize("text", ["ceph:20", "", "4Zi", "1.2.3", "12e345"])
 def test_other_texts_are_no_quantities(text):
     assert quantities.quantity(text) is None
     assert quantities.shortest_form(text) == text

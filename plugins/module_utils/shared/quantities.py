@@ -1,5 +1,7 @@
 """Quantities in the format of Kubernetes: `500m`, `1.5`, `4Gi`, `2G`, `1e3`."""
 
+from __future__ import annotations
+
 import re
 from decimal import ROUND_CEILING, Decimal
 
