@@ -1,13 +1,13 @@
 """`orchestrator status`: shows the stored status, optionally after gathering new facts."""
 
 import sys
-import time
 from typing import Any, NoReturn
 
 import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.model.names import ClusterKey
+from orchestrator.shared import polling
 
 HEALTHY = "HEALTH_OK"
 Seen = tuple[ClusterKey, dict[str, Any], bool]
@@ -62,13 +62,11 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
     """
     from orchestrator.cli.common import kubernetes
 
-    end = time.monotonic() + wait_seconds
-    while True:
+    def look() -> Seen:
         key, found = kubernetes.status(target)
-        healthy = (found.get("ceph") or {}).get("health") == HEALTHY
-        if healthy or time.monotonic() >= end:
-            return key, found, healthy or not wait_seconds
-        time.sleep(1.0)
+        return key, found, not wait_seconds or (found.get("ceph") or {}).get("health") == HEALTHY
+
+    return polling.wait_until(look, wait_seconds, 1.0, done=lambda seen: seen[-1])
 
 
 def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:

@@ -22,6 +22,7 @@ from typing import TYPE_CHECKING, Protocol
 from ..common import managed_file, program
 from ..common.managed_file import HostError
 from ..disk import blank, bluestore_label, device_head, device_lock, label_copies
+from ..shared import polling
 from . import ceph_volume_run, prepare_records, prepare_verdict, prepare_volumes
 
 if TYPE_CHECKING:
@@ -186,11 +187,8 @@ def _wait_for_processes(uuids: Collection[str]) -> None:
 
     `ceph` or mkfs may still run after ceph-volume was killed.
     """
-    until = time.monotonic() + _BUSY_SECONDS
-    while running := list(_processes(uuids)):
-        if time.monotonic() > until:
-            raise HostError(f"an earlier preparation still runs: {', '.join(running)}")
-        time.sleep(_PAUSE)
+    if running := polling.wait_while(lambda: list(_processes(uuids)), _BUSY_SECONDS, _PAUSE):
+        raise HostError(f"an earlier preparation still runs: {', '.join(running)}")
 
 
 def _processes(uuids: Collection[str]) -> Iterator[str]:

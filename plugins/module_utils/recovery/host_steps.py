@@ -17,6 +17,7 @@ from ..common.managed_file import HostError, ManagedFile
 from ..conf import ceph_conf
 from ..daemon import container_setup, found_daemons, removal
 from ..mon import mon_store, monmap
+from ..shared import polling
 from ..systemd import systemctl, unit_states
 from ..systemd.supervisor import SUPERVISOR
 from . import host_state, osd_maps, private_mon, rebuild, stores, users
@@ -222,10 +223,7 @@ def _stop(units: Sequence[str]) -> None:
 
 
 def _wait(is_done: Callable[[], bool], seconds: float) -> bool:
-    until = time.monotonic() + seconds
-    while not (done := is_done()) and time.monotonic() < until:
-        time.sleep(_PAUSE)
-    return done
+    return polling.wait_until(is_done, seconds, _PAUSE)
 
 
 def _write_keyring(path: str, listed: Sequence[Mapping[str, Any]]) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import socket
 import subprocess
-import time
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 
@@ -12,6 +11,7 @@ from ..ceph import admin_socket
 from ..ceph.ceph_client import CephClient, CephError
 from ..common import program
 from ..common.managed_file import HostError
+from ..shared import polling
 from . import stores
 
 if TYPE_CHECKING:
@@ -49,12 +49,12 @@ def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
             **program.start_options("ceph-mon"),
         )
     try:
-        until = time.monotonic() + _SECONDS
-        while not leads(asok):
-            if mon.poll() is not None or time.monotonic() > until:
-                said = program.last_output_lines(log.read_text(errors="replace"))
-                raise HostError(f"no mon starts with the store in {folder}: {said}")
-            time.sleep(_PAUSE)
+        in_time = polling.wait_until(
+            lambda: leads(asok) or mon.poll() is not None, _SECONDS, _PAUSE
+        )
+        if not in_time or mon.poll() is not None:
+            said = program.last_output_lines(log.read_text(errors="replace"))
+            raise HostError(f"no mon starts with the store in {folder}: {said}")
         with CephClient("mon.", "/dev/null", str(folder / "keyring"), _SECONDS, addrs) as client:
             yield client
     finally:
