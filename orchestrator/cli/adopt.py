@@ -12,7 +12,7 @@ import click
 from click.core import ParameterSource
 
 from orchestrator.cli.common import ending, options, passwords, sources
-from orchestrator.workstation.first_files import INVENTORY
+from orchestrator.workstation.init import INVENTORY
 
 if TYPE_CHECKING:
     from orchestrator.model.facts import Facts

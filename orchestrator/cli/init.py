@@ -11,7 +11,7 @@ import click
 
 from orchestrator.cli.common import ending, options, passwords
 from orchestrator.cli.common.folder import SCHEMA, schema
-from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
+from orchestrator.workstation.init import INVENTORY, MANIFESTS
 
 _HOST = re.compile(
     r"(?:([\w.-]{1,64})@)?(\w[\w.-]{0,252}|\[[0-9a-fA-F:]{2,45}\])(?::([0-9]{1,5}))?"
@@ -64,7 +64,7 @@ def init(  # noqa: PLR0913 - one for each option
     Exit codes: 0 written, 2 wrong usage, 3 something must be mended before `orchestrator run`.
     """
     from orchestrator.cli.common import reading
-    from orchestrator.workstation.first_files import survey
+    from orchestrator.workstation.init import survey
 
     _check_arguments(name, folder)
     shared = {

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from orchestrator.backups import BackupError, automatic
+from orchestrator.backups import BackupError, destination
 from orchestrator.controller.announcements import Tell
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
@@ -50,7 +50,7 @@ class Backups:
             self.tell(cluster, NORMAL, "BackupSaved", f"saved in {file}", "backup")
 
     def _save(self, namespace: str) -> str:
-        wanted = automatic.read(self.environment)
+        wanted = destination.read(self.environment)
         if wanted is None:
             return ""
         folder, recipients = str(wanted.folder), wanted.recipients

@@ -15,9 +15,9 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.controller.announcements import Tell
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.tokens import CanceledError
-from orchestrator.controller.verdict import RESYNC_SECONDS
 from orchestrator.model.facts import Restarts
 from orchestrator.model.formats.raw import Raw, mapping_at, value_at
 from orchestrator.model.names import Fsid

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from orchestrator import status
 from orchestrator.ansible.results import facts as answers
 from orchestrator.controller.managed_cluster import ManagedCluster
-from orchestrator.controller.verdict import RESYNC_SECONDS, Ending, Verdict
+from orchestrator.controller.next_pass import RESYNC_SECONDS, Ending, Verdict
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephCluster
 from orchestrator.shared.well_known import MON_ENDPOINTS, MON_SECRET, OPERATOR_CREDENTIALS

@@ -9,20 +9,20 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from orchestrator.controller import csi_drivers, object_changes, wakes
+from orchestrator.controller import affected_claims, csi_drivers, object_changes
 from orchestrator.controller.backups import Backups
 from orchestrator.controller.budget_loop import WATCHED, BudgetLoop
+from orchestrator.controller.health_intervals import Intervals, intervals
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
-from orchestrator.controller.intervals import Intervals, intervals
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
+from orchestrator.controller.next_pass import Verdict
 from orchestrator.controller.object_changes import News
 from orchestrator.controller.object_lane import ObjectLane, ObjectPass
 from orchestrator.controller.queue import WorkQueue
 from orchestrator.controller.tokens import Token
-from orchestrator.controller.verdict import Verdict
 from orchestrator.controller.worker import Pass, Turns, Worker
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.formats.raw import Raw
@@ -402,12 +402,12 @@ class Manager:
             self.queue.nudge(owner)
             if raw["metadata"]["name"].startswith(WATCHED):
                 self._wake_budget_loop(owner)
-        elif object_changes.is_owned_by(raw, wakes.APART_FROM_CLAIMS):
+        elif object_changes.is_owned_by(raw, affected_claims.APART_FROM_CLAIMS):
             self._wake_child_reconcilers(key_of(raw).namespace, frozenset())
         elif object_changes.is_owned_by(raw, _CHILD_KINDS):
             self._wake_child_reconcilers(key_of(raw).namespace)
 
-    def _wake_child_reconcilers(self, namespace: str, only: wakes.Claims = None) -> None:
+    def _wake_child_reconcilers(self, namespace: str, only: affected_claims.Claims = None) -> None:
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == namespace and (lane := self.lanes.get(managed.uid)):
                 lane.wake(only)
@@ -422,7 +422,9 @@ class Manager:
         for key, managed in tuple(self.managed_clusters.items()):
             if key.namespace == key_of(raw).namespace and is_being_deleted(managed.source.latest):
                 self.queue.nudge(key)
-        self._wake_child_reconcilers(key_of(raw).namespace, wakes.claims_concerned(kind, raw))
+        self._wake_child_reconcilers(
+            key_of(raw).namespace, affected_claims.claims_concerned(kind, raw)
+        )
         if is_being_deleted(raw):
             self._release_orphans(key_of(raw).namespace)
 
@@ -441,7 +443,7 @@ class Manager:
     def _wake_all_lanes(self, kind: str, change: News, raw: Raw) -> None:
         del change
         for lane in tuple(self.lanes.values()):
-            lane.wake(wakes.claims_concerned(kind, raw))
+            lane.wake(affected_claims.claims_concerned(kind, raw))
 
     def _release_orphans(self, namespace: str) -> None:
         """Let Kubernetes finish deleting resources, such as pools, whose CephCluster is gone."""

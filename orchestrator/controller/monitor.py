@@ -14,7 +14,7 @@ import structlog
 
 from orchestrator import audit, planning, status
 from orchestrator.ansible.results import facts as answers
-from orchestrator.controller.intervals import Intervals
+from orchestrator.controller.health_intervals import Intervals
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 import structlog
 
-from orchestrator.controller import wakes
+from orchestrator.controller import affected_claims
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.tokens import CanceledError
@@ -15,7 +15,7 @@ from orchestrator.stores import StoreError
 
 FIRST_PAUSE, LONGEST_PAUSE = 2.0, 60.0
 
-ObjectPass = Callable[[ManagedCluster, wakes.Claims], float | None]
+ObjectPass = Callable[[ManagedCluster, affected_claims.Claims], float | None]
 """A function that reconciles the child resources once.
 
 It returns the seconds until the next reconcile pass, or None after a failure.
@@ -35,7 +35,7 @@ class ObjectLane:
     make_pass: ObjectPass
     _wanted: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
-    _claims: wakes.Claims = None
+    _claims: affected_claims.Claims = None
     _failures: int = 0
     _thread: threading.Thread | None = None
 
@@ -44,10 +44,10 @@ class ObjectLane:
         self._thread = threading.Thread(target=self._loop, name=name, daemon=True)
         self._thread.start()
 
-    def wake(self, claims: wakes.Claims = None) -> None:
+    def wake(self, claims: affected_claims.Claims = None) -> None:
         """Start a reconcile pass now, or right after the running pass ends."""
         with self._lock:
-            self._failures, self._claims = 0, wakes.merged(self._claims, claims)
+            self._failures, self._claims = 0, affected_claims.merged(self._claims, claims)
             self._wanted.set()
 
     def ended(self, seconds: float) -> bool:
@@ -73,7 +73,7 @@ class ObjectLane:
                 due = again if claims is None else min(due, again)
                 self._wanted.wait(due - time.monotonic())
 
-    def once(self, claims: wakes.Claims = None) -> float:
+    def once(self, claims: affected_claims.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""
         again = None
         try:

@@ -10,12 +10,12 @@ from typing import Any
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
+from orchestrator.controller.affected_claims import Claims
 from orchestrator.controller.announcements import Tell, announce
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
-from orchestrator.controller.verdict import RESYNC_SECONDS
-from orchestrator.controller.wakes import Claims
 from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds.buckets import CLAIM

@@ -15,13 +15,13 @@ from dataclasses import dataclass, replace
 import structlog
 
 from orchestrator import status
-from orchestrator.controller import external, verdict
+from orchestrator.controller import external, next_pass
 from orchestrator.controller.announcements import Tell, announce, announce_plan
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
 from orchestrator.controller.tokens import Token
-from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.plan import Plan, Reason
@@ -191,7 +191,7 @@ class Passes:
         result = Result(plan=Plan(blocked=(reason,)))
         self._write_condition(managed, status.end_of_pass_condition(result.plan, None))
         self._write_failure_event(raw, reason.message)
-        return verdict.from_result(result)
+        return next_pass.from_result(result)
 
     def _delete_cluster(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
@@ -205,7 +205,7 @@ class Passes:
                 self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
             self._write_condition(managed, status.deleting_condition())
             self._write_condition(managed, blocked)
-            again = verdict.DEPENDENTS_SECONDS
+            again = next_pass.DEPENDENTS_SECONDS
             return Verdict(ending=Ending.BLOCKED, again=again, text=blocked.message)
         before = managed.statuses.get(managed.key)
         if condition_times.find_condition(before, condition_times.DELETION_IS_BLOCKED):
@@ -227,7 +227,7 @@ class Passes:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
             gone = True
         if not gone:
-            return Verdict(ending=Ending.BLOCKED, again=verdict.TRANSIENT_SECONDS)
+            return Verdict(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
         managed.source.release()
         return Verdict(ending=Ending.GONE)
 
@@ -246,7 +246,7 @@ class Passes:
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
-        found = verdict.from_result(result)
+        found = next_pass.from_result(result)
         self._write_result_events(managed, raw, found)
         return found
 

@@ -14,9 +14,9 @@ import structlog
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.queue import Backoff, WorkQueue
 from orchestrator.controller.tokens import CanceledError, Token
-from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError
 

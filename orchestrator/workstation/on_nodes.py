@@ -18,6 +18,7 @@ from orchestrator.console.progress import ProgressView
 from orchestrator.controller.lease import NAME, Lease
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import SETTINGS
+from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.object_passes import NEXT_PART_SECONDS, ObjectPasses
 from orchestrator.controller.operator import (
     AnsibleFor,
@@ -31,7 +32,6 @@ from orchestrator.controller.operator import (
 )
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.tokens import CanceledError, Token
-from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.kinds.all_resources import secret_names
 from orchestrator.kinds.states import Phase
 from orchestrator.model import operator_settings

@@ -13,7 +13,7 @@ from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile import one_round
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.first_files import INVENTORY
+from orchestrator.workstation.init import INVENTORY
 from orchestrator.workstation.procedures import FailedError
 
 

@@ -16,7 +16,7 @@ import pytest
 from lab import hosts, podman
 from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
-from orchestrator.backups import age, automatic
+from orchestrator.backups import age, destination
 from orchestrator.planning.users import csi_users
 from tests.applications import use
 from tests.kubernetes import footprint, served
@@ -123,7 +123,7 @@ def test_the_operator_keeps_backups_and_tells_of_a_failure(built: Site, lab: Clu
 
     (private, public), node = age.new_key(), mons(built)[min(mons(built))]
     merge(built, "configmap/rook-config-override", {"data": OVERRIDE})
-    settings = {automatic.FOLDER: "/backups", automatic.RECIPIENTS: public}
+    settings = {destination.FOLDER: "/backups", destination.RECIPIENTS: public}
     merge(built, "configmap/rook-ceph-operator-config", {"data": settings})
     footprint.on(lab, node, f"rm -rf {FOLDER}; mkdir {FOLDER}")
     mounts = [{"name": "backups", "mountPath": "/backups"}]

@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
-from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
+from orchestrator.workstation.init import INVENTORY, MANIFESTS
 
 SCHEMA = "manifests.jsonschema"  # with the ending .json, `-f .` would take it for a manifest
 _NAMING = ("manifest", "inventories", "kubeconfig", "namespace")

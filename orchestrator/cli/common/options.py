@@ -12,7 +12,7 @@ from orchestrator.cli.common import folder, passwords, sources
 from orchestrator.cli.common.passwords import NOTHING, Asked
 from orchestrator.cli.common.sources import Sources
 from orchestrator.model.owner import LOCK_SECONDS
-from orchestrator.workstation.first_files import INVENTORY, MANIFESTS
+from orchestrator.workstation.init import INVENTORY, MANIFESTS
 
 if TYPE_CHECKING:
     from orchestrator.ansible.launch import Launch

@@ -3,7 +3,7 @@
 import os
 
 from orchestrator.ansible.inventories import InventoryError
-from orchestrator.backups import BackupError, automatic
+from orchestrator.backups import BackupError, destination
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation import on_hosts
@@ -15,7 +15,7 @@ def after_run(station: on_hosts.Workstation, result: Result) -> str:
     if result.facts is None or station.interruption.event.is_set():
         return ""
     try:
-        wanted = automatic.read(os.environ)
+        wanted = destination.read(os.environ)
         if wanted is None:
             return ""
         extra = {"backup_file": f"{wanted.folder}/", "backup_recipients": list(wanted.recipients)}

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from orchestrator.backups import automatic
+from orchestrator.backups import destination
 from tests.e2e.site import BIN, call, checked
 from tests.waiting import eventually
 
@@ -129,8 +129,8 @@ def test_a_watch_keeps_a_backup_of_each_change_and_outlives_a_failure(east, file
     folder, log = file.with_name("kept"), file.with_name("log")
     environment = os.environ | {
         "XDG_STATE_HOME": str(east.state),
-        automatic.FOLDER: str(folder),
-        automatic.RECIPIENTS: file.with_name("key.pub").read_text(),
+        destination.FOLDER: str(folder),
+        destination.RECIPIENTS: file.with_name("key.pub").read_text(),
     }
     words = ("run", "--watch", "-o", "json", "-f", east.write_manifest(), "-i", east.inventory)
     with log.open("w") as output:

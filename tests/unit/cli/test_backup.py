@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import backup_archive
 
-from orchestrator.backups import BackupError, age, automatic, contents
+from orchestrator.backups import BackupError, age, contents, destination
 from orchestrator.model.outcome import Outcome
 from orchestrator.shared.stored import VOLATILE_KEYS
 
@@ -142,11 +142,11 @@ def test_a_backup_is_due_for_the_changes_that_verify_names():
 
 
 def test_wrong_settings_for_automatic_backups_are_explained(public):
-    assert automatic.read({}) is None
+    assert destination.read({}) is None
     for folder, keys, words in (
         (".", "", "set both"),
         ("missing", f"{public}, {public}", "missing is not a folder"),
         (".", Path("key").read_text(), "is a private key"),
     ):
         with pytest.raises(BackupError, match=words):
-            automatic.read({automatic.FOLDER: folder, automatic.RECIPIENTS: keys})
+            destination.read({destination.FOLDER: folder, destination.RECIPIENTS: keys})

@@ -13,7 +13,7 @@ from orchestrator.model.certificates import OF_GATEWAY, expiries
 from orchestrator.model.disks import smart
 from orchestrator.model.facts import Certificate, DaemonType
 from orchestrator.shared.certificates import certificates
-from orchestrator.workstation.first_files import checks
+from orchestrator.workstation.init import checks
 from orchestrator.workstation.procedures import bundle
 from orchestrator.workstation.shells.programs import disk
 from tests import pem

@@ -8,7 +8,7 @@ from orchestrator import planning
 from orchestrator.cli.common import reading
 from orchestrator.cli.common.sources import Sources
 from orchestrator.planning.users import csi_users
-from orchestrator.workstation.first_files import checks, survey
+from orchestrator.workstation.init import checks, survey
 from tests.fakes import facts
 
 HOSTS = ("store-a", "store-b", "store-c")

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller import verdict
+from orchestrator.controller import next_pass
 from orchestrator.controller.manager import NODE_SECONDS, Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.object_changes import News
@@ -131,7 +131,7 @@ def test_a_pool_wakes_the_lane_of_its_namespace_and_a_cluster_that_is_being_dele
 @pytest.mark.parametrize(("current", "expected"), [(DaemonType.OSD, []), (DaemonType.MDS, [1])])
 def test_an_upgrade_wakes_the_lane_when_it_is_the_turn_of_its_daemons(manager, current, expected):
     upgrade, woken = Upgrade(sources=(), target="20.2.4", parts=(), current=current), []
-    found = verdict.from_result(Result(plan=Plan(upgrade=upgrade)))
+    found = next_pass.from_result(Result(plan=Plan(upgrade=upgrade)))
     manager.inputs = replace(manager.inputs, make_pass=lambda _managed, _token: found)
     manager.lanes["1"] = SimpleNamespace(wake=lambda _claims=None: woken.append(1))
     assert manager.worker.make_pass(manager.managed_clusters[KEY], None) is found

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from orchestrator.controller.guard import ChildRunner
-from orchestrator.controller.intervals import Intervals
+from orchestrator.controller.health_intervals import Intervals
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor

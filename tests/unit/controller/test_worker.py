@@ -9,9 +9,9 @@ from types import SimpleNamespace
 import pytest
 
 from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.queue import Backoff, WorkQueue
 from orchestrator.controller.tokens import CanceledError, Cancellation
-from orchestrator.controller.verdict import Ending, Verdict
 from orchestrator.controller.worker import Turns, Worker
 from orchestrator.model.names import ClusterKey
 from orchestrator.stores import StoreError

@@ -1,6 +1,6 @@
 import pytest
 
-from orchestrator.controller import wakes
+from orchestrator.controller import affected_claims
 from orchestrator.kinds.table import CHILDREN
 
 
@@ -20,8 +20,8 @@ from orchestrator.kinds.table import CHILDREN
 )
 def test_a_change_concerns_one_claim_or_none_or_all(kind, namespace, expected):
     meta = {"name": "x", "namespace": namespace} if namespace else {"name": "x"}
-    assert wakes.claims_concerned(kind, {"metadata": meta}) == expected
+    assert affected_claims.claims_concerned(kind, {"metadata": meta}) == expected
 
 
 def test_the_kinds_apart_from_claims_are_in_the_table():
-    assert {kind.name for kind in CHILDREN} > wakes.APART_FROM_CLAIMS
+    assert {kind.name for kind in CHILDREN} > affected_claims.APART_FROM_CLAIMS

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.controller import verdict
-from orchestrator.controller.verdict import Ending, Verdict
+from orchestrator.controller import next_pass
+from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.reconcile.one_round import Result
@@ -16,7 +16,7 @@ def outcome(**more):
 
 
 def judged(result):
-    found = verdict.from_result(result)
+    found = next_pass.from_result(result)
     assert found.result is result
     return replace(found, result=None)
 

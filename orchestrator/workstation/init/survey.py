@@ -21,8 +21,8 @@ from orchestrator.reconcile import one_round
 from orchestrator.shared import wording
 from orchestrator.stores import files
 from orchestrator.workstation import on_hosts
-from orchestrator.workstation.first_files import INVENTORY, MANIFESTS, checks
-from orchestrator.workstation.first_files.checks import Check
+from orchestrator.workstation.init import INVENTORY, MANIFESTS, checks
+from orchestrator.workstation.init.checks import Check
 from orchestrator.workstation.procedures import mon_playbooks
 from orchestrator.workstation.shells import ssh_shell
 
