@@ -9,7 +9,7 @@ import yaml
 
 from lab import labs, podman
 from lab.settings import Lab
-from orchestrator.ansible import run
+from orchestrator.ansible import launch, run
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.model.names import HostName
 from tests.e2e.site import Site, thrown_away
@@ -60,8 +60,8 @@ def programs_that_name(folder: Path) -> list[str]:
 def test_a_healthy_host_is_looked_at_while_the_others_hang(
     five: Site, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(run, "LOOKING_FORKS", 1)  # as if a whole rack had these faults
-    monkeypatch.setattr(run, "SLOW_SECONDS", 1.0)
+    monkeypatch.setattr(launch, "LOOKING_FORKS", 1)  # as if a whole rack had these faults
+    monkeypatch.setattr(launch, "SLOW_SECONDS", 1.0)
     seen: list[Progress] = []
     runner = run.Runner(
         inventories=(five.inventory,),
