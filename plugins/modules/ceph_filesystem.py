@@ -101,6 +101,12 @@ failures:
   type: list
   elements: dict
   sample: [{object: filesystem files, code: Failed, message: timed out}]
+serving:
+  description: The MDS that are active or stand by.
+  returned: if the cluster exists
+  type: list
+  elements: str
+  sample: [mds.files-a]
 commands:
   description: What was done, or would be done in check mode.
   returned: always
@@ -134,6 +140,7 @@ _PAUSE_SECONDS = 0.5
 _MGR_TRIES = 10
 _GROUP = "fs subvolumegroup create"
 
+_SERVING = ("up:active", "up:standby")
 _FILESYSTEM: dict[str, dict[str, Any]] = {
     "name": {"type": "str", "required": True},
     "metadata_pool": {"type": "str", "default": ""},
@@ -174,7 +181,15 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 client, one, found, done, None if module.check_mode else until
             )
         ]
-    return commands.result_or_fail(module, done, failures)
+        serving = _serving(client) if wanted and not (failures or module.check_mode) else []
+    return {**commands.result_or_fail(module, done, failures), "serving": serving}
+
+
+def _serving(client: CephClient) -> list[str]:
+    with suppress(CephError):  # it is only for the progress of a run
+        states = filesystems.mds_states(client.command("fs dump"))
+        return [f"mds.{name}" for name, state in states.items() if state.startswith(_SERVING)]
+    return []
 
 
 def _ensure_filesystem(

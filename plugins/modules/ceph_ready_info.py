@@ -109,7 +109,7 @@ unknown_osds:
   elements: dict
   sample: [{id: 7, uuid: 0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11}]
 ready:
-  description: The mgrs and OSDs that the module has waited for with success. An OSD has its path.
+  description: The mgrs and OSDs that were seen up at the end of the wait. An OSD has its path.
   returned: when the mons answer
   type: dict
   sample: {mgr.a: "", osd.0: /dev/sdb}
@@ -215,16 +215,22 @@ def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
         restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
         if restarted and not look.missing and left > longer:
             longer += _wait_for_peering(client, restarted, min(left - longer, _PEERING_SECONDS))
+        is_ready = seconds and not look.missing
+        look.found["ready"] = _ready(client, parameters, look) if is_ready else {}
     for osd in look.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
-    look.found["ready"] = _ready(parameters, look) if seconds and not look.missing else {}
     return look, waited + longer
 
 
-def _ready(parameters: Mapping[str, Any], look: Look) -> dict[str, str]:
+def _ready(client: CephClient, parameters: Mapping[str, Any], look: Look) -> dict[str, str]:
     known = {osd["id"] for osd in look.found["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
-    return {**{f"mgr.{name}": "" for name in parameters["mgrs"]}, **osds}
+    mgrs = parameters["mgrs"]
+    if any(osd["joined"] for osd in parameters["osds"]):  # a new cluster has no wait for its mgrs
+        with contextlib.suppress(CephError):
+            dump = client.command("mgr dump")
+            mgrs = readiness.mgr_names(dump) if dump["available"] else ()
+    return {**{f"mgr.{name}": "" for name in mgrs}, **osds}
 
 
 def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> float:

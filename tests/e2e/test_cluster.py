@@ -31,7 +31,7 @@ def test_the_first_run_ticks_off_its_plan(built: Done) -> None:
     assert len(re.findall(r"\] osd\.\d on ceph-\d \(\S+\): up, ", built.out)) == 6, built.out
     assert "not confirmed" not in built.out
     end_of_step = built.out.index("] config ")
-    assert built.out.index("] mgr.b ") < built.out.rindex("] osd.") < end_of_step, built.out
+    assert built.out.rindex("] osd.") < end_of_step, built.out
 
 
 def test_a_new_cluster_is_made_in_one_run(site: Site) -> None:

@@ -19,8 +19,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
-READY_MODULE = "ceph_ready_info"
-DAEMON_MODULE = "ceph_systemd_daemon"
+WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
 LOCK_MODULE = "ceph_lock"
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
 _WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
@@ -159,7 +158,7 @@ class Fold:
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
         result = data.get("res") or {}
         module = str(data.get("task_action", "")).rpartition(".")[2]
-        seen = result if module in {READY_MODULE, DAEMON_MODULE} else {}
+        seen = result if module in WAITING_MODULES else {}
         return Progress(
             run=self.run,
             playbook=self.playbook,

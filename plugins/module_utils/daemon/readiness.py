@@ -129,12 +129,15 @@ def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
 
 
 def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> Look:
-    standbys = {_name(standby) for standby in mgr_dump["standbys"]}
-    known = standbys | {mgr_dump["active_name"]}
+    known = mgr_names(mgr_dump)
     missing = [f"mgr.{name}" for name in names if name not in known]
     if not mgr_dump["available"]:
         missing = missing or ["an active mgr"]
     return Look(missing, {})
+
+
+def mgr_names(mgr_dump: Mapping[str, Any]) -> set[str]:
+    return {mgr_dump["active_name"], *map(_name, mgr_dump["standbys"])}
 
 
 def _name(standby: Any) -> str:  # noqa: ANN401 - an object, or in some builds its name alone

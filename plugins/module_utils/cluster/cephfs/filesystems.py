@@ -28,14 +28,14 @@ def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[di
     The field `ranks` is the number of MDS ranks. It also counts ranks that have no running MDS.
     """
     pools = {int(pool["pool"]): str(pool["pool_name"]) for pool in osd_dump["pools"]}
-    states = _mds_states(dump)
+    states = mds_states(dump)
     return [
         {"id": int(one["id"]), **_filesystem(one["mdsmap"], pools), "mds_states": states}
         for one in dump["filesystems"]
     ]
 
 
-def _mds_states(dump: Mapping[str, Any]) -> dict[str, str]:
+def mds_states(dump: Mapping[str, Any]) -> dict[str, str]:
     """Return the state of every MDS by its name. An MDS may stand in for any filesystem."""
     maps = (filesystem["mdsmap"].get("info") or {} for filesystem in dump["filesystems"])
     daemons = (*dump.get("standbys", ()), *(mds for ranks in maps for mds in ranks.values()))

@@ -62,6 +62,7 @@ class FakeCluster:
         more = (
             "mon dump",
             "mgr dump",
+            "fs dump",
             "osd dump",
             "status",
             "config-key get",
