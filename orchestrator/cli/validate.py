@@ -48,7 +48,10 @@ def validate(  # noqa: PLR0913 - one for each option
     Exit codes: 0 valid, 2 a mistake.
     """
     from orchestrator.cli.common import reading
+    from orchestrator.model.facts import Host
+    from orchestrator.model.plan import Reason
     from orchestrator.model.platform import Platform
+    from orchestrator.planning.disks import storage_nodes
     from orchestrator.shared.wording import pluralize
     from orchestrator.workstation.without_manifest import Hosts
 
@@ -59,11 +62,17 @@ def validate(  # noqa: PLR0913 - one for each option
         text = "spec.cephVersion.image is empty; remedy: name an image of Ceph"
         ending.stop(ending.USAGE, f"Error: {manifest}: {text}")
     checked = [f"CephCluster {found.cluster.key}", pluralize(len(found.children), "resource")]
+    unmatched: tuple[Reason, ...] = ()
     if inventories:
         given = passwords.prompt_for_passwords(asked)
         with tempfile.TemporaryDirectory() as scratch:
             hosts = Hosts(inventories, reading.quiet_progress_view(), given, Path(scratch))
-            checked.append(pluralize(len(hosts.runner.members()), "host"))
-    if strict and (found.warnings or any(manifest.warnings())):
+            listed = [Host(name=member.name) for member in hosts.runner.members()]
+        checked.append(pluralize(len(listed), "host"))
+        nodes = storage_nodes.assign(spec, listed)
+        unmatched = (*nodes.refused, *nodes.unknown)
+    for reason in unmatched:
+        ending.print_to_stderr(f"Warning: {manifest}: {reason.message}")
+    if strict and (unmatched or found.warnings or any(manifest.warnings())):
         sys.exit(ending.USAGE)
     click.echo(f"valid: {', '.join(checked)}")

@@ -50,3 +50,12 @@ def test_the_schema_takes_the_examples_and_marks_mistakes(orchestrator):
     assert marked(MANIFEST.replace("count: 3", "count: many")) == ["$.spec.mon.count"]
     assert marked(MANIFEST.replace("count: 3", "cuont: 3")) == ["$.spec.mon"]
     assert marked(MANIFEST.replace("count: 3", "count: null")) == []
+
+
+def test_a_node_that_the_inventory_lacks_is_named(orchestrator, tmp_path):
+    cluster = yaml.safe_load(MANIFEST)
+    cluster["spec"]["storage"] = {"useAllDevices": True, "nodes": [{"name": "on"}]}
+    (tmp_path / "cluster.yaml").write_text(yaml.safe_dump(cluster))
+    (tmp_path / "hosts.yml").write_text("all: {hosts: {one: {}}}")
+    done = orchestrator("validate", "-f", "F", "-i", "I", "--strict")
+    assert (done.exit_code, "storage.nodes names on, and the" in done.stderr) == (2, True)
