@@ -67,15 +67,17 @@ def _may_fill(cluster: Cluster) -> bool:
 
 
 def _findings(seen: Seen) -> Iterator[Finding]:
+    # In a cluster of ours, the finding's `field` stands in for the commands of cephadm.
+    is_ours = any(daemon.record for host in seen.facts.hosts.values() for daemon in host.daemons)
+    foreign = ("ceph orch ",) if is_ours else ()
     for check in CHECKS:
         for severity, own in grouped(check.find(seen), lambda found: found.severity).items():
+            commands = dict.fromkeys(command for found in own for command in found.commands)
             yield Finding(
                 check=check,
                 severity=Severity(severity),
                 evidence=tuple(dict.fromkeys(found.evidence for found in own)),
-                commands=tuple(
-                    dict.fromkeys(command for found in own for command in found.commands)
-                ),
+                commands=tuple(command for command in commands if not command.startswith(foreign)),
                 affected=tuple(dict.fromkeys(name for found in own for name in found.affected)),
             )
 
