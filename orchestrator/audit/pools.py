@@ -57,7 +57,7 @@ def narrow_rule(seen: Seen) -> Iterator[Found]:
 def too_many_pgs(seen: Seen) -> Iterator[Found]:
     osds, replicas = pg_counts.osds_and_replicas(seen.cluster)
     if replicas // osds > (limit := pg_counts.usual_limit(seen.cluster)):
-        text = f"each OSD has {replicas // osds} PGs, and Ceph's limit is {limit}"
+        text = f"each OSD has {replicas // osds} PGs, and Ceph's default limit is {limit}"
         pools = sorted(seen.cluster.pools or (), key=lambda pool: -pool.pg_num)
         fixed = (x for x in pools if x.parameters.get("pg_autoscale_mode") != "on")
         commands = [remedies.set_pool(pool, "pg_autoscale_mode", "on") for pool in fixed]

@@ -116,6 +116,10 @@ def watch(
             tell=_message_printer(output),
         ),
     )
+    if output != "json" and sys.stderr.isatty():
+        ending.print_to_stderr(
+            f"a run follows each edit, or after {interval:g} s; Ctrl-C ends this"
+        )
     try:
         number = loop.until_ended()
     except UnusableError as error:

@@ -4,8 +4,11 @@ from collections.abc import Iterator
 from dataclasses import asdict
 from typing import Any
 
+from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Forecast, time_text
-from orchestrator.shared.wording import format_bytes
+from orchestrator.shared.wording import format_bytes, join_limited
+
+_MOST_POOLS = 3
 
 
 def lines(forecast: Forecast | None) -> Iterator[str]:
@@ -14,11 +17,13 @@ def lines(forecast: Forecast | None) -> Iterator[str]:
     is_blocked = all(x["key"] in forecast.harms and not x.get("forced") for x in forecast.asked)
     yield from ("", f"data{', if it were not blocked' * is_blocked}:")
     yield from (f"  {name:<12} {text}" for name, text in summary(forecast))
-    width = max(len(pool.name) for pool in forecast.pools)
-    for pool in forecast.pools:
-        before, after = format_bytes(pool.room_before), format_bytes(pool.room_after)
+    alike = grouped(
+        forecast.pools, lambda x: (format_bytes(x.room_before), format_bytes(x.room_after))
+    )
+    for (before, after), pools in alike.items():
         if before != after:
-            yield f"  capacity in pool {pool.name:<{width}}  {before} before, {after} after"
+            names = join_limited([pool.name for pool in pools], _MOST_POOLS)
+            yield f"  {'capacity':<12} {before} before, {after} after, in {names}"
 
 
 def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:

@@ -22,7 +22,6 @@ CONVERGED, FAILED, USAGE, BLOCKED, PENDING = 0, 1, 2, 3, 10
 INTERRUPTED = 128
 _ADVICE = "orchestrator.if_interrupted"
 FULL = frozenset({errno.ENOSPC, errno.EDQUOT})
-_LOCK_STAYS = "a task may still run on a host, so other workstations wait until the lock expires"
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -148,8 +147,10 @@ def exit_code_and_messages(
     lacking = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
+        seconds = station.world.owner.seconds
+        lock = f"a task may still run, so other workstations are locked out for up to {seconds:g} s"
         is_locked = key in station.world.cache.locks
-        left = (failure_text(result.outcome), *lacking, _LOCK_STAYS if is_locked else "")
+        left = (failure_text(result.outcome), *lacking, lock if is_locked else "")
         return INTERRUPTED + station.interruption.number, (*filter(None, left), f"{key}: {text}")
     if result.failed and result.outcome:
         place = station.home.runs(key) / result.outcome.run / "stdout"

@@ -78,7 +78,7 @@ class Redundancy:
         nouns = ("replica", "replicas") if self.needed == 1 else ("chunk", "chunks")
         return (
             f"it takes writes with only {wording.pluralize(self.min_size, *nouns)}, "
-            f"which {failed(self.fatal_for_new_writes, OSD)} can lose"
+            f"so {failed(self.fatal_for_new_writes, OSD)} can lose those writes"
         )
 
 
@@ -116,7 +116,8 @@ UNCHECKED = {
 def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, str] | None:
     """Return type, status, reason and message of the condition that says what can be lost.
 
-    Pools with the same risks are named together, and the weak ones first. None if no pool has data.
+    Pools with the same risks are named together, and only the weak ones if there are any.
+    None if no pool has data.
     """
     groups: dict[tuple[bool, str], list[str]] = {}
     for pool in pools:
@@ -129,7 +130,8 @@ def condition(pools: Iterable[Pool], cluster: Cluster) -> tuple[str, bool, str, 
     safe = all(survives for survives, _ in groups)
     text = "; ".join(
         f"{wording.join_limited(names, _MOST_NAMES)}: {risks}"
-        for (_, risks), names in sorted(groups.items())
+        for (survives, risks), names in sorted(groups.items())
+        if safe or not survives
     )
     return CONDITION, safe, "SurvivesOneFailure" if safe else "OneFailureCanLoseData", text
 

@@ -298,6 +298,8 @@ def _change(member: Member, generation: int) -> Change:
     effect = "it restarts" if member.restarts or member.obstacle else "no restart"
     if member.group == "admin":
         effect = "copies that you made yourself stop working"
+    elif member.name == "mon.":
+        effect = "the mons then restart, one at a time"
     reason = f"to generation {generation}; {effect}"
     subject = Subject(Noun.KEY, member.name)
     return Change(action=Action.ROTATE, subject=subject, host=host, reason=reason, stops=stops)

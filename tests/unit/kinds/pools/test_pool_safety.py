@@ -22,7 +22,7 @@ ONE_COPY = "any failed disk loses data for good (now it takes 3)"
 TWO_COPIES = "2 failed disks can lose data (now it takes 3)"
 ONE_HOST = "one host may hold more of each object: 1 failed host can lose data (now it takes 3)"
 TWO_HOSTS = "one host may hold more of each object: 2 failed hosts can lose data (now it takes 3)"
-WRITES = "it takes writes with only 1 replica, which 1 failed disk can lose"
+WRITES = "it takes writes with only 1 replica, so 1 failed disk can lose those writes"
 MOVES = {"enableCrushUpdates": True}
 HYBRID = {"primaryDeviceClass": "hdd", "secondaryDeviceClass": "hdd"}
 PAIRS = {"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"}
@@ -108,7 +108,7 @@ def test_chunks_without_a_spare_one():
     pool = replace(IMAGES, erasure_coded=True, size=6, data_chunks=4, min_size=5)
     spec = {"replicated": {"size": 0}, "erasureCoded": {"dataChunks": 4, "codingChunks": 2}}
     assert risks({**spec, "parameters": {"min_size": "4"}}, pool) == [
-        "it takes writes with only 4 chunks, which 1 failed disk can lose"
+        "it takes writes with only 4 chunks, so 1 failed disk can lose those writes"
     ]
 
 
@@ -132,7 +132,7 @@ def test_the_status_names_weak_pools_first():
     assert redundancy.condition(pools, stored(crush_rules=RULES).cluster)[1:] == (
         False,
         "OneFailureCanLoseData",
-        "near: 1 failed host can lose data; images: 3 failed hosts can lose data",
+        "near: 1 failed host can lose data",
     )
 
 
