@@ -8,6 +8,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -58,6 +59,7 @@ class Jobs:
         self._folder, self._at_once, self._labs = folder, at_once, labs
         self._running: dict[str, tuple[Job, subprocess.Popen[str]]] = {}
         self._endings: queue.SimpleQueue[Ended] = queue.SimpleQueue()
+        self._unsignalled: queue.SimpleQueue[subprocess.Popen[str]] = queue.SimpleQueue()
         self._began = time.monotonic()
         self.is_interrupted = False
 
@@ -91,12 +93,15 @@ class Jobs:
 
     def interrupt(self, *_signal: object) -> None:
         """Pass a Ctrl-C on, once. A second one would cut off the removal of the labs."""
-        if not self.is_interrupted:
-            self.is_interrupted = True
-            for _, process in list(self._running.values()):
+        self.is_interrupted = True
+        self._signal_jobs()
+        os.write(sys.stderr.fileno(), b"\nstopping: the jobs remove their labs\n")
+
+    def _signal_jobs(self) -> None:
+        with suppress(queue.Empty):
+            while process := self._unsignalled.get_nowait():
                 if process.poll() is None:
                     os.killpg(process.pid, signal.SIGINT)
-        os.write(sys.stderr.fileno(), b"\nstopping: the jobs remove their labs\n")
 
     def _has_room(self, job: Job) -> bool:
         labs = sum(other.has_lab for other, _ in self._running.values())
@@ -117,6 +122,9 @@ class Jobs:
             start_new_session=True,
         )
         self._running[job.name] = job, process
+        self._unsignalled.put(process)
+        if self.is_interrupted:  # it came during the start
+            self._signal_jobs()
         threading.Thread(target=self._follow, args=(job, process)).start()
 
     def _follow(self, job: Job, process: "subprocess.Popen[str]") -> None:
