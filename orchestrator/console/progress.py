@@ -86,7 +86,7 @@ class Plain:
         if progress.message:
             why = f": {_headline(progress)}" if self._verbose else ""
             failure = f"{run}: {progress.host}: {progress.kind}{why}"
-            if failure not in self._failures and progress.task != SUMMARY_TASK:
+            if not (failure in self._failures or progress.refused or progress.task == SUMMARY_TASK):
                 self._say(failure, "red")
             self._failures.add(failure)
         elif self._verbose and progress.kind == "task":

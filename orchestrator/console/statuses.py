@@ -123,7 +123,7 @@ def _hosts_and_requests(
 
 def _operation_text(operation: Mapping[str, str]) -> str:
     state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
-    commands = (("go on", operation["resume"]), ("stop", operation["cancel"]))
+    commands = (("go on", operation["resume"]), ("end it", operation["cancel"]))
     hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
     return "\n".join((f"{state}; asked by {operation['owner']}", *hints))
 

@@ -19,7 +19,7 @@ _REASON = re.compile(
 _ORIGIN = re.compile(r"^Origin: (?P<path>[^<>\n]+):(?P<line>\d+):\d+$", re.MULTILINE)
 _SKIPPED = re.compile(r"Skipping\s+unexpected\s+key\s+\((.{1,255}?)\)\s+in\s+group\s+\(([^()]+)\)")
 _MARK = re.compile(r"^(?:\[ERROR\]: |ERROR! )")
-_PADDING = re.compile(r"(?i)^(Task failed: )?Data could not be sent .{1,400} over ssh: (?=\S)")
+_PADDING = re.compile(r"(?i)^Data could not be sent .{1,400} over ssh: (?=\S)")
 _VAULT = re.compile(r"\bvault\b", re.IGNORECASE)
 _YAML = (".yml", ".yaml", ".json")
 _NO_PLUGIN = "no root 'plugin' key"
@@ -48,6 +48,7 @@ def with_remedy(text: str) -> str:
     if "Finalization of task args" in text and (lookup := text.partition("The lookup plugin ")[2]):
         cause = lookup.partition(". Use -v")[0]
         return f"the lookup {cause}; remedy: correct it in the inventory, such as in ceph_secrets"
+    text = text.removeprefix("Task failed: ")
     found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
     return f"{text.rstrip('.')}; remedy: {found}" if found else _PADDING.sub("", text)
 

@@ -16,7 +16,7 @@ from orchestrator.ansible.inventories import error_messages
 from orchestrator.ansible.results.differences import secret_changes_summary, task_differences
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import Cause, Difference, Failure, Outcome
+from orchestrator.model.outcome import REFUSED, Cause, Difference, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
@@ -48,6 +48,8 @@ class Progress:
     """The mons that the task has seen in quorum."""
     ready: Mapping[str, str] = field(default_factory=dict, hash=False)
     """The other daemons that it has seen to serve. An OSD has the path of its device."""
+    refused: bool = False
+    """Whether a failure is only Ceph's no to a request."""
 
 
 KINDS = {
@@ -168,6 +170,7 @@ class Fold:
             changed=bool(result.get("changed")),
             message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
+            refused=any(cause.code == REFUSED for cause in _causes(result)),
             quorum=tuple(mon["name"] for mon in seen.get("mons", ()) if mon.get("in_quorum")),
             ready=seen.get("ready") or dict.fromkeys(seen.get("serving", ()), ""),
         )

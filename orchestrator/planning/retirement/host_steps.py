@@ -199,7 +199,8 @@ def notices(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
         back = f"`orchestrator host return {host}`"
         if request.goal is HostGoal.MAINTENANCE:
             missing = ", ".join(_missing_daemons(request, facts, cluster))
-            until = f"these are back: {missing}" if missing else "it has restarted"
+            end = "the next run" if is_back(request, facts) else "it has restarted"
+            until = f"these are back: {missing}" if missing else end
             text = f"its data and mons stay in place until {until}; {back} ends that now"
             yield Reason(code="HostInMaintenance", host=host, message=text)
         elif request.goal is HostGoal.RETURN or (request.done and host not in facts.hosts):

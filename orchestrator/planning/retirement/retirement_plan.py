@@ -66,8 +66,8 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
 def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     held = "no daemon is added or replaced, and no mon or OSD restarts"
     if retirement.are_requests_unanswered(facts):
-        why = f"Ceph did not list the stored requests ({'; '.join(cluster.errors)})"
-        text = f"{why}, so stopped daemons stay stopped, {held}"
+        why = "; ".join(cluster.errors)
+        text = f"the stored requests cannot be read, so stopped daemons stay stopped, {held}: {why}"
         yield Reason(code="RequestUnreadable", message=text, transient=True)
     for key in retirement.unreadable_request_keys(facts):
         text = (

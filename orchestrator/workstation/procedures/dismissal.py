@@ -16,6 +16,8 @@ def dismiss(station: Workstation, name: str) -> list[str]:
         raise BlockedError(f"Error: {_SILENT}")
     if names := records(facts, facts.cluster, name):
         mon_playbooks.require_ok(station, station.store_requests(plan, [], names))
+        if not facts.platform.stores_objects:  # else the operator writes the status
+            station.refresh(wait_seconds=0)
     return names
 
 

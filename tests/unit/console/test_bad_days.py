@@ -81,7 +81,7 @@ def test_an_open_operation_is_shown_once_with_its_commands():
     assert text.count("remove osd.2") == 1
     assert (
         "remove osd.2 on store-c: its data moves; asked by osd remove\n"
-        "to go on: `orchestrator run`\nto stop: `orchestrator osd cancel 2`"
+        "to go on: `orchestrator run`\nto end it: `orchestrator osd cancel 2`"
     ) in text
 
 
