@@ -199,7 +199,7 @@ def test_hosts_that_do_not_answer_are_named_and_the_others_are_cleared():
     assert [(one.code, one.host) for one in found.blocked] == [("HostUnreachable", "store-c")]
     assert found.blocked[0].message == (
         "it may still have parts of the cluster: connection timed out; the deletion ends only "
-        "when it answers, or leaves the inventory"
+        "when it is reachable, or leaves the inventory"
     )
     assert {one.host for one in found.changes} == {"store-a", "store-b"}
     assert not plan(facts.changed(bare(healthy()), facts.silent("store-c"))).converged

@@ -37,6 +37,8 @@ def test_both_services_are_found(answer: list[tuple[int, str, str]], tmp_path: P
         "installed": True,
         "active": "active",
         "enabled": True,
+        "unit": "ceph-crash.service",
+        "uptime": -1.0,
         "keyring": True,
         "record": "r",
         "described": {},
