@@ -12,7 +12,7 @@ from rich.table import Table
 from rich.text import Text
 
 from orchestrator.console import links
-from orchestrator.console.wrapping import Rows
+from orchestrator.console.wrapping import Rows, has_command
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.disks.device_report import Listing, device_entry
 from orchestrator.model.disks.smart import Smart
@@ -37,7 +37,7 @@ def devices_table(listing: Listing) -> RenderableType:
             *(_smart_cells(listing.smart.get((one.host, one.disk.path))) if health else ()),
         )
         state = Text(one.standing, style=STYLES[one.state])
-        reason = "see below" if "`" in one.reason else one.reason
+        reason = "see below" if has_command(one.reason) else one.reason
         table.add_row(*map(Text, cells), state, one.code, Text(reason))
     others = (*listing.aside, *listing.unmatched)
     found = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
@@ -45,7 +45,7 @@ def devices_table(listing: Listing) -> RenderableType:
     remedies = (
         f"{one.host}:{one.disk.stable_path}: {one.reason}"
         for one in listing.devices
-        if "`" in one.reason
+        if has_command(one.reason)
     )
     return Group(
         table, Rows([("", line) for line in (*remedies, *map(_reason_line, others), *found)])

@@ -12,6 +12,10 @@ _GLUE = "\N{NO-BREAK SPACE}"
 _NARROWEST = 30
 
 
+def has_command(text: str) -> bool:
+    return "`" in text
+
+
 def lines(text: str, width: int) -> Iterator[str]:
     """A command or a word that is longer than `width` sticks out."""
     for line in text.split("\n"):
