@@ -64,6 +64,8 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[s
 def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     counts = {row["type"]: row for row in (status.get(overview.FIELD) or {}).get("daemons", ())}
     versions = ceph.get("versions") or {}
+    if not ceph and not any("running" in count for count in counts.values()):
+        return  # no cluster was ever seen
     for kind in counts or (kind for kind in versions if kind != "overall"):
         count, seen = counts.get(kind, {}), versions.get(kind, {})
         text = ", ".join(f"{number} on {_version_number(name)}" for name, number in seen.items())
@@ -144,7 +146,7 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
         absent = "" if mgr.get("available") else ", and no mgr is active now"
         yield "active mgr", f"{mgr['active']}{host}{absent}{_as_of('', outdated=_is_silent(ceph))}"
     for name, url in (mgr.get("services") or {}).items():
-        yield name, str(url)
+        yield "mgr metrics" if name == "prometheus" else name, str(url)
 
 
 def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:

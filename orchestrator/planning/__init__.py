@@ -202,7 +202,10 @@ def _plan_create_or_update(
 
 def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
     if spec.cleanup_policy.confirmation and not deleting:
-        text = "spec.cleanupPolicy.confirmation is set: the cluster is waiting to be deleted"
+        state = "the cluster is waiting to be deleted"
+        if not facts.identity and all(x.reachable and not x.daemons for x in facts.hosts.values()):
+            state = "no cluster runs, and none is made until you remove that field"
+        text = f"spec.cleanupPolicy.confirmation is set: {state}"
         yield Reason(code="CleanupConfirmed", message=text)
     if spec.external.enable:
         text = "spec.external.enable asks for a connection to a cluster made elsewhere; that works "

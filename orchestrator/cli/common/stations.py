@@ -25,7 +25,9 @@ def build_workstation(
         kubernetes.refuse_options_for_hosts(target)
         return kubernetes.build_workstation(target, view, preview=preview)
     if target.manifest is None:
-        raise click.UsageError("Missing option '-f' / '--filename'.")
+        raise click.UsageError(
+            "Missing option '-f' / '--filename'. Or go into the folder that `init` has written."
+        )
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
     found = reading.manifest(target.manifest, target.name, warn=warn)

@@ -4,6 +4,7 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from orchestrator.model.daemons import roster
+from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Facts, Restarts
 from orchestrator.model.names import OsdId
 from orchestrator.model.objects import Objects
@@ -41,11 +42,12 @@ def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
     cache, key = station.world.cache, station.cluster.key
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
-    cluster = mon_playbooks.look(station).cluster
+    facts = mon_playbooks.look(station)
+    away = "".join(f"; {one.host} is in maintenance" for one in retirement.maintenances(facts))
     del cache.restarts[key]
-    for answer in (cluster and cluster.ok_to_stop) or ():
+    for answer in (facts.cluster and facts.cluster.ok_to_stop) or ():
         if not answer.ok:
-            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}")
+            raise RefusedError(f"osd.{osd} may not restart: {answer.reason}{away}")
 
 
 def follow(

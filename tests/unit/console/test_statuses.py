@@ -49,7 +49,7 @@ def test_the_table_tells_where_the_active_mgr_serves():
     }
     assert ["active", "mgr", "b", "on", "store-b"] in shown({**STATUS, "mgr": mgr})
     lines = shown({**STATUS, "mgr": {**mgr, "available": False}})
-    assert ["prometheus", "http://192.0.2.2:9283/"] in lines
+    assert ["mgr", "metrics", "http://192.0.2.2:9283/"] in lines
     assert "active mgr b on store-b, and no mgr is active now" in [" ".join(one) for one in lines]
 
 
