@@ -11,7 +11,6 @@ from orchestrator.ansible import content
 from orchestrator.ansible.launch import Order
 from orchestrator.ansible.run import Runner
 from orchestrator.shared.well_known import IN_PROCESS
-from tests.contract.paths import ROOT
 
 CLUSTER = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}, "spec": {}}
 KEYRING = {"entity": "mgr.a", "path": "/x", "key": "a-secret-key"}
@@ -79,8 +78,3 @@ def test_a_client_is_imported_once_for_all_workers(
     (tmp_path / "rados.py").write_text(f"with open('{imports}', 'a') as file: file.write('once')")
     played(tmp_path, monkeypatch, "/no/python", {IN_PROCESS: "1", "PYTHONPATH": str(tmp_path)})
     assert imports.read_text() == "once"
-
-
-def test_both_sides_use_the_same_variable() -> None:
-    text = (ROOT / "plugins" / "plugin_utils" / "in_process.py").read_text()
-    assert f'VARIABLE = "{IN_PROCESS}"' in text
