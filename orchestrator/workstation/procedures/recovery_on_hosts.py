@@ -37,6 +37,7 @@ class Recover:
     say: Callable[[str], None]
     _runner: RecoveryRunner = field(init=False)
     _scans: Mapping[HostName, HostScan] = field(init=False)
+    _said: set[tuple[HostName, str]] = field(init=False, default_factory=set)
 
     def propose(self) -> Recovery:
         """Look at the hosts. Raises RefusedError if the cluster is not known."""
@@ -108,7 +109,9 @@ class Recover:
     def _require_ok(self, outcome: Outcome) -> None:
         for host, answer in outcome.recovery.items():
             for note in answer.get("notes", ()):
-                self.say(f"note: {host}: {note}")
+                if (host, note) not in self._said:
+                    self.say(f"note: {host}: {note}")
+                self._said.add((host, note))
         if outcome.holder:
             locked = locks.locked_reason(outcome.holder)
             remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"
