@@ -191,4 +191,4 @@ if __name__ == "__main__":
     try:
         main(*sys.argv)
     except OSError as error:
-        sys.exit(f"{sys.argv[0]}: {'run it as root' if os.geteuid() else error}")
+        raise SystemExit(f"{sys.argv[0]}: {'run it as root' if os.geteuid() else error}") from None

@@ -177,7 +177,7 @@ def removed_with_kept_data() -> list[dict[str, str]]:
     found = {
         (one.name, daemon_id, match[2] or "")
         for one in daemon_types.TYPES.values()
-        for cluster in {"", layout.fsid()}
+        for cluster in ("", layout.fsid())
         for folder in (layout.removed_folder(cluster) / one.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _PUT_ASIDE.fullmatch(folder.name))
         and (daemon_id := daemon_types.extract_id(match[1], one.data(daemon_types.ANY)))

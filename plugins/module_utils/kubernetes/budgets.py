@@ -108,6 +108,7 @@ def drain_config_map(
     before = (live or {}).get("data") or {}
     same = before.get(_DRAINING) == draining
     since = (before.get(_SINCE) or now) if same else now
+    away = drain_settings.get("mons_away")
     made = [one["metadata"]["name"] for one in budgets(cluster, "", drain_settings)]
     return {
         "apiVersion": "v1",
@@ -118,7 +119,7 @@ def drain_config_map(
             _SINCE: since if draining else "",
             _NOOUT: "true" if drain_settings.get("noout") else "",
             _MADE: ",".join(made),
-            **({_AWAY: ",".join(away)} if (away := drain_settings.get("mons_away")) else {}),
+            **({_AWAY: ",".join(away)} if away else {}),
         },
     }
 
