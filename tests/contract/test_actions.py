@@ -16,7 +16,7 @@ LOOK = "ceph_host_info"  # it always runs in a process of its own
 @pytest.mark.parametrize("name", sorted(set(NAMES) - {LOOK}))
 def test_an_action_runs_the_module_of_its_task(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     in_process = importlib.import_module(f"{PLUGINS}.plugin_utils.in_process")
-    monkeypatch.setenv(in_process.VARIABLE, "1")
+    monkeypatch.setenv(in_process.IN_PROCESS, "1")
     action = ROUTES[name]["action_plugin"].rpartition(".")[2] if name in ROUTES else name
     found = importlib.import_module(f"{PLUGINS}.action.{action}").ActionModule
     assert found.load(f"ceph_orchestrator.ceph.{name}").__name__ == f"{PLUGINS}.modules.{name}"
