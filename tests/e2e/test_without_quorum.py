@@ -29,4 +29,5 @@ def test_a_lost_quorum_comes_back(site: Site) -> None:
 
     site.ssh("ceph-1", f"{RADOS} get kept - | cmp - /usr/bin/bash")
     site.ssh("ceph-1", f"test -s {said.partition('was copied to ')[2].split()[0]}/store.db/CURRENT")
+    assert said.count("was copied to") == 1
     assert len(mons.mons(site)) == 3

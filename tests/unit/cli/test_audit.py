@@ -12,6 +12,7 @@ from click.testing import CliRunner
 
 from bench import reports
 from orchestrator.ansible import content
+from orchestrator.audit import audit
 from orchestrator.audit.table import CHECKS
 from orchestrator.cli import cli
 from orchestrator.cli.audit import report_files, sources
@@ -286,3 +287,13 @@ def test_a_mistyped_file_is_not_tried_as_a_host(tmp_path, monkeypatch):
     done = CliRunner().invoke(cli, ["audit", "report.jsno"], catch_exceptions=False)
     assert done.exit_code == 2
     assert "there is no file report.jsno; write report.json, or USER@" in done.stderr
+
+
+def test_a_cluster_of_ours_gets_no_command_of_cephadm():
+    source = sources._of_answers("", {"report": with_one_gateway()})
+    hosts = {
+        name: replace(host, daemons=tuple(replace(one, record="1") for one in host.daemons))
+        for name, host in source.facts.hosts.items()
+    }
+    found = audit(replace(source.facts, hosts=hosts), source.cluster).findings
+    assert [one.commands for one in found if one.check.name == "OneLossStopsService"] == [()]

@@ -92,3 +92,12 @@ def test_the_status_lists_the_devices_too(built):
     storage = found["status"]["storage"]
     assert storage["deviceCounts"] == {"osd": 3, "selected": 0, "skipped": 0}
     assert [one["state"] for one in storage["devices"]] == ["osd.0", "osd.1", "osd.2"]
+
+
+def test_a_deleted_cluster_is_not_said_to_wait(orchestrator, tmp_path):
+    with (tmp_path / "cluster.yaml").open("a") as manifest:
+        manifest.write("  cleanupPolicy: {confirmation: yes-really-destroy-data}\n")
+
+    shown = orchestrator("status", "-f", "F", "-i", "I").stdout
+
+    assert ("no cluster runs" in shown, "in quorum" in shown) == (True, False), shown
