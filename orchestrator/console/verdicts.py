@@ -11,14 +11,12 @@ _MOST_POOLS = 3
 
 
 def headline(verdict: LossVerdict) -> str:
-    end = "CLIENTS STOP" if verdict.stops else "CANNOT TELL"
-    end = (
-        "DATA IS LOST"
-        if verdict.pools_losing_data
-        else "clients are served"
-        if verdict.survives
-        else end
-    )
+    if verdict.pools_losing_data:
+        end = "DATA IS LOST"
+    elif verdict.survives:
+        end = "clients are served"
+    else:
+        end = "CLIENTS STOP" if verdict.stops else "CANNOT TELL"
     return f"without {', '.join(map(str, verdict.lost))}: {end}"
 
 

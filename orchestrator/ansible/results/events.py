@@ -119,7 +119,7 @@ class Fold:
     def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
         result = data.get("res") or {}
         host = HostName(str(data.get("host", "")))
-        module = str(data.get("task_action", "")).rpartition(".")[2]
+        module = _module_name(data)
         if module == LOCK_MODULE and result.get("holder"):
             self.holder = _parse_lock(result["holder"])
         if kind == "ok":
@@ -159,8 +159,7 @@ class Fold:
 
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
         result = data.get("res") or {}
-        module = str(data.get("task_action", "")).rpartition(".")[2]
-        seen = result if module in WAITING_MODULES else {}
+        seen = result if _module_name(data) in WAITING_MODULES else {}
         return Progress(
             run=self.run,
             playbook=self.playbook,
@@ -209,6 +208,10 @@ class Fold:
             holder=self.holder,
             differences=tuple(self.differences),
         )
+
+
+def _module_name(data: Mapping[str, Any]) -> str:
+    return str(data.get("task_action", "")).rpartition(".")[2]
 
 
 def _causes(result: Mapping[str, Any]) -> list[Cause]:
