@@ -11,12 +11,13 @@ from orchestrator.model.plan import Reason
 from orchestrator.planning.handover import as_found, file_options, from_cephadm, whole_cluster
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.identity import other_clusters
+from orchestrator.shared.well_known import ANOTHER_NAME
 
 KEEPERS = {
     "cephadm": "cephadm has the cluster {} there, which is stopped or not the only one; start it, "
     "or let /etc/ceph/ceph.conf name the one to adopt and stop the other",
     other_clusters.CONTAINERS: "ceph-ansible's containers of {} are stopped; start them",
-    other_clusters.ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
+    ANOTHER_NAME: "the cluster {} is not called ceph; only that name is supported",
     "Rook": "Rook has made the cluster {}; deploy the operator in its Kubernetes to take it over",
 }
 

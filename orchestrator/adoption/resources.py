@@ -13,7 +13,7 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model import certificates
 from orchestrator.model.facts import Cluster, CrushRule, Daemon, DaemonType, Facts, Host, Pool
 from orchestrator.planning.handover import file_options
-from orchestrator.planning.options import option_values
+from orchestrator.shared.stored import DIGEST_PREFIX
 
 _OF_CEPHADM = ("agent.", "ceph-exporter.", "cephfs-mirror.", "iscsi.", "nfs.", "nvmeof.", "smb.")
 PARAMETERS = ("compression_mode", "compression_algorithm", "target_size_ratio")
@@ -152,7 +152,7 @@ def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
     return {
         name: value
         for name, value in found[0].own_options.items()
-        if value and option_values.DIGEST not in value and not re.search(r"[;#\\\"']", value)
+        if value and DIGEST_PREFIX not in value and not re.search(r"[;#\\\"']", value)
         if all(one.options.get(name) == value for one in found)
     }
 

@@ -39,6 +39,7 @@ from orchestrator.planning.moves import consequences
 from orchestrator.reconcile import planner
 from orchestrator.reconcile.one_round import Result
 from orchestrator.reconcile.planner import Memory
+from orchestrator.shared.stored import RGW_ADMIN_USER
 from orchestrator.stores import SilentError, StoreError
 from orchestrator.stores.kubernetes import client_profiles, objects
 from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
@@ -150,7 +151,7 @@ class ObjectPasses:
         profiles = self._profiles(found)
         stores = [one for one in found if one.kind.is_external(one.child.spec)]
         login = stores and self.objects.connection.get(
-            SECRET, cluster.key.namespace, external.LOGIN
+            SECRET, cluster.key.namespace, RGW_ADMIN_USER
         )
         served = (
             [*stores, *(one for one in found if one.kind.name in external.SERVED)] if login else []

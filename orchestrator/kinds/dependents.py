@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from typing import Any
 
-from orchestrator.kinds import takeover
 from orchestrator.kinds.buckets import bindings
 from orchestrator.kinds.mirroring.target import FILESYSTEM, POOL, Target
 from orchestrator.kinds.nfs import exports
@@ -21,6 +20,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 from orchestrator.shared import wording
+from orchestrator.shared.stored import TAKEN_PREFIX
 
 _MOST_NAMES = 20
 
@@ -61,7 +61,7 @@ def _of_pool_or_namespace(name: str, _child: Child[Any], facts: Facts) -> Iterat
 def _of_nfs(name: str, _child: Child[Any], facts: Facts) -> Iterator[str]:
     ours = exports.records(name, facts)
     for path in InCeph(name, facts).exports:
-        if path not in ours or ours[path].startswith(takeover.TAKEN):
+        if path not in ours or ours[path].startswith(TAKEN_PREFIX):
             yield f"export {path} of {name}"
 
 

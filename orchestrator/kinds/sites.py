@@ -9,15 +9,20 @@ from dataclasses import dataclass
 from functools import cache, partial
 from typing import Any
 
-from orchestrator.kinds import known, takeover
+from orchestrator.kinds import known
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.objects import Child, Objects
-from orchestrator.shared.stored import EXTERNAL_STORE, STORE_LAYOUT, ZONE_STORE
+from orchestrator.shared.stored import (
+    EXTERNAL_STORE,
+    NEW_MARK,
+    RGW_ROOT_POOL,
+    STORE_LAYOUT,
+    TAKEN_PREFIX,
+    ZONE_STORE,
+)
 
 REALM, GROUP, ZONE = "CephObjectRealm", "CephObjectZoneGroup", "CephObjectZone"
-ROOT = ".rgw.root"
-"""The pool that holds the realms and zones. All object stores share this pool."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +59,7 @@ class SiteRecord:
 
     @property
     def finished(self) -> bool:
-        return self.words[0] != takeover.NEW
+        return self.words[0] != NEW_MARK
 
 
 @derived
@@ -64,10 +69,10 @@ def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So records
     from before that deletion are ignored.
     """
-    root, found = known.pools(cluster).get(ROOT), {}
+    root, found = known.pools(cluster).get(RGW_ROOT_POOL), {}
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
-            own = text if kind == ZONE_STORE else text.removeprefix(takeover.TAKEN)
+            own = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
             found[name] = SiteRecord(tuple(own.split("/")), taken=own != text)
     return found
 
@@ -89,7 +94,7 @@ def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str,
         pool = Pool(id=0, name="") if is_external(store, cluster) else pools.get(pool_of(store))
         text = known.valid_text(stored, pool)
         if text is not None:
-            yield name, text.removeprefix(takeover.TAKEN), text.startswith(takeover.TAKEN)
+            yield name, text.removeprefix(TAKEN_PREFIX), text.startswith(TAKEN_PREFIX)
 
 
 def is_external(store: str, cluster: Cluster | None) -> bool:
@@ -134,7 +139,11 @@ def meta_pool(store: str, cluster: Cluster | None) -> str:
     The pool is normally `<store>.rgw.meta`. A store in a CephObjectZone or on shared pools may
     use pools with any names, so the result for such a store is `.rgw.root`.
     """
-    return ROOT if of_store(store, cluster) or shared_pool(store, cluster) else f"{store}.rgw.meta"
+    return (
+        RGW_ROOT_POOL
+        if of_store(store, cluster) or shared_pool(store, cluster)
+        else f"{store}.rgw.meta"
+    )
 
 
 def shared_pool(store: str, cluster: Cluster | None) -> str:

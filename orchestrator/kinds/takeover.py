@@ -12,19 +12,9 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Subject
+from orchestrator.shared.stored import TAKEN_PREFIX
 
 ANNOTATION, CONSENT = "ceph-orchestrator/take-over", "yes-change-its-settings"
-TAKEN = "taken-"
-"""The prefix that marks a resource as taken over, rather than created by us.
-
-We store a record in the mons for each resource that we own (see `Cluster.made`). After a
-takeover, the record starts with this prefix.
-"""
-NEW = "new"
-"""The value that the mons store for a resource while its creation is unfinished.
-
-After the creation, a hash of the resource's settings replaces this value.
-"""
 
 
 def is_allowed(child: Child[Any]) -> bool:
@@ -62,7 +52,7 @@ def stored_record(key: str, cluster: Cluster | None) -> str:
 
 def was_taken_over(key: str, cluster: Cluster | None) -> bool:
     """Return whether somebody else created the resource and we took it over."""
-    return stored_record(key, cluster).startswith(TAKEN)
+    return stored_record(key, cluster).startswith(TAKEN_PREFIX)
 
 
 def announcement(subject: Subject) -> Change:

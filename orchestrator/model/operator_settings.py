@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from orchestrator.model.formats.raw import Raw
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 LOOPS = "ROOK_CEPH_ALLOW_LOOP_DEVICES"
 SECONDS = "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
@@ -23,7 +24,6 @@ PROVISIONER_BY_NAMESPACE = "ROOK_OBC_WATCH_OPERATOR_NAMESPACE"
 
 USUAL_CLAIM_CONFIG = ("maxObjects", "maxSize")
 COMMAND_SECONDS = 15
-HOSTNAME = "kubernetes.io/hostname"
 
 OWN_NETWORKS = (
     ("network", "hostNetwork"),
@@ -51,7 +51,7 @@ class OperatorSettings:
     command_seconds: int = COMMAND_SECONDS
     on_host_network: bool = False
     revisions: int | None = None
-    hostname_label: str = HOSTNAME
+    hostname_label: str = HOSTNAME_LABEL
     privileged: bool = False
     serves_claims: bool = True
     claim_config: tuple[str, ...] | None = USUAL_CLAIM_CONFIG
@@ -76,7 +76,7 @@ class OperatorSettings:
     def told(self) -> dict[str, Any]:
         """The non-default settings that are passed to the code that builds Kubernetes objects."""
         found = {
-            "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME else None,
+            "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME_LABEL else None,
             "revisionHistoryLimit": self.revisions,
             "hostNetwork": self.on_host_network or None,
             "privileged": self.privileged or None,
@@ -91,7 +91,7 @@ def read(environment: Mapping[str, str]) -> OperatorSettings:
         command_seconds=_read_integer(environment, SECONDS, least=1) or COMMAND_SECONDS,
         on_host_network=_is_true(environment, HOST_NETWORK),
         revisions=_read_integer(environment, REVISIONS, least=0),
-        hostname_label=environment.get(LABEL, "") or HOSTNAME,
+        hostname_label=environment.get(LABEL, "") or HOSTNAME_LABEL,
         privileged=_is_true(environment, PRIVILEGED),
         serves_claims=not _is_true(environment, NO_CLAIMS),
         claim_config=_read_list(environment, CLAIM_CONFIG, USUAL_CLAIM_CONFIG),

@@ -154,6 +154,7 @@ from ..module_utils.ceph import cephx_keys, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, key_rotation, made_objects
 from ..module_utils.common.failure import Failure
+from ..module_utils.shared.stored import TAKEN_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -411,7 +412,7 @@ def _record_adopted_users(
     name, the digest shows that it is a different user.
     """
     for entity in (user["entity"] for user in users if user["taken_over"]):
-        text = f"{made_objects.TAKEN}{owned.digest(current[entity].key)}"
+        text = f"{TAKEN_PREFIX}{owned.digest(current[entity].key)}"
         made_objects.write_record(client, "CephClient", entity, text)
     for entity in (user["entity"] for user in users if user["noted"] and user["state"] == "absent"):
         made_objects.delete_record(client, "CephClient", entity)

@@ -173,6 +173,7 @@ from ..module_utils.common.failure import Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.s3 import arguments, given_keys, notifications, store_events, topics
+from ..module_utils.shared.stored import NEW_MARK, RGW_ADMIN_USER, TAKEN_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -274,9 +275,9 @@ class NotificationWriter:
         """Ask Ceph first: somebody may have made a topic of this name after we wrote our record."""
         owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
         if not owner:
-            return record.startswith(f"{made_objects.NEW}-")
-        taken = record.startswith(made_objects.TAKEN) or topic["take_over"]
-        return owner != store_events.OWNER and (self._is_of_tenant(topic) or not taken)
+            return record.startswith(f"{NEW_MARK}-")
+        taken = record.startswith(TAKEN_PREFIX) or topic["take_over"]
+        return owner != RGW_ADMIN_USER and (self._is_of_tenant(topic) or not taken)
 
     def _begin_takeover(self, topic: Entry, existing: Entry, differing: Sequence[str]) -> None:
         """Drop a record that is not about this topic. Refuse what only an admin may allow."""
@@ -284,7 +285,7 @@ class NotificationWriter:
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
         if not self._is_of_tenant(topic):
             return
-        if store_events.owner_of(existing) not in {"", store_events.OWNER}:
+        if store_events.owner_of(existing) not in {"", RGW_ADMIN_USER}:
             raise HostError("another user of the store has this name. Choose another name")
         if differing:
             raise HostError(

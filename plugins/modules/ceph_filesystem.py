@@ -130,6 +130,7 @@ from ..module_utils.cluster.cephfs import filesystem_removal, filesystems
 from ..module_utils.cluster.pool import pools
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.shared import polling
+from ..module_utils.shared.stored import TAKEN_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -207,7 +208,7 @@ def _ensure_filesystem(
     """
     try:
         if wanted["taken_over"] and wanted["name"] in existing:
-            text = f"{made_objects.TAKEN}{existing[wanted['name']]['id']}"
+            text = f"{TAKEN_PREFIX}{existing[wanted['name']]['id']}"
             if deadline is not None:
                 made_objects.write_record(client, "CephFilesystem", wanted["name"], text)
             command_log.append(f"take over filesystem {wanted['name']}")

@@ -151,7 +151,7 @@ from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
 from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.shared.stored import STORE_LAYOUT
+from ..module_utils.shared.stored import RGW_ROOT_POOL, STORE_LAYOUT
 from ..module_utils.sites import external, store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
 from ..module_utils.sites.records import Records
@@ -249,7 +249,7 @@ def _ensure_store(
     try:
         admin = Admin(name, name, name, check=check, log=command_log)
         if store["layout"]:
-            records = Records(client, existing_pools.get(object_store_removal.ROOT, 0), check)
+            records = Records(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
             store_layouts.ensure(admin, records, store, existing_pools)
             return
         found = object_stores.observe(name)

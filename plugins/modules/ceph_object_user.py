@@ -219,6 +219,7 @@ from ..module_utils.common.failure import Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.kubernetes.api import KubernetesError
 from ..module_utils.s3 import arguments, given_keys, tenant_users
+from ..module_utils.shared.stored import NEW_MARK
 from ..module_utils.sites import accounts, external, user_commands
 
 if TYPE_CHECKING:
@@ -382,7 +383,7 @@ def _claim(
     check: bool,
 ) -> None:
     """Raise ForeignError if the user is somebody else's."""
-    if present and user["proof"] and record.read().rpartition("-")[0] in ("", made_objects.NEW):
+    if present and user["proof"] and record.read().rpartition("-")[0] in ("", NEW_MARK):
         tenant_users.check(user, present)
     if not check:  # it counts only beside the user's own record
         tenant_users.note(client, user)

@@ -202,10 +202,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands
-from ..module_utils.cluster.rgw import object_store_removal
 from ..module_utils.common.failure import Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.s3.signing import Keys
+from ..module_utils.shared.stored import RGW_ROOT_POOL
 from ..module_utils.sites import realms, removal, zones
 from ..module_utils.sites.admin import Admin
 from ..module_utils.sites.records import Records
@@ -290,7 +290,7 @@ class _Task:
                     gone.append(admin.zone)
                 elif admin.zonegroup:
                     removal.remove_group(admin, self._records, gone)
-                elif object_store_removal.ROOT in removal.read_pools(self._records.client):
+                elif RGW_ROOT_POOL in removal.read_pools(self._records.client):
                     removal.remove_realm(admin, self._records, gone)
 
     @contextmanager
@@ -317,7 +317,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return _without_root(module)
     with cluster.connect(given) as client:
         pools = {str(one["pool_name"]): one["pool"] for one in client.command("osd dump")["pools"]}
-        root = pools.get(object_store_removal.ROOT)
+        root = pools.get(RGW_ROOT_POOL)
         if root is None:
             return _without_root(module)
         task = _Task(given, Records(client, root, check=module.check_mode), pools)
@@ -336,7 +336,7 @@ def _without_root(module: AnsibleModule) -> dict[str, Any]:
     new = [f"{one['name']}: {noun} create" for noun in nouns for one in module.params[f"{noun}s"]]
     if new and not module.check_mode:
         missing = [one["name"] for one in module.params["zones"]]
-        failure = Failure(f"pool {object_store_removal.ROOT}", "it is not there")
+        failure = Failure(f"pool {RGW_ROOT_POOL}", "it is not there")
         return commands.result_or_fail(module, [], [failure], missing=missing)
     return commands.result(new)
 

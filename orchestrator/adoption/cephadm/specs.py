@@ -14,7 +14,7 @@ from orchestrator.model.manifest.mistakes.problems import Problem
 from orchestrator.model.manifest.text.nodes import without_nulls
 from orchestrator.model.mons.mon_zones import TOPOLOGY_LABELS
 from orchestrator.model.spec import patterns
-from orchestrator.planning.placement.pods import HOSTNAME
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 _REMEDY = "give the output of `ceph orch ls --export` and of `ceph orch host ls --format yaml`"
 _LABEL = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
@@ -52,7 +52,7 @@ def affinity(expression: Fields) -> Fields:
 
 
 def on_hosts(names: Sequence[str]) -> Fields:
-    return affinity({"key": HOSTNAME, "operator": "In", "values": names})
+    return affinity({"key": HOSTNAME_LABEL, "operator": "In", "values": names})
 
 
 class Pattern(_Model):

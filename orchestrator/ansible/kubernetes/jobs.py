@@ -13,9 +13,8 @@ from typing import Any
 from orchestrator.ansible.kubernetes import mon_folders
 from orchestrator.ansible.kubernetes.inventory import CONTAINER
 from orchestrator.model import ownership
-from orchestrator.model.operator_settings import HOSTNAME
 from orchestrator.shared import kube_names
-from orchestrator.shared.well_known import OSD_ENVIRONMENT
+from orchestrator.shared.well_known import HOSTNAME_LABEL, OSD_ENVIRONMENT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -138,7 +137,7 @@ def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: Purpose)
 
 
 def _hostname_label(cluster: Mapping[str, Any]) -> str:
-    return str((cluster.get("operator") or {}).get("hostnameLabel") or HOSTNAME)
+    return str((cluster.get("operator") or {}).get("hostnameLabel") or HOSTNAME_LABEL)
 
 
 def _needs_privileges(cluster: Mapping[str, Any]) -> bool:

@@ -20,6 +20,7 @@ from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.stored import TAKEN_PREFIX
 
 UNKNOWN = Reason(
     code="ClientsUnknown",
@@ -86,7 +87,7 @@ def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
     So the result is False if somebody has since re-created that user with a new key.
     """
     record = takeover.stored_record(f"{access.KIND}/{user.entity}", cluster)
-    return user.entity in _created_users(cluster) or record == f"{takeover.TAKEN}{user.key_digest}"
+    return user.entity in _created_users(cluster) or record == f"{TAKEN_PREFIX}{user.key_digest}"
 
 
 def _was_ours(entity: str, cluster: Cluster | None) -> bool:

@@ -21,6 +21,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared import quantities, wording
+from orchestrator.shared.stored import NEW_MARK, TAKEN_PREFIX
 
 KIND = "CephFilesystemSubVolumeGroup"
 CSI = "csi"
@@ -87,7 +88,7 @@ def stored_records(cluster: Cluster) -> Mapping[str, str]:
         kind, _, name = key.partition("/")
         settings, _, filesystem = text.rpartition("-")
         if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
-            found[key] = settings.removeprefix(takeover.TAKEN)
+            found[key] = settings.removeprefix(TAKEN_PREFIX)
     return found
 
 
@@ -123,7 +124,7 @@ def _record(child: Child[GroupSpec], facts: Facts) -> str:
 
 
 def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
-    return _record(child, facts) not in ("", takeover.NEW, module_input(child)["record"])
+    return _record(child, facts) not in ("", NEW_MARK, module_input(child)["record"])
 
 
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
@@ -135,7 +136,7 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
         return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")
     if not record:
         return replace(creation, reason=f"{creation.reason}; if it exists, it is taken over")
-    if facts.cluster is None or record == takeover.NEW:
+    if facts.cluster is None or record == NEW_MARK:
         return creation
     in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
     group = in_ceph.get(name)

@@ -24,6 +24,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
+from orchestrator.shared.stored import TAKEN_PREFIX
 
 KIND = "CephFilesystem"
 APPLICATION = "cephfs"
@@ -95,7 +96,7 @@ def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
     """
     tagged = {pool.name for pool in owners.managed_pools(KIND, filesystem.name, cluster)}
     record = takeover.stored_record(f"{KIND}/{filesystem.name}", cluster)
-    return filesystem.metadata_pool in tagged or record == f"{takeover.TAKEN}{filesystem.id}"
+    return filesystem.metadata_pool in tagged or record == f"{TAKEN_PREFIX}{filesystem.id}"
 
 
 def was_created_by_others(name: str, cluster: Cluster | None) -> bool:

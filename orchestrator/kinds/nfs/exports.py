@@ -18,7 +18,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
-from orchestrator.shared.stored import NFS_EXPORT
+from orchestrator.shared.stored import NFS_EXPORT, TAKEN_PREFIX
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ def to_write(
             continue
         entry = _entry(name, export)
         record, recorded = config_hash(**entry), stored.get(export.pseudo_path, "")
-        is_current = recorded.removeprefix(takeover.TAKEN) == shared_pool.record(record, facts)
+        is_current = recorded.removeprefix(TAKEN_PREFIX) == shared_pool.record(record, facts)
         reason = in_ceph.difference(export, serving) if is_current else _content(export)
         if not reason:
             continue
@@ -88,7 +88,7 @@ def to_remove(name: str, kept: Collection[Export], facts: Facts) -> Iterator[Exp
     for path, record in records(name, facts).items():
         if path not in wanted:
             action, reason = Action.REMOVE, "it is no longer wanted; its files stay"
-            if record.startswith(takeover.TAKEN):
+            if record.startswith(TAKEN_PREFIX):
                 action, reason = Action.RELEASE, "somebody else created it, so it stays"
             change = Change(action=action, subject=_subject(name, path), reason=reason)
             yield ExportChange(change, {"cluster": name, "pseudo_path": path, "state": "absent"})

@@ -8,8 +8,8 @@ from pydantic import Field
 from orchestrator.model.spec.base import Port, Section, StringMap, matching, zero_means
 from orchestrator.model.spec.health import ProbeSpec
 from orchestrator.model.spec.kube import KubeObject, Placement, Resources
+from orchestrator.shared.well_known import NFS_PORT
 
-USUAL_PORT = 2049
 _LEVELS = "NULL|FATAL|MAJ|CRIT|WARN|EVENT|INFO|DEBUG|MID_DEBUG|M_DBG|FULL_DEBUG|F_DBG"
 _PART = r"""/[^\x00-\x20\x7f/"'\\,;={}#%]+"""
 """The pattern for one part of a path.
@@ -54,7 +54,7 @@ class Server(Section):
         ),
     ] = ""
     placement: Placement = Placement()
-    port: Annotated[Port, zero_means(USUAL_PORT)] = USUAL_PORT
+    port: Annotated[Port, zero_means(NFS_PORT)] = NFS_PORT
     priority_class_name: str = ""
     resources: Resources = Resources()
 

@@ -10,6 +10,7 @@ from orchestrator.kinds.notifications.records import NotificationRecord
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.shared.stored import NEW_MARK
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +31,7 @@ def writing(
     entry: Mapping[str, Any],
     purpose: str,
 ) -> NotificationChange:
-    known = before is not None and before.settings != takeover.NEW
+    known = before is not None and before.settings != NEW_MARK
     change = Change(
         action=Action.UPDATE if known else Action.CREATE,
         subject=after.subject,

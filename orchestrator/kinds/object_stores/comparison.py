@@ -29,12 +29,12 @@ from orchestrator.kinds.object_stores.zone_pools import DATA
 from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.kinds.sites import ROOT
 from orchestrator.model import adoption
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.stored import RGW_ROOT_POOL
 
 
 class ComparedStore:
@@ -109,7 +109,7 @@ class ComparedStore:
         if root and shared_pools.metadata_pool(self.spec.shared_pools):
             settings = zone_pools.root_settings(self._wanted, self._facts)
             yield zone_pools.metadata_pool(
-                ROOT, settings, owners.build_tag(self.key.kind, self.name)
+                RGW_ROOT_POOL, settings, owners.build_tag(self.key.kind, self.name)
             )
 
     @cached_property
@@ -227,7 +227,7 @@ class ComparedStore:
         if self.site:
             return entry | self.site.as_input
         entry |= {
-            "pools": [ROOT, *zone_obstacles.needed_pools(self._child)],
+            "pools": [RGW_ROOT_POOL, *zone_obstacles.needed_pools(self._child)],
             **self._layout.as_input,
         }
         return {**entry, "default": True} if self.spec.default_realm else entry

@@ -8,24 +8,22 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
-from orchestrator.shared.stored import EXTERNAL_STORE
+from orchestrator.shared.stored import EXTERNAL_STORE, RGW_ADMIN_USER
 
-LOGIN = "rgw-admin-ops-user"
-"""The Secret that Rook's import script makes."""
 SERVED = ("CephObjectStoreUser", "ObjectBucketClaim")
 _ROLE, _VARIABLE = "object_stores", "object_stores_external"
 Store = Child[ObjectStoreSpec]
 
 
 def secret_names(store: Store) -> tuple[str, ...]:
-    return tuple(filter(None, (LOGIN, store.spec.gateway.ssl_certificate_ref)))
+    return tuple(filter(None, (RGW_ADMIN_USER, store.spec.gateway.ssl_certificate_ref)))
 
 
 def plan(store: Store, facts: Facts) -> ObjectPlan:
     name, secrets = store.key.name, known.secrets(facts)
     if facts.cluster and facts.cluster.made is None:
         return ObjectPlan()
-    login = {"access": (LOGIN, "accessKey"), "secret": (LOGIN, "secretKey")}
+    login = {"access": (RGW_ADMIN_USER, "accessKey"), "secret": (RGW_ADMIN_USER, "secretKey")}
     if tls := store.spec.gateway.ssl_certificate_ref:
         login["trusted"] = tls, "cert" if "cert" in secrets.get(tls, {}) else "tls.crt"
     digests = {(secret, key): secrets.get(secret, {}).get(key) for secret, key in login.values()}

@@ -16,9 +16,9 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 from orchestrator.planning.options.records import config_hash
+from orchestrator.shared.well_known import RGW_MOUNTS
 
 AUTHORITIES = "cabundle"
-_MOUNTS = "/var/rgw"
 
 
 def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
@@ -38,7 +38,7 @@ def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
 
 
 def mount_path(mount: VolumeMount) -> str:
-    return f"{_MOUNTS}/{mount.sub_path.strip('/')}"
+    return f"{RGW_MOUNTS}/{mount.sub_path.strip('/')}"
 
 
 @dataclass(frozen=True)

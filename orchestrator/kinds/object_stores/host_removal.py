@@ -13,7 +13,7 @@ from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.shared.stored import EXTERNAL_STORE, STORE_LAYOUT, ZONE_STORE
+from orchestrator.shared.stored import EXTERNAL_STORE, RGW_ROOT_POOL, STORE_LAYOUT, ZONE_STORE
 
 RGW = DaemonType.RGW
 
@@ -25,7 +25,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     if not site and sites.kind_with_name(store, cluster):
         return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
     own = () if site else owners.created_pools(planning.KIND, store, cluster)
-    names = [pool.name for pool in own if pool.name != sites.ROOT]  # all stores share ROOT
+    names = [pool.name for pool in own if pool.name != RGW_ROOT_POOL]  # all stores share it
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})

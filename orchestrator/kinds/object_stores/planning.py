@@ -17,10 +17,10 @@ from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import planning as pools
-from orchestrator.kinds.sites import ROOT
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.shared.stored import RGW_ROOT_POOL
 
 KIND = "CephObjectStore"
 ROLE = "object_stores"
@@ -135,16 +135,16 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator[ComparedStore]:
     needs port 80 too, then B's new gateways go to other hosts.
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    named = {ROOT} & zone_obstacles.block_pools(wanted)
+    named = {RGW_ROOT_POOL} & zone_obstacles.block_pools(wanted)
     if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
-        named.add(ROOT)
+        named.add(RGW_ROOT_POOL)
     for child in children:
-        store = ComparedStore(child, wanted, facts, root=ROOT not in named)
+        store = ComparedStore(child, wanted, facts, root=RGW_ROOT_POOL not in named)
         if is_external(child.spec) and not store.gateways.present:
             continue
         yield store
         if not store.blocked:
-            named.add(ROOT)
+            named.add(RGW_ROOT_POOL)
         if isinstance(store.gateways, Gateways):
             facts = store.gateways.on_hosts.facts_with_ports
 

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.kinds import known, sites, takeover
+from orchestrator.kinds import known, sites
 from orchestrator.kinds.object_stores import user_context
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.object_stores.user_keys import User
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.shared.stored import OBC_USER_PREFIXES
+from orchestrator.shared.stored import NEW_MARK, OBC_USER_PREFIXES
 
 KIND = "CephObjectStoreUser"
 TRUSTED = "ceph-orchestrator/trusted-namespaces"
@@ -28,7 +28,7 @@ def _owners(cluster: Cluster | None) -> Mapping[str, str]:
     return {
         name: tenants.get(name, "")
         for name, text, _ in sites.records_in_stores(KIND, cluster)
-        if text != takeover.NEW or name not in tenants  # anybody may have made it since
+        if text != NEW_MARK or name not in tenants  # anybody may have made it since
     }
 
 

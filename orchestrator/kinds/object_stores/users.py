@@ -35,6 +35,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared import quantities
+from orchestrator.shared.stored import NEW_MARK
 
 KIND = user_namespaces.KIND
 MOST_BUCKETS = 1000
@@ -171,8 +172,8 @@ def _change(
 ) -> Change | None:
     name, store = child.key.name, child.spec.store
     change = partial(Change, subject=Subject(Noun.USER, name, Subject(Noun.OBJECT_STORE, store)))
-    record, present = records.get(record_key(child), takeover.NEW), contents.of_store(store, facts)
-    if record == takeover.NEW:
+    record, present = (records.get(record_key(child), NEW_MARK), contents.of_store(store, facts))
+    if record == NEW_MARK:
         reason = f"it was not made by this manifest yet; {takeover.if_exists_message(child)}"
         return change(action=Action.CREATE, reason=reason)
     if contents.is_gone(name, present.users):

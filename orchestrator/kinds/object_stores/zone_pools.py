@@ -10,11 +10,11 @@ from orchestrator.kinds.pools import owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
-from orchestrator.kinds.sites import ROOT
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Objects
 from orchestrator.planning import stretch
+from orchestrator.shared.stored import RGW_ROOT_POOL
 
 METADATA = ("control", "meta", "log", "buckets.index", "buckets.non-ec", "otp")
 DATA = "buckets.data"
@@ -60,7 +60,7 @@ def wanted_pools(
     described = {} if shared_pools.metadata_pool(spec.shared_pools) else dict(pools_in_spec(spec))
     note = owners.build_tag(kind, zone, stays=spec.preserve_pools_on_delete)
     if metadata := described.get("metadataPool"):
-        for name in (*([ROOT] if root else []), *pool_names(zone)[:-1]):
+        for name in (*([RGW_ROOT_POOL] if root else []), *pool_names(zone)[:-1]):
             yield metadata_pool(name, metadata, note)
     if data := described.get("dataPool"):
         yield WantedPool(name=pool_names(zone)[-1], application=APPLICATION, spec=data, owner=note)
@@ -80,7 +80,7 @@ def has_root(facts: Facts) -> bool:
     """
     cluster = facts.cluster
     return cluster is not None and any(
-        pool.name == ROOT
+        pool.name == RGW_ROOT_POOL
         and APPLICATION in pool.applications
         and not owners.interrupted_creation_tag(pool, cluster)
         for pool in cluster.pools or ()

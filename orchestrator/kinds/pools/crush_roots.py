@@ -6,9 +6,9 @@ from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
+from orchestrator.shared.stored import DEFAULT_RULE
 
 DEFAULT = topology.ROOT
-CEPHS_RULE = "replicated_rule"
 
 
 def of_cluster(wanted: Objects) -> str:
@@ -36,17 +36,17 @@ def plan_cephs_rule(cluster_root: str, cluster: Cluster | None) -> ObjectPlan:
     """
     if cluster is None or cluster.pools is None or "pools" not in cluster.df:
         return ObjectPlan()
-    rule, roots = redundancy.find_rule(CEPHS_RULE, cluster), _with_osds(cluster)
+    rule, roots = redundancy.find_rule(DEFAULT_RULE, cluster), _with_osds(cluster)
     if rule is None or rule.root != DEFAULT or DEFAULT in roots or cluster_root not in roots:
         return ObjectPlan()
     if any(
-        pool.rule == CEPHS_RULE and redundancy.has_data(pool, cluster) for pool in cluster.pools
+        pool.rule == DEFAULT_RULE and redundancy.has_data(pool, cluster) for pool in cluster.pools
     ):
         return ObjectPlan()
     reason = f"{cluster_root} instead of {DEFAULT}, which has no OSDs for pools such as .mgr"
-    subject = Subject(Noun.CRUSH_RULE, CEPHS_RULE).part("root")
+    subject = Subject(Noun.CRUSH_RULE, DEFAULT_RULE).part("root")
     change = Change(action=Action.SET, subject=subject, reason=reason)
-    roles = {"pools": {"pools_rule_roots": {CEPHS_RULE: cluster_root}}}
+    roles = {"pools": {"pools_rule_roots": {DEFAULT_RULE: cluster_root}}}
     return ObjectPlan(changes=(change,), roles=roles)
 
 

@@ -11,9 +11,9 @@ from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Change
 from orchestrator.planning.options import earlier_values, option_values
 from orchestrator.planning.options.earlier_values import Dropped
+from orchestrator.shared.stored import EARLIER_VALUES, POOL_QUOTAS
 
 _SCOPE = "pool/"
-_QUOTAS = ("max_bytes", "max_objects")
 _WORDS = (
     *("compression_mode", "compression_algorithm", "csum_type"),
     *("fingerprint_algorithm", "dedup_chunk_algorithm"),
@@ -34,7 +34,7 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 @derived
 def _lost_without_record(cluster: Cluster) -> frozenset[str]:
     """Earlier versions recorded no pools. But a lost pool leaves the CRUSH rule of its name."""
-    prefix = f"{earlier_values.TOPIC}{_SCOPE}"
+    prefix = f"{EARLIER_VALUES}{_SCOPE}"
     if cluster.intents is None or any(name.startswith(prefix) for name in cluster.intents):
         return frozenset()
     unused = {rule.name for rule in cluster.crush_rules} - {
@@ -68,8 +68,8 @@ def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
     """Return the spec as if it named the earlier values. So they get all checks of an edit."""
     if not dropped.back:
         return spec
-    quotas = {name: int(value) for name, value in dropped.back.items() if name in _QUOTAS}
-    parameters = {name: value for name, value in dropped.back.items() if name not in _QUOTAS}
+    quotas = {name: int(value) for name, value in dropped.back.items() if name in POOL_QUOTAS}
+    parameters = {name: value for name, value in dropped.back.items() if name not in POOL_QUOTAS}
     return spec.model_copy(
         update={
             "quotas": spec.quotas.model_copy(update=quotas),

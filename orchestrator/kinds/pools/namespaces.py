@@ -21,6 +21,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.stored import NEW_MARK, TAKEN_PREFIX
 
 KIND = "CephBlockPoolRadosNamespace"
 ROLE = "rados_namespaces"
@@ -161,7 +162,7 @@ def _managed_namespaces(
     Namespaces of a deleted pool are left out, because they were deleted with it.
     """
     ids = {pool.name: str(pool.id) for pool in cluster.pools or ()}
-    prefixes = ("", f"{takeover.NEW}-") if unfinished else ("",)
+    prefixes = ("", f"{NEW_MARK}-") if unfinished else ("",)
     places = (
         (key.split("/", 2), text)
         for key, text in (cluster.made or {}).items()
@@ -170,7 +171,7 @@ def _managed_namespaces(
     return frozenset(
         (pool, name)
         for (_, pool, name), text in places
-        if text.removeprefix(takeover.TAKEN) in {f"{one}{ids.get(pool)}" for one in prefixes}
+        if text.removeprefix(TAKEN_PREFIX) in {f"{one}{ids.get(pool)}" for one in prefixes}
     )
 
 
@@ -213,5 +214,5 @@ def _change(child: Child[NamespaceSpec], cluster: Cluster | None) -> Change:
     is_there = cluster and name in (cluster.rados_namespaces.get(pool) or ())
     if is_there and not record:
         return replace(takeover.announcement(creation.subject), object=child.key)
-    is_lost = record and not record.startswith(takeover.NEW) and not is_there
+    is_lost = record and not record.startswith(NEW_MARK) and not is_there
     return losses.mark(creation) if is_lost else creation

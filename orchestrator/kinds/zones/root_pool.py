@@ -7,6 +7,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import ObjectPlan
+from orchestrator.shared.stored import RGW_ROOT_POOL
 
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -14,8 +15,8 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
     The plan is empty if the pool already exists, or if a CephBlockPool defines it.
     """
-    if zone_pools.has_root(facts) or sites.ROOT in map(pools.pool_name, wanted.of(pools.KIND)):
+    if zone_pools.has_root(facts) or RGW_ROOT_POOL in map(pools.pool_name, wanted.of(pools.KIND)):
         return ObjectPlan()
     owner = owners.build_tag(sites.REALM, wanted.of(sites.REALM)[0].key.name)
-    pool = zone_pools.metadata_pool(sites.ROOT, zone_pools.root_settings(wanted, facts), owner)
+    pool = zone_pools.metadata_pool(RGW_ROOT_POOL, zone_pools.root_settings(wanted, facts), owner)
     return pools.plan_pools([pool], facts.cluster, crush_roots.of_cluster(wanted))

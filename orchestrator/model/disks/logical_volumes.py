@@ -1,13 +1,10 @@
 """Knows which logical volumes, and which names of devices, outlast the wipe of an OSD."""
 
-import re
-
 from orchestrator.model.facts import Device
+from orchestrator.shared import lvm_layout
 
 PV_LINK = "/dev/disk/by-id/lvm-pv-uuid-"
 """A device has such a link only while it belongs to LVM."""
-
-_GENERATED = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
 
 
 def is_generated(volume: str) -> bool:
@@ -15,7 +12,7 @@ def is_generated(volume: str) -> bool:
 
     A wipe deletes such a volume. It only empties an admin's volume, which a new OSD can then use.
     """
-    return bool(_GENERATED.fullmatch(volume))
+    return bool(lvm_layout.GENERATED_PATH.fullmatch(volume))
 
 
 def lasting_name(disk: Device) -> str:

@@ -13,11 +13,10 @@ from orchestrator.planning.disks import metadata
 from orchestrator.planning.disks.osd_settings import WHOLE, Narrowing, OsdSettings
 from orchestrator.planning.disks.refusals import MINIMUM_BYTES, Tree, refusals
 from orchestrator.planning.disks.selectors import device_names
+from orchestrator.shared import lvm_layout
 from orchestrator.shared.wording import join_limited
 
 _MIB = 1 << 20
-_ENOUGH = 0.99  # LVM keeps a little of each device
-_WAL_MEGABYTES = 2048
 _NOUNS = {"metadata": "database", "wal": "log"}
 _MEANT_ELSEWHERE = ("MetadataDevice", "MetadataDeviceFull", "MetadataDeviceMissing")
 
@@ -38,7 +37,7 @@ class _Share:
         """Without a size, the module divides the disk by the number of all its volumes."""
         new, free = self.planned + more, self.disk.size - sum(one.size for one in self.volumes)
         each = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
-        return free >= each * (new - 1 + _ENOUGH)
+        return free >= each * (new - 1 + lvm_layout.ENOUGH)
 
 
 def spread(
@@ -105,7 +104,11 @@ def _place(
     use: str, decision: Decision, settings: OsdSettings, shares: Sequence[_Share]
 ) -> tuple[Decision, OsdSettings]:
     count, noun = settings.osds_per_device - len(decision.osds), _NOUNS[use]
-    size = (settings.wal_size_mb or _WAL_MEGABYTES) if use == "wal" else settings.database_size_mb
+    size = (
+        (settings.wal_size_mb or lvm_layout.WAL_MEGABYTES)
+        if use == "wal"
+        else settings.database_size_mb
+    )
     roomy = [share for share in shares if share.has_room(count, size)]
     if not roomy:
         code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from orchestrator.model.disks import mclock
 from orchestrator.model.facts import Daemon, Facts, Host
 from orchestrator.planning.options import option_values
+from orchestrator.shared.stored import DIGEST_PREFIX
 
 _LOCAL = re.compile(
     r"fsid|host|chdir|daemonize|monmap|mon_(host.*|dns_srv_name|initial_members|config_key_.*)"
@@ -82,7 +83,7 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
     stored = {one.who: one.value for one in config if one.name == name}
     texts = " ".join(values.values())
     obstacles = {
-        "it is a secret": option_values.DIGEST in texts,
+        "it is a secret": DIGEST_PREFIX in texts,
         "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
         "its value has a variable, a quote or an escape": bool(re.search(r"[${\\\"']", texts)),

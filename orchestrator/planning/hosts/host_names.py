@@ -18,7 +18,7 @@ from orchestrator.model.spec.kube import (
 )
 from orchestrator.planning.disks import storage_nodes
 from orchestrator.planning.placement.label_selectors import NAME_FIELD
-from orchestrator.planning.placement.pods import HOSTNAME
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 IN = "In"
 NOT_IN = "NotIn"
@@ -27,7 +27,7 @@ NOT_IN = "NotIn"
 def resolve_in_spec(spec: CephClusterSpec, facts: Facts) -> CephClusterSpec:
     """Return `spec`, with the host names in node affinities replaced by inventory names."""
     hosts = tuple(facts.hosts.values())
-    labelled = any(HOSTNAME in host.labels for host in hosts)
+    labelled = any(HOSTNAME_LABEL in host.labels for host in hosts)
     if not spec.placement or labelled or not facts.platform.has_inventory:
         return spec
     placement = {
@@ -59,7 +59,7 @@ def _resolve_placement(
     def term(one: NodeSelectorTerm) -> NodeSelectorTerm:
         return NodeSelectorTerm(
             match_expressions=tuple(
-                _resolve_requirement(each, HOSTNAME, hosts, hosts_with_daemon)
+                _resolve_requirement(each, HOSTNAME_LABEL, hosts, hosts_with_daemon)
                 for each in one.match_expressions
             ),
             match_fields=tuple(

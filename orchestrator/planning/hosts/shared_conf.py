@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
+from orchestrator.shared.well_known import PROXMOX
 
-PROXMOX = "proxmox"
 _HARM = "A run would write one host's CRUSH location into it, and all OSDs would move to that host"
 _READING = "`orchestrator status` and `orchestrator devices` only read"
 

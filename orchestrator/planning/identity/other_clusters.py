@@ -15,10 +15,11 @@ from orchestrator.model.facts import DaemonType, Facts, Host, Listener, OtherClu
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import PlacedMon, Reason
+from orchestrator.shared.well_known import ANOTHER_NAME
 from orchestrator.shared.wording import join_limited
 
 SHOWN = 3
-CONTAINERS, ANOTHER_NAME = "ceph-ansible", "another name"
+CONTAINERS = "ceph-ansible"
 ANYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, never bound to
 
 

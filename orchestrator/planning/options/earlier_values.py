@@ -12,8 +12,8 @@ from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import option_values
+from orchestrator.shared.stored import EARLIER_VALUES
 
-TOPIC = "earlier/"
 WHY = "the manifest no longer sets it"
 
 
@@ -37,7 +37,7 @@ def release(subject: Subject) -> Change:
 
 
 def record(scope: str, cluster: Cluster | None) -> Mapping[str, Any]:
-    return ((cluster.intents if cluster else None) or {}).get(f"{TOPIC}{scope}", {})
+    return ((cluster.intents if cluster else None) or {}).get(f"{EARLIER_VALUES}{scope}", {})
 
 
 def dropped(

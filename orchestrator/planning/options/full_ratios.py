@@ -15,9 +15,7 @@ from orchestrator.model.spec.storage import FULL_RATIOS
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import earlier_values
 from orchestrator.planning.options.earlier_values import Dropped
-
-DIGITS = 6
-"""Ratios are rounded to this many decimal digits, because Ceph does not store them exactly."""
+from orchestrator.shared.stored import RATIO_DIGITS
 
 Ratios = Mapping[str, float]
 
@@ -28,7 +26,7 @@ def ratios_from_spec(spec: CephClusterSpec) -> dict[str, float]:
     Keys are Ceph's names, such as `nearfull`.
     """
     named = {kind: getattr(spec.storage, name) for kind, name in FULL_RATIOS.items()}
-    return {kind: round(value, DIGITS) for kind, value in named.items() if value is not None}
+    return {kind: round(value, RATIO_DIGITS) for kind, value in named.items() if value is not None}
 
 
 def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:

@@ -8,12 +8,11 @@ import hashlib
 
 from orchestrator.shared import config_value
 from orchestrator.shared.redact import is_secret
+from orchestrator.shared.stored import DIGEST_PREFIX
 
 TRUE, FALSE = config_value.TRUE, config_value.FALSE
-DIGEST = "sha256:"
-"""The prefix of the digests that replace secret values in the facts."""
 
-SHOWN = len(DIGEST) + 12
+SHOWN = len(DIGEST_PREFIX) + 12
 
 
 def display_value(name: str, value: str) -> str:
@@ -21,7 +20,7 @@ def display_value(name: str, value: str) -> str:
 
     For a secret, only the start of its digest is shown.
     """
-    return short_digest(value) if is_secret(name) or value.startswith(DIGEST) else value
+    return short_digest(value) if is_secret(name) or value.startswith(DIGEST_PREFIX) else value
 
 
 def short_digest(value: str) -> str:
@@ -34,12 +33,12 @@ def are_equivalent(current: str, wanted: str) -> bool:
     The current value is in Ceph's normalized form. The wanted value is as a person wrote it. Each
     of them may also be the digest of a secret.
     """
-    if current.startswith(DIGEST) or wanted.startswith(DIGEST):
+    if current.startswith(DIGEST_PREFIX) or wanted.startswith(DIGEST_PREFIX):
         return _digest(current) == _digest(wanted)
     return config_value.are_equivalent(current, wanted)
 
 
 def _digest(value: str) -> str:
-    if value.startswith(DIGEST):
+    if value.startswith(DIGEST_PREFIX):
         return value
-    return DIGEST + hashlib.sha256(value.encode()).hexdigest()
+    return DIGEST_PREFIX + hashlib.sha256(value.encode()).hexdigest()

@@ -11,8 +11,8 @@ from orchestrator.model.spec.base import Section
 from orchestrator.model.spec.kube import Placement
 from orchestrator.model.spec.storage import StorageClassDeviceSet
 from orchestrator.planning.placement import placing
+from orchestrator.shared.well_known import REQUIRED_AFFINITY
 
-_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _UNREACHABLE = "node.kubernetes.io/unreachable"
 
 
@@ -56,6 +56,6 @@ def _within(affinity: dict[str, Any], label: str) -> dict[str, Any]:
     nodes = affinity.get("nodeAffinity", {})
     terms = [
         {**one, "matchExpressions": [*one.get("matchExpressions", ()), needed]}
-        for one in nodes.get(_REQUIRED, {}).get("nodeSelectorTerms") or [{}]
+        for one in nodes.get(REQUIRED_AFFINITY, {}).get("nodeSelectorTerms") or [{}]
     ]
-    return {**affinity, "nodeAffinity": {**nodes, _REQUIRED: {"nodeSelectorTerms": terms}}}
+    return {**affinity, "nodeAffinity": {**nodes, REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}}}

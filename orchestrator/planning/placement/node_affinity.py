@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import NodeAffinity, NodeSelectorTerm, Requirement
 from orchestrator.planning.placement import label_selectors
-from orchestrator.planning.placement.pods import HOSTNAME, node_labels
+from orchestrator.planning.placement.pods import node_labels
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 
 def refusal(host: Host, affinity: NodeAffinity | None) -> str:
@@ -72,6 +73,6 @@ def _missing_labels(term: NodeSelectorTerm, hosts: Sequence[Host]) -> str:
     return " and ".join(
         f"{one.key}={' or '.join(one.values)}" if one.values else one.key
         for one in term.match_expressions
-        if one.operator in {"In", "Exists"} and one.key != HOSTNAME
+        if one.operator in {"In", "Exists"} and one.key != HOSTNAME_LABEL
         if not any(label_selectors.matches(one, each) for each in labels)
     )

@@ -11,8 +11,8 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import LabelSelector, Placement, PodAffinityTerm
 from orchestrator.planning.placement import placing
 from orchestrator.planning.placement.label_selectors import Labels, selects
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
-HOSTNAME = "kubernetes.io/hostname"
 FILESYSTEM = "rook_file_system"
 """The label with the filesystem name of an MDS. The id of the MDS begins with that name."""
 NAMESPACE_NAME = "kubernetes.io/metadata.name"
@@ -35,7 +35,7 @@ class Placed:
 
 def node_labels(host: Host) -> dict[str, str]:
     """Return the labels of the host, and the labels that every node of Kubernetes has."""
-    implied = {HOSTNAME: str(host.name), "kubernetes.io/os": "linux"}
+    implied = {HOSTNAME_LABEL: str(host.name), "kubernetes.io/os": "linux"}
     return {**implied, **host.labels}
 
 

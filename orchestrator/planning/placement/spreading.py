@@ -9,7 +9,8 @@ from orchestrator.model.facts import Host
 from orchestrator.model.spec.kube import TopologySpreadConstraint
 from orchestrator.planning.placement import node_affinity, tolerations
 from orchestrator.planning.placement.label_selectors import selects
-from orchestrator.planning.placement.pods import HOSTNAME, Placed, Pod, extend_selector, node_labels
+from orchestrator.planning.placement.pods import Placed, Pod, extend_selector, node_labels
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 
 BEST = 100
 
@@ -131,5 +132,5 @@ def _weight(constraint: TopologySpreadConstraint, hosts: Sequence[Host]) -> floa
     over 20 racks, and large with only 2 zones. The higher weight makes up for the small counts.
     """
     key = constraint.topology_key
-    size = len(hosts) if key == HOSTNAME else len({node_labels(host)[key] for host in hosts})
+    size = len(hosts) if key == HOSTNAME_LABEL else len({node_labels(host)[key] for host in hosts})
     return math.log(size + 2)

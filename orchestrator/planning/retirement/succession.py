@@ -21,11 +21,10 @@ from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.hosts import host_names
 from orchestrator.planning.retirement.proposal import Proposal, RefusedError, require_cluster
 from orchestrator.planning.upgrades import known_versions, releases
+from orchestrator.shared import lvm_layout
 
 MIB = 1 << 20
 _PLAIN_DISK = Device(name="", path="", by_id="", type="disk", size=0)
-ENOUGH = 0.99
-"""A volume may be this much of its wanted size, because LVM keeps a little of each device."""
 
 
 def checked(spec: CephClusterSpec, facts: Facts, proposal: Proposal) -> Proposal:
@@ -121,7 +120,7 @@ class Successor:
         if key == "walDevice":
             field, wanted = ("walSizeMB", settings.wal_size_mb)
         free = max(0, disk.size - sum(volume.size for volume in tree.children(disk))) // MIB
-        if disk.type != "lvm" and free < wanted * ENOUGH:
+        if disk.type != "lvm" and free < wanted * lvm_layout.ENOUGH:
             yield f"{key} {name} will have {free} MiB free. Set a smaller {field} than {wanted}"
 
     @cached_property

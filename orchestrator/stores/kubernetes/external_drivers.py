@@ -11,13 +11,13 @@ from typing import Any
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.mons import endpoints
-from orchestrator.model.operator_settings import HOSTNAME
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.crush import topology
 from orchestrator.planning.network.network_options import MAP_OPTIONS
 from orchestrator.planning.services import read_affinity
 from orchestrator.shared.kube_objects import parse_mount_options
+from orchestrator.shared.well_known import HOSTNAME_LABEL
 from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
 
 _CLIENTS = ("global", "client")
@@ -26,7 +26,7 @@ _CLIENTS = ("global", "client")
 def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """Return the spec of an external cluster's CephConnection, with the mons that Ceph reports."""
     asked = cluster.spec.csi.read_affinity
-    usual = (HOSTNAME, *topology.LEVELS.values())
+    usual = (HOSTNAME_LABEL, *topology.LEVELS.values())
     labels = list(asked.crush_location_labels or usual)
     wanted = asked.enabled and not read_affinity.is_unsafe(ceph_state)
     return {

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from ..shared.stored import RATIO_DIGITS
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
     from typing import Any
@@ -14,8 +16,6 @@ KINDS = ("nearfull", "backfillfull", "full")
 Ceph reports an error if the values are in another order, such as nearfull above full.
 """
 
-_DIGITS = 6
-
 
 def ratios(osd_dump: Mapping[str, Any]) -> dict[str, float]:
     """Map `nearfull`, `backfillfull` and `full` to their ratios."""
@@ -24,4 +24,4 @@ def ratios(osd_dump: Mapping[str, Any]) -> dict[str, float]:
 
 def round_ratio(value: Any) -> float:  # noqa: ANN401 - JSON
     """Round a ratio, because Ceph prints 0.85 as 0.8500000238418579."""
-    return round(float(value), _DIGITS)
+    return round(float(value), RATIO_DIGITS)

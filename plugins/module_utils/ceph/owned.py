@@ -13,6 +13,7 @@ import copy
 import hashlib
 from typing import TYPE_CHECKING, Any
 
+from ..shared.stored import DIGEST_PREFIX
 from . import config_keys
 
 if TYPE_CHECKING:
@@ -20,11 +21,10 @@ if TYPE_CHECKING:
 
 KEY = "ceph-orchestrator/config"
 DASHBOARD = "ceph-orchestrator/dashboard"
-DIGEST = "sha256:"
 
 
 def digest(value: str) -> str:
-    return DIGEST + hashlib.sha256(value.encode("utf-8", "replace")).hexdigest()
+    return DIGEST_PREFIX + hashlib.sha256(value.encode("utf-8", "replace")).hexdigest()
 
 
 class Owned:

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from ..shared import config_value
+from ..shared.stored import EARLIER_VALUES
 from . import intents
 
 if TYPE_CHECKING:
@@ -20,8 +21,7 @@ if TYPE_CHECKING:
 
     EarlierRecord = Mapping[str, Any]
 
-_TOPIC = "earlier/"
-PREFIX = f"{intents.PREFIX}{_TOPIC}"
+PREFIX = f"{intents.PREFIX}{EARLIER_VALUES}"
 
 
 def noted(
@@ -50,7 +50,7 @@ def without(record: EarlierRecord, names: Collection[str]) -> dict[str, Any]:
 
 def read(client: CephClient) -> dict[str, EarlierRecord]:
     stored = intents.parse(client.command("config-key dump", key=PREFIX))
-    return {name.removeprefix(_TOPIC): record for name, record in stored.items()}
+    return {name.removeprefix(EARLIER_VALUES): record for name, record in stored.items()}
 
 
 def write(

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
 from ..common.managed_file import HostError
+from ..shared.stored import NEW_MARK, TAKEN_PREFIX
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -22,17 +23,6 @@ NEW_POOL = f"{PREFIX}NewPool/"
 """The prefix of the config-key entries for pools that are being created.
 
 The pool's name follows the prefix. The entry's value says which resource owns the pool.
-"""
-TAKEN = "taken-"
-"""Marks a resource that somebody else created and that we adopted.
-
-It is a prefix for the value of the resource's config-key entry.
-"""
-NEW = "new"
-"""Marks a resource whose creation has not finished.
-
-The resource's config-key entry normally has a hash of the resource's settings. During the
-creation, the entry has this word instead.
 """
 
 
@@ -63,7 +53,7 @@ class OwnerMark:
         - If somebody else created it and it matches the manifest, adopt it and set `self.taken`.
         """
         if not exists:
-            self.write(NEW)
+            self.write(NEW_MARK)
             return
         text = self.read()
         if differences and not text:
@@ -72,7 +62,7 @@ class OwnerMark:
                 f"({', '.join(differences)}). Make the manifest agree, or add the annotation "
                 "`ceph-orchestrator/take-over: yes-change-its-settings`"
             )
-        self.taken = not text or text.startswith(TAKEN)
+        self.taken = not text or text.startswith(TAKEN_PREFIX)
 
     def read(self) -> str:
         """Return the entry, or "" if there is none that is valid."""
@@ -84,7 +74,7 @@ class OwnerMark:
         """Write the resource's entry to the config-key store. Do nothing in check mode."""
         text = f"{settings_hash}-{self._parent}" if settings_hash else self._parent
         if not self._check:
-            write_record(*self._place, f"{TAKEN}{text}" if self.taken else text)
+            write_record(*self._place, f"{TAKEN_PREFIX}{text}" if self.taken else text)
 
 
 def write_record(client: CephClient, kind: str, name: str, record: str) -> None:

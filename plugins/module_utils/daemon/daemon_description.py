@@ -14,6 +14,7 @@ from ..common.managed_file import ManagedFile
 from ..host import container_confs
 from ..nfs import host_server
 from ..shared import daemon_types
+from ..shared.well_known import RGW_MOUNTS
 from ..systemd import systemctl
 from . import container_unit, given_files
 
@@ -179,7 +180,7 @@ class Daemon:
         ]
         lines += limits(dict(self.resources))
         if self.mounts:
-            lines.append(f"TemporaryFileSystem={given_files.MOUNTS}")
+            lines.append(f"TemporaryFileSystem={RGW_MOUNTS}")
             lines += [
                 f'BindPaths="{escape_for_systemd(source)}":"{escape_for_systemd(seen)}"'
                 for seen, source in self.mounts

@@ -17,7 +17,6 @@ from ..common.managed_file import HostError, ManagedFile
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
-MOUNTS = "/var/rgw"
 _PREFIX = "given-"
 
 

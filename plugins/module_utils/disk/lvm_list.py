@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
 from ..common import answer, child
-from ..shared import redact
+from ..shared import lvm_layout, redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -23,7 +23,6 @@ _MEMBER = "LVM2_member"
 _SEALED = "crypto_LUKS"
 _NAMES = ("osd--block--", "osd--db--", "osd--wal--")
 _PARTUUID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{2,27}")  # of GPT or MBR; LVM's uuids look different
-_GENERATED = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
 
 
 @dataclass(frozen=True)
@@ -67,7 +66,7 @@ def _has_osd_volume_name(path: str) -> bool:
 
 def is_generated(volume: str) -> bool:
     """Return whether ceph-volume or we created this volume for one OSD, and not an admin."""
-    return bool(_GENERATED.fullmatch(volume))
+    return bool(lvm_layout.GENERATED_PATH.fullmatch(volume))
 
 
 def partition_link(uuid: str) -> str:

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 from ..common import host_image, layout
 from ..conf import ceph_conf
 from ..shared import daemon_types
+from ..shared.well_known import ANOTHER_NAME
 from ..systemd import unit_states
 
 if TYPE_CHECKING:
@@ -31,7 +32,6 @@ _CEPHADM_DAEMON = re.compile(r"[a-z][a-z-]*\..+")
 _CEPHADM_UNIT = re.compile(rf"ceph-({_FSID})@(.+)\.service")
 _ROOK_OSD = re.compile(rf"({_FSID})_.+")
 _OURS = ("ceph", "removed")
-ANOTHER_NAME = "another name"
 
 
 @dataclass(frozen=True)

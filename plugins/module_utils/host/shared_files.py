@@ -5,9 +5,9 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
+from ..shared.well_known import PROXMOX
 from . import addresses, mounts
 
-PROXMOX = "proxmox"
 _OF_PROXMOX = Path("/etc/pve")
 _OVER_NETWORK = frozenset(
     {"9p", "ceph", "cifs", "gfs2", "lustre", "nfs", "nfs4", "ocfs2", "smb3", "virtiofs"}

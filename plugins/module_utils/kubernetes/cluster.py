@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from ..shared import daemon_types
-from ..shared.well_known import DO_NOT_RECONCILE
+from ..shared.well_known import DO_NOT_RECONCILE, HOSTNAME_LABEL
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -38,7 +38,6 @@ pod template as long as ours still has this hash.
 
 
 SECRET_TYPE = "kubernetes.io/rook"  # noqa: S105 - a type, no secret
-HOSTNAME = "kubernetes.io/hostname"
 BUDGET = "PodDisruptionBudget"
 CRON_JOB = "CronJob"
 
@@ -149,7 +148,7 @@ class Cluster:
     @property
     def hostname_label(self) -> str:
         """Return the name of the node label that has the node's host name."""
-        return str(self.operator.get("hostnameLabel") or HOSTNAME)
+        return str(self.operator.get("hostnameLabel") or HOSTNAME_LABEL)
 
     @property
     def revisions(self) -> int:
@@ -220,7 +219,7 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
     first label.
     """
     selector = pod.get("nodeSelector") or {}
-    return str(selector.get(HOSTNAME) or next(iter(selector.values()), ""))
+    return str(selector.get(HOSTNAME_LABEL) or next(iter(selector.values()), ""))
 
 
 def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings: object) -> None:

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import image_view, layout
 from ..common.managed_file import HostError, ManagedFile
+from ..shared.well_known import NFS_PORT
 from ..systemd import systemctl
 from . import ganesha_conf
 
@@ -31,7 +32,6 @@ KERBEROS_FILES = (
     "/etc/idmapd.conf",
     "/var/lib/sss/pipes",
 )
-_USUAL_PORT = 2049
 _UNIT = """\
 # Written by the role ceph_orchestrator.ceph.daemon: what is changed here by hand is undone.
 [Unit]
@@ -140,7 +140,7 @@ def _level(settings: Mapping[str, Any]) -> str:
 
 
 def port_of(settings: Mapping[str, Any]) -> int:
-    return int(settings.get("port") or _USUAL_PORT)
+    return int(settings.get("port") or NFS_PORT)
 
 
 def check_port(server_id: str, folder: str, port: int, *, running: bool) -> None:
@@ -154,7 +154,7 @@ def check_port(server_id: str, folder: str, port: int, *, running: bool) -> None
         remedy += f". If nobody uses {PACKAGED_UNIT}: systemctl disable --now {PACKAGED_UNIT}"
     if _is_in_use(port):
         raise HostError(f"nfs.{server_id}: another program uses port {port}; {remedy}")
-    if port == _USUAL_PORT and packaged.enabled and not packaged.running:
+    if port == NFS_PORT and packaged.enabled and not packaged.running:
         raise HostError(f"nfs.{server_id}: {PACKAGED_UNIT} may take port {port} at boot; {remedy}")
 
 

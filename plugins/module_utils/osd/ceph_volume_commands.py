@@ -18,11 +18,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from ..shared import lvm_layout
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
 _MIB = 1 << 20
-_WAL_MEGABYTES = 2048  # RocksDB keeps at most 1 GiB of log, and needs room to switch it
 
 
 @dataclass(frozen=True)
@@ -93,7 +94,7 @@ def database_bytes(megabytes: int) -> int:
 
 
 def wal_bytes(megabytes: int) -> int:
-    return (megabytes or _WAL_MEGABYTES) * _MIB
+    return (megabytes or lvm_layout.WAL_MEGABYTES) * _MIB
 
 
 def metadata_conflicts(entries: Iterable[tuple[Mapping[str, Any], str, str]]) -> dict[str, str]:

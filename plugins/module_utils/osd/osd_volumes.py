@@ -20,13 +20,13 @@ from typing import TYPE_CHECKING
 from ..common import program
 from ..common.managed_file import HostError
 from ..disk import blank
+from ..shared import lvm_layout
 
 if TYPE_CHECKING:
     from pathlib import Path
 
 _SECONDS = 120.0
 _MIB = 1 << 20
-_ENOUGH = 0.99  # LVM keeps a little of each device for itself
 _FIELDS = "pv_name,vg_name,vg_extent_size,pv_pe_count,pv_pe_alloc_count"
 
 
@@ -78,7 +78,7 @@ def check_room(share: Share, device_size: int, count: int) -> None:
     free = group.free * group.extent if group else device_size
     total = group.total * group.extent if group else device_size
     each = share.size or total // share.slots
-    if free < each * (count - 1 + _ENOUGH):
+    if free < each * (count - 1 + lvm_layout.ENOUGH):
         needed = f"{count} x {each // _MIB} MiB"
         raise HostError(f"it has {free // _MIB} MiB free, and the new volumes need {needed}")
 
@@ -92,7 +92,7 @@ def provide(share: Share, osd_uuid: str, output: Path) -> str:
         return share.volume
     group = find_group(share.device) or _create_group(share.device, output)
     wanted = share.size // group.extent if share.size else group.total // share.slots
-    extents = group.free if wanted * _ENOUGH <= group.free < wanted else wanted
+    extents = group.free if wanted * lvm_layout.ENOUGH <= group.free < wanted else wanted
     name = f"osd-{share.kind}-{osd_uuid}"
     _run(["lvcreate", "--yes", "-l", str(extents), "-n", name, group.name, share.device], output)
     return f"{group.name}/{name}"

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..cluster.rgw import object_stores, object_users
 from ..common.managed_file import HostError
+from ..shared.stored import RGW_ADMIN_USER
 from . import access, client, notifications, topics
 
 if TYPE_CHECKING:
@@ -16,8 +17,6 @@ if TYPE_CHECKING:
     from ..ceph.ceph_client import CephClient
     from .signing import Keys
 
-OWNER = "rgw-admin-ops-user"
-"""The RGW user that owns new topics. Rook uses the same user, so Rook can change them too."""
 
 _CAPS = "buckets=*;users=*;usage=read;metadata=read;zone=read"
 _ABSENT = ("(2) No such file or directory", "err=-2", "rc 2: ")
@@ -108,18 +107,18 @@ class StoreEvents:
 
     def _as_owner_of(self, topic: Mapping[str, Any] | None) -> client.Client:
         """Return a client with the keys of the topic's owner. Only the owner may change it."""
-        owner = owner_of(topic or {}) or OWNER
-        if owner == OWNER and owner not in self._keys:
+        owner = owner_of(topic or {}) or RGW_ADMIN_USER
+        if owner == RGW_ADMIN_USER and owner not in self._keys:
             self._keys[owner] = self._keys_of_new_or_existing_owner()
         return self._as_user(owner)
 
     def _keys_of_new_or_existing_owner(self) -> Keys:
         try:
-            return access.user_keys(self._store, OWNER)
+            return access.user_keys(self._store, RGW_ADMIN_USER)
         except HostError as error:
             if object_users.UNKNOWN not in str(error):
                 raise
-        about = (f"--uid={OWNER}", "--display-name=RGW Admin Ops User", f"--caps={_CAPS}")
+        about = (f"--uid={RGW_ADMIN_USER}", "--display-name=RGW Admin Ops User", f"--caps={_CAPS}")
         return access.keys_in(object_stores.query_for_user(self._store, ("user", "create", *about)))
 
     def _as_user(self, user: str) -> client.Client:

@@ -19,6 +19,7 @@ OSD_ENVIRONMENT = {"configMapRef": {"name": "rook-ceph-osd-env-override", "optio
 """Rook's ConfigMap with environment variables for OSDs and for the Jobs that prepare them."""
 
 # Labels, annotations and finalizers.
+HOSTNAME_LABEL = "kubernetes.io/hostname"
 DO_NOT_RECONCILE = "ceph.rook.io/do-not-reconcile"
 PROVISIONER_LABEL = "bucket-provisioner"
 DIGEST_ANNOTATION = "ceph-orchestrator/digest"
@@ -32,11 +33,19 @@ REPLACE_OSD = "osd.rook.io/replace"
 DISASTER_PROTECTION = "ceph.rook.io/disaster-protection"
 
 # Keys and values of manifests.
+REQUIRED_AFFINITY = "requiredDuringSchedulingIgnoredDuringExecution"
+PREFERRED_AFFINITY = "preferredDuringSchedulingIgnoredDuringExecution"
+NFS_PORT = 2049
+RGW_MOUNTS = "/var/rgw"
 BUCKET_VERSIONING = "bucketVersioning"
 BUCKET_LOCK = "bucketObjectLock"
 BUCKET_RETENTION = "bucketDefaultRetention"
 LOG_PERIODS = {"1h": "hourly", "24h": "daily", "1d": "daily", "": "daily"}
 """Maps each log rotation period that Rook accepts to the matching logrotate keyword."""
+
+# In the facts: who keeps another cluster or a shared ceph.conf on a host.
+ANOTHER_NAME = "another name"
+PROXMOX = "proxmox"
 
 # Environment variables of Ansible's processes.
 IN_PROCESS = "CEPH_ORCHESTRATOR_IN_PROCESS"

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..cluster import made_objects
 from ..cluster.pool import pool_removal
 from ..cluster.rgw import object_users
 from ..common.failure import NotEmptyError
 from ..common.managed_file import HostError
+from ..shared.stored import NEW_MARK
 from . import user_commands
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
+
+    from ..cluster import made_objects
 
     Raw = Mapping[str, Any]
     Words = tuple[str, ...]
@@ -33,7 +35,7 @@ def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
         if account["root_display_name"] and not record.taken:
             words += object_users.key_commands(account["root_user"], root)
     elif account["record"]:
-        record.write(f"{made_objects.NEW}/{account['record'].partition('/')[2]}")
+        record.write(f"{NEW_MARK}/{account['record'].partition('/')[2]}")
     return words
 
 

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..cluster import made_objects
-from ..cluster.rgw import object_store_removal
 from ..common.managed_file import HostError
+from ..shared.stored import RGW_ROOT_POOL
 from . import periods, realm_keys, sources
 from .admin import Admin
 from .records import REALM
@@ -35,7 +35,7 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
         keys = {name: realm_keys.stored(client, name) for name in names}
     except (CephError, *_ODD):
         return {}
-    if object_store_removal.ROOT not in pools:
+    if RGW_ROOT_POOL not in pools:
         return {}  # radosgw-admin would create it
     deadline = time.monotonic() + seconds
 

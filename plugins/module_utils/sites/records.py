@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
 from ..cluster import made_objects
-from ..shared.stored import ZONE_STORE
+from ..shared.stored import NEW_MARK, TAKEN_PREFIX, ZONE_STORE
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -43,7 +43,7 @@ class Records:
 
     def is_ours(self, kind: str, name: str) -> bool:
         text = self.text(kind, name)
-        return bool(text) and not text.startswith(made_objects.TAKEN)
+        return bool(text) and not text.startswith(TAKEN_PREFIX)
 
     def forget(self, kind: str, name: str) -> None:
         if not self.check:
@@ -72,8 +72,8 @@ class SiteRecorder:
         self._record = made_objects.OwnerMark(
             records.client, kind, name, records.root, check=records.check
         )
-        word = records.text(kind, name).removeprefix(made_objects.TAKEN).partition("/")[0]
-        self.unfinished = word == made_objects.NEW
+        word = records.text(kind, name).removeprefix(TAKEN_PREFIX).partition("/")[0]
+        self.unfinished = word == NEW_MARK
         self.was_finished = bool(word) and not self.unfinished
 
     def claim(self, *, exists: bool, differences: Sequence[str] = ()) -> None:
@@ -94,7 +94,7 @@ class SiteRecorder:
 
     def begin(self) -> None:
         if self._entry["record"]:
-            self._record.write("/".join((made_objects.NEW, *self._entry["record"].split("/")[1:])))
+            self._record.write("/".join((NEW_MARK, *self._entry["record"].split("/")[1:])))
 
     def finish(self) -> None:
         if self._entry["record"]:

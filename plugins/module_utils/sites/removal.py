@@ -8,6 +8,7 @@ from ..cluster.pool import pool_removal, pools
 from ..cluster.rgw import object_store_removal
 from ..common.failure import NotEmptyError
 from ..common.managed_file import HostError
+from ..shared.stored import RGW_ROOT_POOL
 from . import losses, periods, realm_keys, realms, zones
 from .periods import Period
 from .records import GROUP, REALM, ZONE
@@ -152,7 +153,7 @@ def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
-    there, root = read_pools(client), object_store_removal.ROOT
+    there, root = read_pools(client), RGW_ROOT_POOL
     owner = str(there[root].get("owner") or "")
     ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]
     alone = [name for name, pool in there.items() if "rgw" in pool["applications"]] == [root]

@@ -8,10 +8,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ..cluster import made_objects
-from ..cluster.rgw import gateway_options, object_store_removal, object_users
+from ..cluster.rgw import gateway_options, object_users
 from ..common.failure import Failure
 from ..common.managed_file import HostError
-from ..shared.stored import ZONE_STORE
+from ..shared.stored import RGW_ROOT_POOL, ZONE_STORE
 from . import removal
 from .admin import Admin
 from .records import ZONE, Records
@@ -37,9 +37,9 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> I
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
     )
     pools = removal.read_pools(client) if wanted or removed else {}
-    if object_store_removal.ROOT not in pools:
+    if RGW_ROOT_POOL not in pools:
         return
-    records = Records(client, pools[object_store_removal.ROOT]["id"], check)
+    records = Records(client, pools[RGW_ROOT_POOL]["id"], check)
     for store in wanted:
         if records.text(ZONE, store["zone"]):
             record = made_objects.OwnerMark(

@@ -21,9 +21,7 @@ from orchestrator.model.spec.kube import (
     Toleration,
     TopologySpreadConstraint,
 )
-
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
+from orchestrator.shared.well_known import PREFERRED_AFFINITY, REQUIRED_AFFINITY
 
 _LABEL_OPERATORS = ("In", "NotIn", "Exists", "DoesNotExist")
 _NODE_OPERATORS = (*_LABEL_OPERATORS, "Gt", "Lt")
@@ -58,10 +56,12 @@ def check_placement(path: Path, placement: Placement) -> Iterator[Finding]:
 def _check_node_affinity(path: Path, affinity: NodeAffinity) -> Iterator[Finding]:
     required = affinity.required_during_scheduling_ignored_during_execution
     for index, term in enumerate(required.node_selector_terms if required else ()):
-        yield from _check_node_term((*path, REQUIRED, "nodeSelectorTerms", index), term)
+        yield from _check_node_term((*path, REQUIRED_AFFINITY, "nodeSelectorTerms", index), term)
     for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _check_weight((*path, PREFERRED, index), one.weight)
-        yield from _check_node_term((*path, PREFERRED, index, "preference"), one.preference)
+        yield from _check_weight((*path, PREFERRED_AFFINITY, index), one.weight)
+        yield from _check_node_term(
+            (*path, PREFERRED_AFFINITY, index, "preference"), one.preference
+        )
 
 
 def _check_node_term(path: Path, term: NodeSelectorTerm) -> Iterator[Finding]:
@@ -91,11 +91,11 @@ def _check_requirement(
 
 def _check_pod_affinity(path: Path, affinity: PodAffinity) -> Iterator[Finding]:
     for index, term in enumerate(affinity.required_during_scheduling_ignored_during_execution):
-        yield from _check_pod_term((*path, REQUIRED, index), term)
+        yield from _check_pod_term((*path, REQUIRED_AFFINITY, index), term)
     for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _check_weight((*path, PREFERRED, index), one.weight)
+        yield from _check_weight((*path, PREFERRED_AFFINITY, index), one.weight)
         yield from _check_pod_term(
-            (*path, PREFERRED, index, "podAffinityTerm"), one.pod_affinity_term
+            (*path, PREFERRED_AFFINITY, index, "podAffinityTerm"), one.pod_affinity_term
         )
 
 

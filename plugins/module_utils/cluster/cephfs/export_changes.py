@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ...ceph.ceph_client import CephError
 from ...common.failure import Failure
 from ...nfs import exports, ganesha_conf, rados_objects
-from ...shared.stored import NFS_EXPORT
+from ...shared.stored import NFS_EXPORT, TAKEN_PREFIX
 from .. import made_objects
 from . import file_trees
 
@@ -153,7 +153,7 @@ class Exports:
         path = export["pseudo_path"]
         record = self._records.get(f"{NFS_EXPORT}/{self._cluster}{path}", "")
         is_ours = record.rpartition("-")[2] == str(self._pool)
-        if is_ours and not record.startswith(made_objects.TAKEN) and path in self._in_mgr:
+        if is_ours and not record.startswith(TAKEN_PREFIX) and path in self._in_mgr:
             self._delete(path)
         for kind in () if self._check else (ROOT, NFS_EXPORT):
             made_objects.delete_record(self._client, kind, f"{self._cluster}{path}")

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from ...shared.stored import POOL_QUOTAS
 from .. import earlier_values
 
 if TYPE_CHECKING:
@@ -15,7 +16,6 @@ if TYPE_CHECKING:
     Pool = Mapping[str, Any]
     Records = Mapping[str, Mapping[str, Any]]
 
-_QUOTAS = ("max_bytes", "max_objects")
 _LASTING = ("pg_num", "pgp_num", "hashpspool", "allow_ec_overwrites", "allow_ec_optimizations")
 """These never go back: Ceph does not allow it, or all data would move for nothing."""
 
@@ -64,5 +64,5 @@ def _valid_record(stored: Records, pool: Pool) -> Mapping[str, Any]:
 def _settings(pool: Pool) -> dict[str, object]:
     return {
         **{name: value for name, value in pool["parameters"].items() if name not in _LASTING},
-        **{name: pool[name] for name in _QUOTAS if pool[name] is not None},
+        **{name: pool[name] for name in POOL_QUOTAS if pool[name] is not None},
     }

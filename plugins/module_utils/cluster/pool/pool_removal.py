@@ -10,6 +10,7 @@ import shlex
 from typing import TYPE_CHECKING, Any
 
 from ...common import program
+from ...shared.stored import DEFAULT_RULE
 from ...shared.wording import pluralize
 from ..commands import Command
 from ..made_objects import NEW_POOL
@@ -18,8 +19,6 @@ from . import pool_records
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
 
-OWN_RULE = "replicated_rule"
-"""Ceph's default CRUSH rule. It is never removed, because other pools use it."""
 _SECONDS = 60.0
 NAMED = 5
 _DATA = "rbd_data."
@@ -45,7 +44,7 @@ def commands(
             yield Command("config-key rm", {"key": f"{NEW_POOL}{name}"})
     yield Command("config-key rm", {"key": pool_records.key(name)})
     yield Command("osd erasure-code-profile rm", {"name": f"{name}_ecprofile"})
-    if name not in {*rules_in_use, OWN_RULE}:
+    if name not in {*rules_in_use, DEFAULT_RULE}:
         yield Command("osd crush rule rm", {"name": name})
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...common import program
+from ...shared.stored import RGW_ROOT_POOL
 from ..pool import pool_removal
 from . import object_stores
 
@@ -18,8 +19,6 @@ if TYPE_CHECKING:
 
     Pools = Mapping[str, Mapping[str, Any]]
 
-ROOT = ".rgw.root"
-"""The pool that holds the realms and zones of all object stores."""
 
 _APPLICATION = "rgw"
 _SECONDS = 60.0
@@ -27,7 +26,7 @@ _SECONDS = 60.0
 
 def observe(name: str, pools: Pools) -> object_stores.Found:
     """List the realms, zone groups and zones. There are none if the pool `.rgw.root` is missing."""
-    return object_stores.observe(name) if ROOT in pools else object_stores.Found()
+    return object_stores.observe(name) if RGW_ROOT_POOL in pools else object_stores.Found()
 
 
 def describe_buckets(
@@ -85,9 +84,10 @@ def pool_commands(
     if (
         last
         and gone
-        and [one["name"] for one in others if _APPLICATION in one["applications"]] == [ROOT]
+        and [one["name"] for one in others if _APPLICATION in one["applications"]]
+        == [RGW_ROOT_POOL]
     ):
-        gone.append(ROOT)
+        gone.append(RGW_ROOT_POOL)
     for name in gone:
         used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in gone}
         yield from pool_removal.commands(name, existing_pools.get(name), used)

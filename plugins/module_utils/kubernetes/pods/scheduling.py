@@ -8,6 +8,7 @@ from __future__ import annotations
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
+from ...shared.well_known import PREFERRED_AFFINITY, REQUIRED_AFFINITY
 from .. import cluster as kubernetes_cluster
 
 if TYPE_CHECKING:
@@ -18,8 +19,6 @@ if TYPE_CHECKING:
     Object = dict[str, Any]
 
 _ARBITER = "arbiter"
-_NEEDED = "requiredDuringSchedulingIgnoredDuringExecution"
-_LIKED = "preferredDuringSchedulingIgnoredDuringExecution"
 _ZONE = "topology.kubernetes.io/zone"
 _UNREACHABLE = {
     "key": "node.kubernetes.io/unreachable",
@@ -72,12 +71,12 @@ def _all_of(sections: Iterable[Mapping[str, Any]]) -> Object:
     affinities = [one["nodeAffinity"] for one in sections if one.get("nodeAffinity")]
     if len(affinities) < 2:  # noqa: PLR2004 - nothing to join
         return affinities[0] if affinities else {}
-    lists = [(one.get(_NEEDED) or {}).get("nodeSelectorTerms") for one in affinities]
+    lists = [(one.get(REQUIRED_AFFINITY) or {}).get("nodeSelectorTerms") for one in affinities]
     terms = [_joined(parts) for parts in product(*filter(None, lists)) if parts]
-    liked = [term for one in affinities for term in one.get(_LIKED) or ()]
+    liked = [term for one in affinities for term in one.get(PREFERRED_AFFINITY) or ()]
     return {
-        **({_NEEDED: {"nodeSelectorTerms": terms}} if terms else {}),
-        **({_LIKED: liked} if liked else {}),
+        **({REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}} if terms else {}),
+        **({PREFERRED_AFFINITY: liked} if liked else {}),
     }
 
 
@@ -131,15 +130,20 @@ def with_anti_affinity(
     affinity = spec.get("affinity") or {}
     own = affinity.get("podAntiAffinity") or {}
     more: Object = (
-        {_NEEDED: [*(own.get(_NEEDED) or []), term]}
+        {REQUIRED_AFFINITY: [*(own.get(REQUIRED_AFFINITY) or []), term]}
         if required
-        else {_LIKED: [*(own.get(_LIKED) or []), {"weight": 50, "podAffinityTerm": term}]}
+        else {
+            PREFERRED_AFFINITY: [
+                *(own.get(PREFERRED_AFFINITY) or []),
+                {"weight": 50, "podAffinityTerm": term},
+            ]
+        }
     )
     stretch = cluster.section("mon", "stretchCluster")
     if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
         site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
-        earlier = more.get(_LIKED) or own.get(_LIKED) or []
-        more[_LIKED] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
+        earlier = more.get(PREFERRED_AFFINITY) or own.get(PREFERRED_AFFINITY) or []
+        more[PREFERRED_AFFINITY] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
     return {**spec, "affinity": {**affinity, "podAntiAffinity": {**own, **more}}}
 
 

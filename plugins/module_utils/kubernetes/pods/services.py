@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from ...shared import daemon_types, kube_names
+from ...shared.well_known import HOSTNAME_LABEL
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
 from .. import report as kubernetes_report
@@ -69,7 +70,7 @@ def deployment_name(name: str, node: str) -> str:
 
 def _selector(name: str, node: str) -> dict[str, str]:
     label = kube_names.object_name("{}", node)
-    return {kubernetes_cluster.HOSTNAME: label, "app": APPS[name], "node_name": label}
+    return {HOSTNAME_LABEL: label, "app": APPS[name], "node_name": label}
 
 
 def _labels(cluster: Cluster, name: str, node: str) -> dict[str, str]:

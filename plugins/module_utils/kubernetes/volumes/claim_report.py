@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared.well_known import HOSTNAME_LABEL
 from .. import cluster as kubernetes_cluster
 from .. import daemons as kubernetes_daemons
 from ..pods import mon as kubernetes_mon
@@ -215,5 +216,5 @@ def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
 def _nodes_of_volume(spec: Object, label: str) -> Iterator[str]:
     terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms")
     for one in (one for term in terms or () for one in term.get("matchExpressions") or ()):
-        if one["key"] in (label, kubernetes_cluster.HOSTNAME) and one["operator"] == "In":
+        if one["key"] in (label, HOSTNAME_LABEL) and one["operator"] == "In":
             yield from one["values"]

@@ -26,7 +26,7 @@ POOLS = tuple(
         owner="CephObjectStore=objects",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *zone_pools.pool_names("objects")), start=1)
+    for number, name in enumerate((".rgw.root", *zone_pools.pool_names("objects")), start=1)
 )
 
 
@@ -183,7 +183,7 @@ def test_two_stores_on_one_port_share_no_host():
 
 
 def test_the_pool_that_all_stores_share_stays_as_it_is():
-    root = Pool(id=1, name=planning.ROOT, size=2, rule="other", applications=("rgw",))
+    root = Pool(id=1, name=".rgw.root", size=2, rule="other", applications=("rgw",))
     made = planned(room(root)).roles["pools"]["pools_wanted"]
     assert [pool["name"] for pool in made] == zone_pools.pool_names("objects")
 

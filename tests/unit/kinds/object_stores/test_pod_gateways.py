@@ -30,7 +30,7 @@ POOLS = tuple(
         owner=f"CephObjectStore={STORE}",
         parameters={} if name.endswith("data") else {"pg_num_min": "8"},
     )
-    for number, name in enumerate((planning.ROOT, *zone_pools.pool_names(STORE)), start=1)
+    for number, name in enumerate((".rgw.root", *zone_pools.pool_names(STORE)), start=1)
 )
 OPTIONS = tuple(
     Setting(section=USER, name=f"rgw_{name}", value="true")

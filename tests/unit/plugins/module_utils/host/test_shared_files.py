@@ -1,7 +1,7 @@
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.host import shared_files
 
-from orchestrator.planning.hosts import shared_conf
+from orchestrator.shared.well_known import PROXMOX
 
 
 @pytest.fixture
@@ -41,4 +41,4 @@ def test_a_file_that_a_run_would_create_has_the_mark_of_its_folder(link, mount):
 
 def test_a_link_into_the_folder_of_proxmox_is_always_shared(tmp_path):
     (tmp_path / "ceph.conf").symlink_to("/etc/pve/ceph.conf")
-    assert shared_files.mark(tmp_path / "ceph.conf") == shared_conf.PROXMOX
+    assert shared_files.mark(tmp_path / "ceph.conf") == PROXMOX

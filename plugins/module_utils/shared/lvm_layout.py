@@ -1,0 +1,10 @@
+"""The names and sizes of OSDs' logical volumes. The plan must expect what the host will make."""
+
+from __future__ import annotations
+
+import re
+
+GENERATED_PATH = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36}")
+ENOUGH = 0.99
+"""A volume may be this much of its wanted size, because LVM keeps a little of each device."""
+WAL_MEGABYTES = 2048  # RocksDB keeps at most 1 GiB of log, and needs room to switch it
