@@ -194,6 +194,7 @@ def call(
         check=False,
         capture_output=True,
         text=True,
+        errors="replace",  # logs of Ceph can have binary values
         env=env,
         cwd=cwd,
         stdin=subprocess.DEVNULL,
