@@ -16,6 +16,7 @@ import yaml
 
 from lab.keys import known_hosts, ssh_command
 from lab.settings import Lab
+from tests import lab_folders
 from tests.e2e import forking, runtime
 from tests.waiting import eventually
 
@@ -150,7 +151,7 @@ class Site:
 
 
 def lab_of(name: str, *, ceph: str) -> Site:
-    folder = ROOT / f".lab-test-{name}"
+    folder = lab_folders.of(name)
     return Site(folder=folder, ceph_major=ceph, manifest=ROOT / "examples" / "cluster.yaml")
 
 

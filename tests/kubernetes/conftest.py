@@ -12,7 +12,7 @@ import pytest
 
 from lab.kubernetes import cluster, demo
 from lab.kubernetes.cluster import Cluster
-from tests import sharing
+from tests import lab_folders, sharing
 from tests.contract.paths import ROOT
 from tests.kubernetes.site import MANIFESTS, TOOLBOX, Site
 
@@ -28,7 +28,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 def site() -> Iterator[Site]:
     """A Kubernetes with the operator of this clone, but without a Ceph cluster."""
     kept = os.environ.get("LAB_KUBERNETES_FOLDER", "")
-    made = cluster.Cluster((ROOT / (kept or ".lab-kubernetes")).absolute())
+    made = cluster.Cluster((ROOT / kept).absolute() if kept else lab_folders.of("nodes"))
     theirs = demo.given()
     if not (theirs or kept):
         cluster.down(made)  # an interrupted run may have left half a lab

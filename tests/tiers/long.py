@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import cache
 from typing import Any
 
+from tests import lab_folders
 from tests.tiers import parts, table, touches
 from tests.tiers.jobs import Job, minutes
 
@@ -83,7 +84,11 @@ def _job(lab: str, names: Sequence[str], attempt: int = 1) -> Job:
     paths = dict.fromkeys(path for name in names for path in parts.PARTS[name].files)
     title = lab if attempt == 1 else f"{lab}.{attempt}"
     job = table.pytest(title, "", list(paths), "kubernetes", has_lab=True)
-    environment = {CHOSEN: " ".join(names), _STATE: json.dumps(_state())}
+    environment = {
+        CHOSEN: " ".join(names),
+        _STATE: json.dumps(_state()),
+        lab_folders.OWNER: str(list(parts.LABS).index(lab)),
+    }
     return replace(job, environment=environment, then=rest)
 
 

@@ -7,6 +7,7 @@ import threading
 
 import pytest
 
+from tests import lab_folders
 from tests.tiers import long, parts, summary, touches
 from tests.tiers.jobs import Ended, Job, Jobs
 from tests.waiting import eventually
@@ -124,6 +125,14 @@ def test_parts_of_one_lab_share_a_job_and_go_on_after_a_failed_one():
     assert small.then() is None  # pytest has failed before any part
     long.note("nfs", passed=False, seconds=1)
     assert small.then().environment["TEST_PARTS"] == "sites stores"
+
+
+def test_parts_with_the_same_fixture_do_not_remove_each_others_lab(monkeypatch):
+    jobs, folders = [job for job in long.jobs(parts.named("all")) if job.has_lab], set()
+    for job in jobs:
+        monkeypatch.setenv(lab_folders.OWNER, job.environment[lab_folders.OWNER])
+        folders.add(lab_folders.of("nodes"))
+    assert len(folders) == len(jobs) > 1
 
 
 @pytest.mark.parametrize(
