@@ -14,7 +14,13 @@ from tests.e2e.small_clusters import SmallCluster
 pytestmark = pytest.mark.long
 
 PACKAGE = "ansible_collections/ceph_orchestrator/ceph/plugins/module_utils"
-SOURCES = ("ceph/ceph_client.py", "ceph/repeated_commands.py", "common/*.py", "conf/*.py")
+SOURCES = (
+    "ceph/ceph_client.py",
+    "ceph/repeated_commands.py",
+    "common/*.py",
+    "conf/*.py",
+    "shared/*.py",
+)
 PROGRAM = f"""
 import base64, io, json, sys, tempfile, zipfile
 with tempfile.TemporaryDirectory() as folder:
