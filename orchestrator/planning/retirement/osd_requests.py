@@ -181,9 +181,10 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
 
 
 def _lines(request: OsdRequest, osd: RetiringOsd) -> Iterator[str]:
-    disks = ", ".join(request.disks) or "its disk is not found"
+    claim = claim_of(osd.facts, request.uuid)
+    disks = f"PVC {claim}" if claim else ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
-    stages = (*(_emptying(request) if osd.old else ()), *_ending(request))
+    stages = (*(_emptying(request) if osd.old else ()), *_ending(request, claim))
     yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
 
 
@@ -197,7 +198,7 @@ def _emptying(request: OsdRequest) -> Iterator[str]:
         yield "stop it"
 
 
-def _ending(request: OsdRequest) -> Iterator[str]:
+def _ending(request: OsdRequest, claim: str) -> Iterator[str]:
     if request.goal is OsdGoal.DRAIN:
         yield "keep it, empty and out"
         return
@@ -215,6 +216,8 @@ def _ending(request: OsdRequest) -> Iterator[str]:
     if replaced:
         same = ", which may be the wiped one" if request.zap else ""
         yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
+    elif claim:
+        yield "keep its PVCs until you delete them"
     else:
         yield f"leave the disk unused until `orchestrator osd forget {request.id}`"
 

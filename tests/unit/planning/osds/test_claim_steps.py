@@ -196,6 +196,13 @@ def test_an_osd_on_a_claim_is_not_replaced_or_wiped(goal, zap):
         osd_requests.retire(running(intents={}), [3], goal, zap=zap)
 
 
+def test_the_removal_of_an_osd_names_its_claim_and_no_disk():
+    lines = osd_requests.retire(running(intents={}), [3], OsdGoal.REMOVE).lines
+
+    assert lines[0].endswith(f"(PVC {NAME}):")
+    assert lines[-1] == "  6. keep its PVCs until you delete them"
+
+
 def test_new_mons_prefer_nodes_with_a_free_volume():
     nodes = [facts.host(f"node-{one}", pods=True, mon_services=True) for one in "abc"]
     found = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
