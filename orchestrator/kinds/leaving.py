@@ -93,6 +93,7 @@ def plan_deletion(
     work = all_resources.merge_into_step([one for _, one in found], cluster_plan)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
     going = [child for child, removal in found if removal.changes]
+    described = [label(child) for child in going if child.source]
     return Plan(
         steps=(work,) if work and not refused else (),
         blocked=(*refused, *blocked),
@@ -102,7 +103,7 @@ def plan_deletion(
                 for child in going
                 for notice in dependents.notices(_kind(child), child, facts)
             ),
-            *(_still_in_manifest_notice(child) for child in going if child.source),
+            *([_still_in_manifest_notice(described)] if described else []),
         ),
         fsid=cluster_plan.fsid,
         mons=cluster_plan.mons,
@@ -169,6 +170,7 @@ def _refuse_if_depended_on(
             yield Reason(code="ObjectHasDependents", message=f"{text}them in the same command")
 
 
-def _still_in_manifest_notice(child: Child[Any]) -> Reason:
-    text = f"{label(child)} is still in the manifest: the next run makes it again, and empty. "
-    return Reason(code="StillInManifest", message=f"{text}Remove it there too")
+def _still_in_manifest_notice(labels: Sequence[str]) -> Reason:
+    verb, it = ("are", "them") if labels[1:] else ("is", "it")
+    text = f"{', '.join(labels)} {verb} still in the manifest: the next run makes {it} again, "
+    return Reason(code="StillInManifest", message=f"{text}and empty. Remove {it} there too")

@@ -58,6 +58,15 @@ def test_what_is_still_in_the_manifest_is_deleted_and_told_to_come_back(pool):
     assert "create   pool replicapool" in pool("plan", "-f", "F", "-i", "I").stdout
 
 
+def test_several_that_are_still_in_the_manifest_share_one_note(pool, manifest):
+    manifest(POOL, POOL.replace("replicapool", "other"))
+    assert pool("run", "-f", "F", "-i", "I").exit_code == 0
+
+    result = pool("delete", NAME, "CephBlockPool/other", "-f", "F", "-i", "I", "--check")
+
+    assert f"StillInManifest: {NAME}, CephBlockPool/other are still in" in result.stdout
+
+
 def test_what_is_inside_is_named_and_blocks_the_deletion(pool, fake):
     fake.machines.inside["replicapool"] = "pool replicapool: it is not empty: 1 image (disk)"
 
