@@ -21,6 +21,10 @@ from orchestrator.model.outcome import REFUSED, Cause, Difference, Failure, Outc
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
 LOCK_MODULE = "ceph_lock"
+_MODULE_DIED = (
+    "a module of Ansible ended without a result: it crashed, or was killed; "
+    "remedy: check the host's free memory and disk space, and run again"
+)
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
 _WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
 LONGEST_MESSAGE = 2000
@@ -248,6 +252,7 @@ def failure_message(result: Mapping[str, Any]) -> str:
         printed = f"{result.get('module_stdout')}\n{result.get('module_stderr')}".splitlines()
         for line in (line for line in printed if line.endswith(_WORDS_OF_A_SHELL)):
             return error_messages.with_remedy(line[:LONGEST_MESSAGE])
+        return _MODULE_DIED
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):
         text = str(result.get(name) or "").strip()
         if text:

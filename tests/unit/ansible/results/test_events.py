@@ -338,6 +338,14 @@ def test_a_missing_sudo_is_named():
     assert "sudo: not found; remedy: install sudo" in failure_message(result)
 
 
+def test_a_killed_module_is_told_in_plain_words_and_without_its_output():
+    said = failure_message(
+        {"msg": "Module result deserialization failed: No start of", "module_stdout": "s3cret"}
+    )
+    assert "it crashed, or was killed; remedy:" in said
+    assert "s3cret" not in said
+
+
 def test_an_unreachable_host_counts_even_if_its_event_was_lost():
     (failure,) = folded(facts(), stats(dark={"store-b": 1}), rc=4).unreachable
     assert failure.host == "store-b"
