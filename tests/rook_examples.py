@@ -40,7 +40,8 @@ def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
     example's, because the lab's nodes have no other.
     """
     own = yaml.safe_load(own_example.read_text())["spec"]
-    return {**cluster, "spec": {**own, **cluster["spec"], "cephVersion": own["cephVersion"]}}
+    theirs = {name: value for name, value in cluster["spec"].items() if name != "cephVersion"}
+    return {**cluster, "spec": own | theirs}
 
 
 def on_claims(*, portable: bool) -> dict[str, Any]:
