@@ -15,7 +15,7 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves.what_if import Judge
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.retirement import reboots, retiring_osd
+from orchestrator.planning.retirement import in_service, reboots, retiring_osd
 from orchestrator.planning.upgrades import autoscaler, releases
 from orchestrator.shared.wording import join_limited, pluralize
 
@@ -130,7 +130,8 @@ def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
 def _restarts(seen: _Seen) -> Iterator[Operation]:
     """The request for a daemon that was removed meanwhile does nothing, and expires."""
     requested = requested_restarts(seen.facts)
-    if names := requested and [x.name for x in roster.rows(seen.facts) if x.name in requested]:
+    facts = in_service.without_leavers(seen.facts)
+    if names := requested and [x.name for x in roster.rows(facts) if x.name in requested]:
         yield Operation(
             kind="restart",
             subject=join_limited(names),

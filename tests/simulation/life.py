@@ -328,10 +328,11 @@ class Life:
     def end(self):
         """All faults end, and the admins release their brakes."""
         self.ceph.meanwhile = None
-        self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0), ("resume_upgrade", 0)])
+        self.play([("host_returns", 0)] * _MOST_HOSTS + [("resume_move", 0)])
         self.play([("hours_pass", 0)])
         if not self.ceph.quorum() or any(x.recovering for x in self.ceph.machines.values()):
             self.recover()
+        self.resume_upgrade(0)  # it needs a quorum
         if any(key.startswith("reboot/") for key in self.ceph.requests()):
             self.cancel_reboot(0)
         for host in sorted(self.ceph.in_maintenance()):
@@ -344,3 +345,6 @@ class Life:
             self.ceph.wait(900)
         promises.check_end(self.ceph, result, self.spec["mon"]["count"])
         self.status()
+        if result.plan.converged:
+            listed = self.world().statuses.status["overview"]["operations"]
+            assert "restart" not in {one["kind"] for one in listed}, "status lists a restart"

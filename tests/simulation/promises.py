@@ -5,7 +5,7 @@
 
 from itertools import combinations
 
-from tests.fakes.machines.placement import SIZE
+from tests.fakes.machines.placement import DESTROYED, SIZE
 
 OPERATIONS = (
     "drain",
@@ -25,10 +25,13 @@ _BEHIND_A_DEAD_DISK = {"KeyRotationWaits", "OsdNotBack", "OsdStarting", "Restart
 _LACK_OF_DISKS = {"OsdDataCannotMove", "OsdDraining", "NotOkToStop", "RestartWaits"}
 
 
+def _is_upgrading(ceph):
+    return any(x.version not in {"", host.programs} for host, x in _units(ceph))
+
+
 def overlaps(life):
     """Return the pairs of operations that are open now."""
-    is_upgrading = any(x.version not in {"", host.programs} for host, x in _units(life.ceph))
-    found = {"upgrade"} if is_upgrading else set()
+    found = {"upgrade"} if _is_upgrading(life.ceph) else set()
     found |= {"conversion"} if _unconverted(life.ceph) else set()
     found |= {"recovery" for host in life.ceph.machines.values() if host.recovering}
     for key, request in life.ceph.requests().items():
@@ -103,13 +106,13 @@ def check_end(ceph, result, mons):
     assert not [key for key in ceph.requests() if key.startswith("reboot/")], "a reboot stays"
     assert not any(host.recovering for host in ceph.machines.values()), "a recovery stays"
     if result.plan.converged:
-        daemons = (name for machine in ceph.machines.values() for name in machine.units)
+        # In Kubernetes, a destroyed OSD keeps its Deployment for the new disk.
+        gone = {f"osd.{number}" for number, osd in ceph.data.osds.items() if osd.uuid == DESTROYED}
+        daemons = {name for machine in ceph.machines.values() for name in machine.units} - gone
         assert not [name for name in daemons if f"restart/{name}" in ceph.requests()], (
             "a restart stays"
         )
-        assert all(x.version in {"", host.programs} for host, x in _units(ceph)), (
-            "it is not upgraded"
-        )
+        assert not _is_upgrading(ceph), "it is not upgraded"
         assert not _unconverted(ceph), "it is not converted"
         assert not [x for x in ceph.secrets.values() if "pending_key" in x], "a key is pending"
         assert len(ceph.quorum()) == len(ceph.members_in_map)
@@ -128,4 +131,5 @@ def _is_true(ceph, code, mons):
         return len(ceph.machines.keys() - drained) < mons
     if code in _BEHIND_A_DEAD_DISK and any(x.active == "failed" for _, x in ceph.units("osd")):
         return True
-    return code in _LACK_OF_DISKS and len(with_osds) < SIZE
+    waits_for_upgrade = code == "KeyRotationWaits" and _is_upgrading(ceph)
+    return (code in _LACK_OF_DISKS or waits_for_upgrade) and len(with_osds) < SIZE

@@ -5,6 +5,8 @@ from unittest import mock
 
 import pytest
 
+from orchestrator.cli.maintenance import restart
+from orchestrator.workstation.procedures import mon_playbooks
 from tests.simulation import lives, promises
 
 THREE, FOUR, GENTLE = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
@@ -37,6 +39,7 @@ KNOWN = {
     "a second drain meets a roll": (NODES, "drain_node:1 edit_osds waiting_run drain_node:2"),
     "a drain meets a maintenance": (NODES, "maintenance:1 refuse_manifest drain_node:2"),
     "an OSD's restart meets a lost host": (THREE, "restart_osd:0 host_fails:2 waiting_run"),
+    "an OSD's restart meets its replacement": (NODES, "replace_osd:0 restart_osd:0"),
     "a host dies during a paused move": (
         GENTLE,
         "add_host killed_run:14 pause_move run host_fails:0 hours_pass",
@@ -82,3 +85,9 @@ def test_an_upgrade_that_is_killed_gives_the_autoscaler_back(acts):
         life.end()
     assert "ceph osd set {'key': 'noautoscale'}" in life.ceph.acts
     assert life.ceph.data.flags == set()
+
+
+def test_a_restart_of_all_osds_leaves_out_one_that_waits_for_its_new_disk():
+    station = lives.play(NODES, lives.of_text("replace_osd:0")).workstation()
+    chosen = restart._choose(station, mon_playbooks.look(station), (), ["osd"])
+    assert chosen == [f"osd.{number}" for number in range(1, 6)]

@@ -96,6 +96,7 @@ def _choose(
 ) -> list[str]:
     from orchestrator.model.daemons import roster, supervisor
     from orchestrator.planning import requested_restarts
+    from orchestrator.planning.retirement import in_service
     from orchestrator.planning.retirement.proposal import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
@@ -104,7 +105,7 @@ def _choose(
     ):
         command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
-    rows = roster.rows(facts)
+    rows = roster.rows(in_service.without_leavers(facts))
     chosen = [row for row in rows if row.type in types]
     chosen += (row for name in names for row in daemons.named(rows, name))
     if not chosen:
