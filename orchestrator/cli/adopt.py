@@ -87,7 +87,7 @@ def adopt(  # noqa: PLR0913 - one for each option
     )
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
-        lines = (f"blocked: {plans.reason_text(reason)}" for reason in found.refused)
+        lines = plans.blocked_lines(found.refused)
         ending.print_to_stderr("\n".join((*lines, *links.help_lines(found.refused))))
         sys.exit(ending.BLOCKED)
     if inventory:

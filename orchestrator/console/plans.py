@@ -99,7 +99,7 @@ def _reason_lines(plan: Plan) -> Iterator[str]:
     if warnings := warning_lines(plan.changes):
         yield from ("", *warnings)
     if plan.blocked:
-        yield from ("", *(f"blocked: {reason_text(reason)}" for reason in plan.blocked))
+        yield from ("", *blocked_lines(plan.blocked))
     if plan.notices:
         yield from ("", *note_lines(plan.notices))
     if plan.blocked or plan.notices:
@@ -107,10 +107,18 @@ def _reason_lines(plan: Plan) -> Iterator[str]:
 
 
 def note_lines(notices: Iterable[Reason]) -> Iterator[str]:
-    """Yield a line for each note. Equal notes about several hosts are one, with a list of them."""
-    for (code, message), equal in grouped(notices, lambda one: (one.code, one.message)).items():
+    return _merged_lines("note", notices)
+
+
+def blocked_lines(reasons: Iterable[Reason]) -> Iterator[str]:
+    return _merged_lines("blocked", reasons)
+
+
+def _merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
+    """Equal reasons about several hosts share one line, with a list of them."""
+    for (code, message), equal in grouped(reasons, lambda one: (one.code, one.message)).items():
         hosts = ", ".join(dict.fromkeys(one.host for one in equal if one.host))
-        yield ": ".join(filter(None, ("note", code, hosts, message)))
+        yield ": ".join(filter(None, (word, code, hosts, message)))
 
 
 def reason_text(reason: Reason) -> str:

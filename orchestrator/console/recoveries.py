@@ -10,7 +10,7 @@ RUN = "a usual `orchestrator run` with this manifest, which makes the missing mo
 def plan_text(key: ClusterKey, plan: Recovery) -> str:
     lines = [f"{key}:", *(f"  {line}" for line in plan.findings)]
     if plan.blocked:
-        lines += (f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked)
+        lines += plans.blocked_lines(plan.blocked)
         return "\n".join((*lines, *links.help_lines(plan.blocked)))
     lines.append("the way back:")
     lines += (f"  {number}. {step.text}" for number, step in enumerate(plan.steps, 1))

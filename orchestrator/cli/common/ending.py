@@ -156,7 +156,7 @@ def exit_code_and_messages(
         place = station.home.runs(key) / result.outcome.run / "stdout"
         output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
         held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
-        blocked = (f"blocked: {plans.reason_text(one)}" for one in held)
+        blocked = plans.blocked_lines(held)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
     deleting = station.cluster.deleting or isinstance(station.world.memory.mode, ObjectDeletion)
     answered = result.facts and result.facts.cluster
@@ -164,7 +164,7 @@ def exit_code_and_messages(
     words = (
         *(f"health: {code}: {message}" for code, message in checks.items()),
         *plans.note_lines(result.plan.notices),
-        *(f"blocked: {plans.reason_text(reason)}" for reason in result.plan.blocked),
+        *plans.blocked_lines(result.plan.blocked),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
     )
     if result.plan.blocked:

@@ -51,7 +51,7 @@ def status(target: options.Target, output: str) -> NoReturn:
                 f"upgrades pause before the next {before or 'daemon'}; to end that, {remedy}"
                 for before, remedy in ahead
             ]
-        lines += [f"blocked: {plans.reason_text(reason)}" for reason in plan.blocked]
+        lines += plans.blocked_lines(plan.blocked)
         click.echo("\n".join(lines))
     else:
         whole = documents.plan_document(plan)

@@ -127,7 +127,7 @@ def test_a_reason_that_blocks_everything_is_shown_once(orchestrator, fake):
     result = orchestrator("delete", "-f", "F", "-i", "I", "--yes")
 
     assert result.exit_code == 3
-    assert result.output.count("blocked: HostUnreachable: store-3: ") == 1
+    assert result.output.count("blocked: HostUnreachable: store-1, store-2, store-3: ") == 1
 
 
 def test_a_run_takes_back_an_interrupted_deletion(built, fake, tmp_path):

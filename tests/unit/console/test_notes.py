@@ -14,6 +14,12 @@ def test_equal_notes_are_one_with_a_list_of_hosts():
     ]
 
 
+def test_what_blocks_several_hosts_is_said_once():
+    reasons = [Reason(code="NoOsdAddress", host=host, message="it has none") for host in "ab"]
+
+    assert list(plans.blocked_lines(reasons)) == ["blocked: NoOsdAddress: a, b: it has none"]
+
+
 def test_a_command_stays_whole_on_a_narrow_terminal():
     assert list(wrapping.lines("to go on, call `orchestrator host return store-a` soon", 20)) == [
         "to go on, call",
