@@ -158,8 +158,8 @@ def active_key(client: CephClient, user: str) -> str:
 
 
 def _pending_key(client: CephClient, user: str) -> str:
-    client.command("auth get-or-create-pending", entity=user)  # its answer can be empty
-    key = client.command("auth get", entity=user)[0].get("pending_key")
+    cephx_keys.with_retries(lambda: client.command("auth get-or-create-pending", entity=user))
+    key = client.command("auth get", entity=user)[0].get("pending_key")  # that answer can be empty
     if not key:
         raise CephError(errno.EAGAIN, f"{user} was changed at the same time; run again")
     return str(key)

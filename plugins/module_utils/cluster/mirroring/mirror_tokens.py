@@ -96,7 +96,9 @@ def lacks_pool_user(client: CephClient) -> bool:
 def create_pool_user(client: CephClient, key_type: str) -> None:
     has_types = key_type and cephx_keys.accepted_types(client.command("quorum_status")["monmap"])
     typed: dict[str, Any] = {"key_type": key_type} if has_types else {}
-    client.command("auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **typed)
+    cephx_keys.with_retries(
+        lambda: client.command("auth get-or-create", entity=RBD_PEER_USER, caps=_POOL_CAPS, **typed)
+    )
 
 
 def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:

@@ -66,6 +66,18 @@ def test_the_old_key_stays_valid_if_the_daemon_does_not_take_the_new_one(run, us
     assert user == {"key": "k", "pending_key": "k+"}
 
 
+def test_a_key_type_that_was_just_allowed_is_waited_for(run, ceph, user):
+    create = ceph.answers["auth get-or-create-pending"]
+
+    def refuse_once(**_):
+        ceph.answers["auth get-or-create-pending"] = create
+        raise CephError(errno.EINVAL, "creating key with insecure key type (aes) not allowed")
+
+    ceph.answers["auth get-or-create-pending"] = refuse_once
+    run(ceph_key_rotation, state="begun", **GIVEN)
+    assert user == {"key": "k", "pending_key": "k+"}
+
+
 def test_the_mons_keep_their_key_while_a_host_is_off(run, user):
     given = {"generation": 2, "group": "mon", "users": ["mon."]}
     assert run(ceph_key_rotation, state="begun", only_hosts=["a"], **given)["new_keys"] == {
