@@ -33,6 +33,7 @@ from orchestrator.planning.daemons import deleted_claims, drained_nodes
 from orchestrator.planning.placement import placing, tolerations
 from orchestrator.shared.wording import join_limited
 
+CANCEL_RESTART = "To give up: orchestrator restart --cancel"
 _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
 
@@ -265,7 +266,7 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
             doubted = _uncounted_osd(step, gate)
             objections = _objection_of_copies(doubted, gate)
         for name, why in objections.items():
-            waiting.setdefault(why, []).append(name)
+            waiting.setdefault(_with_way_out(why, step), []).append(name)
         (delayed if objections or follows else admitted).append(step)
     is_roll_asking = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
     if doubted is not None and not is_roll_asking:
@@ -285,6 +286,11 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
 def delay(names: Sequence[str], objection: Reason) -> Reason:
     text = f"the change of {join_limited(names)} waits while {objection.message}"
     return replace(objection, message=text)
+
+
+def _with_way_out(why: Reason, step: Step) -> Reason:
+    is_requested = isinstance(step, RestartStep)
+    return replace(why, message=f"{why.message}. {CANCEL_RESTART}") if is_requested else why
 
 
 def _objections_to(step: Step, gate: Gate) -> dict[str, Reason]:

@@ -13,7 +13,7 @@ from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import operations, stop_consent
 from orchestrator.planning.disks import retired_disks
-from orchestrator.planning.gate import Gate
+from orchestrator.planning.gate import CANCEL_RESTART, Gate
 from orchestrator.shared.wording import join_limited
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
@@ -59,9 +59,7 @@ def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
         return plan
     host, daemon = queue[0]
     if why := next(_obstacles(host, daemon, facts), ""):
-        text = (
-            f"{daemon.name} does not restart while {why}. To give up: orchestrator restart --cancel"
-        )
+        text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
         waits = Reason(code=CODE, message=text, transient=True)
         return replace(plan, blocked=(*plan.blocked, waits), later=(*plan.later, *changes))
     consent = stop_consent.restart_policy(spec, len(facts.cluster.osds))

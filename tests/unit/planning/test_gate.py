@@ -141,7 +141,8 @@ def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
     planned = planner.plan(wanted, seen, planner.Memory(mode=mode))
     assert not [step for step in planned.steps if step.stops]
-    assert [reason.code for reason in planned.blocked].count(why) == 1
+    (said,) = (reason.message for reason in planned.blocked if reason.code == why)
+    assert said.endswith("To give up: orchestrator restart --cancel") == (name in said)
 
 
 def drained(found):
