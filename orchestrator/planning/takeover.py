@@ -34,8 +34,7 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
         if taken and not host.platform.owns_all_daemons and host.conf.ours != "all":
             written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
             text = (
-                f"{_format_daemons(taken)} of this host are "
-                "taken over as they run, without a restart. "
+                f"a run takes over {_format_daemons(taken)} without a restart. "
                 f"What is written there: {written}. "
                 f"{STAYING if whole else 'All else stays as it is'}"
             )

@@ -94,6 +94,6 @@ def unlisted_osd_notices(
     else:
         text = (
             f"the manifest does not ask for the devices of {join_limited(names)}; "
-            "they keep running, for an OSD is never removed because it is not mentioned"
+            "an OSD keeps running until you remove it"
         )
     yield Reason(code="OsdNotInManifest", host=host.name, message=text)

@@ -28,7 +28,7 @@ def test_each_host_says_what_is_written_and_that_nothing_restarts():
 
     assert (code, host) == ("TakenOver", "store-a")
     assert text == (
-        "mon.a, mgr.a, osd.0 of this host are taken over as they run, without a restart. What is "
+        "a run takes over mon.a, mgr.a, osd.0 without a restart. What is "
         "written there: mon_host, public_addrv of mon.a in /etc/ceph/ceph.conf; a drop-in "
         "orchestrator.conf for the unit of each; /etc/ceph/ceph.mon.keyring and "
         "/etc/ceph/ceph.client.admin.keyring; a program in /usr/local/libexec/ceph-orchestrator "
@@ -43,7 +43,7 @@ def test_a_host_without_a_mon_gets_no_keys():
 
     ((_, _, text),) = noted(facts.changed(found, replace(host, daemons=osd)))
 
-    assert "osd.0 of this host" in text
+    assert "takes over osd.0 without" in text
     assert "keyring" not in text
 
 
@@ -58,7 +58,7 @@ def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
 
     ((_, _, text),) = noted(somebodys())
 
-    assert text.startswith("mon.a, osd.0 of this host are taken over")
+    assert text.startswith("a run takes over mon.a, osd.0 without")
 
 
 def test_the_plan_shows_it_as_a_notice():

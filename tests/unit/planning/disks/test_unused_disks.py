@@ -206,8 +206,8 @@ def test_osds_that_the_manifest_no_longer_names_stay_and_are_reported():
             "OsdNotInManifest",
             "store-a",
             (
-                "the manifest does not ask for the devices of osd.3, osd.4; they keep running, for "
-                "an OSD is never removed because it is not mentioned"
+                "the manifest does not ask for the devices of osd.3, osd.4; "
+                "an OSD keeps running until you remove it"
             ),
         )
     ]
