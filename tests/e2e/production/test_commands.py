@@ -88,8 +88,10 @@ def test_a_log_is_followed_and_nothing_stays_on_the_host(admin):
 def test_a_restart_that_would_stop_clients_is_refused(admin):
     rows = admin.daemons()
     admin.site.ssh("ceph-3", "systemctl stop 'ceph-mon@*' 'ceph-osd@*'")
+    # Until the election, the refusal has another reason.
+    eventually(lambda: admin.site.ceph("quorum_status")["quorum_names"] == ["a", "b"], pause=1)
     refused = admin.tries("restart mon.a")
-    assert (refused.code, "mon.c cannot stand in" in refused.err) == (BLOCKED, True), refused.text
+    assert (refused.code, "mon.c is out of quorum" in refused.err) == (BLOCKED, True), refused.text
     osd = next(
         name for name, row in rows.items() if (row["type"], row["host"]) == ("osd", "ceph-1")
     )
