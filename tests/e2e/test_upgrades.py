@@ -160,7 +160,7 @@ def test_empty_hosts_become_a_cluster(hosts: Site) -> None:
     ("release", "told"),
     [
         (20, "the path is 16 -> 17 -> 19 -> 20"),
-        (18, "ceph-2: no repository has Ceph 18 (found: 16.2."),
+        (18, "ceph-1, ceph-2, ceph-3: no repository has Ceph 18 (found: 16.2."),
     ],
 )
 def test_an_impossible_upgrade_is_refused(hosts: Site, release: int, told: str) -> None:
