@@ -65,10 +65,21 @@ def test_a_pass_that_finds_nothing_to_do_starts_and_writes_nothing(built: Site):
 
 
 def is_still(site: Site) -> bool:
-    """Return whether no Job is running and no object changes for a while."""
+    """Return whether all pods are ready, no Job is running and no object changes for a while.
+
+    A new daemon serves Ceph long before its startup probe first runs. Kubernetes then writes the
+    status of its pod, its Deployment and its PodDisruptionBudget.
+    """
+    if not all(map(is_ready, site.get("pods", "--selector", PODS)["items"])):
+        return False
     before = written(site)
     time.sleep(STILL_SECONDS)
     return site.works() == [] and changed(before, written(site)) == []
+
+
+def is_ready(pod: dict[str, Any]) -> bool:
+    conditions = {one["type"]: one["status"] for one in pod["status"].get("conditions", [])}
+    return conditions.get("Ready") == "True" and "deletionTimestamp" not in pod["metadata"]
 
 
 def started(site: Site) -> set[str]:
