@@ -29,5 +29,9 @@ class Failure:
 
 
 def report(failures: Sequence[Failure]) -> dict[str, Any]:
-    """Return the keys `msg` and `failures` of a module's result."""
-    return {"msg": "; ".join(map(str, failures)), "failures": list(map(vars, failures))}
+    """Return the keys `msg` and `failures` of a module's result. `msg` has each cause once."""
+    objects: dict[str, list[str]] = {}
+    for failure in failures:
+        objects.setdefault(failure.message, []).append(failure.object)
+    causes = (f"{', '.join(names)}: {message}" for message, names in objects.items())
+    return {"msg": "; ".join(causes), "failures": list(map(vars, failures))}
