@@ -31,6 +31,11 @@ def reason(record, **seen):
         ({}, {"resources": {"memory_limit": 2**31}}, "memory_limit 2.0 GiB, was unset"),
         ({"object": {"settings": {"labels": {"a": "b"}}}}, {}, "labels.a unset, was b"),
         ({"rgw_ldap_secret": "old"}, {"rgw_ldap_secret": "new"}, "rgw_ldap_secret (secret)"),
+        (
+            {"environment": {"GIVEN_SECRETS": "1"}},
+            {"environment": {"GIVEN_SECRETS": "2"}},
+            "new certificate or credentials (secret)",
+        ),
     ],
 )
 def test_each_value_is_named_with_its_earlier_one(old, new, text):
