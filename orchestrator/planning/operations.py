@@ -129,9 +129,10 @@ def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
 
 def _restarts(seen: _Seen) -> Iterator[Operation]:
     """The request for a daemon that was removed meanwhile does nothing, and expires."""
-    requested = requested_restarts(seen.facts)
+    if not (requested := requested_restarts(seen.facts)):
+        return
     facts = in_service.without_leavers(seen.facts)
-    if names := requested and [x.name for x in roster.rows(facts) if x.name in requested]:
+    if names := [x.name for x in roster.rows(facts) if x.name in requested]:
         yield Operation(
             kind="restart",
             subject=join_limited(names),
