@@ -31,9 +31,8 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import stop_consent
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
 from orchestrator.planning.placement import placing, tolerations
-from orchestrator.shared.wording import join_limited
+from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
-CANCEL_RESTART = "To give up: orchestrator restart --cancel"
 _PINNED = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
 

@@ -13,8 +13,8 @@ from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning import operations, stop_consent
 from orchestrator.planning.disks import retired_disks
-from orchestrator.planning.gate import CANCEL_RESTART, Gate
-from orchestrator.shared.wording import join_limited
+from orchestrator.planning.gate import Gate
+from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
 PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"

@@ -67,6 +67,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, intents, restart_checks
+from ..module_utils.shared.wording import CANCEL_RESTART
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -84,7 +85,7 @@ def _begin(given: Mapping[str, Any], daemon: str) -> list[str]:
         try:
             restart_checks.wait_until_stoppable(given, daemon)
         except CephError as error:
-            hint = ". To give up: orchestrator restart --cancel" if is_requested else ""
+            hint = f". {CANCEL_RESTART}" if is_requested else ""
             raise CephError(error.errno, f"{error.message}{hint}") from error
     return sorted(before)
 

@@ -8,6 +8,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
 UNITS = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
+CANCEL_RESTART = "To give up: orchestrator restart --cancel"
 
 
 def join_limited(names: Sequence[str], limit: int = 8, separator: str = ", ") -> str:
