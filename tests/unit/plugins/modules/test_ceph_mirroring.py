@@ -9,8 +9,12 @@ import json
 import socket
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster import intents
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.mirroring import (
+    mirror_tokens,
     mirror_view,
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import program
@@ -209,3 +213,16 @@ def test_a_retention_of_somebody_else_is_not_shortened(run, ceph, records):
 
 def test_a_look_at_a_cluster_without_records_asks_nothing(ceph):
     assert (mirror_view.query(ceph, {"intents": {}}, 10), ceph.sent) == ({}, [])
+
+
+def test_the_user_of_peers_waits_for_a_key_type_that_was_just_allowed(ceph):
+    tries = []
+
+    def refuse_once(entity, **_):
+        tries.append(entity)
+        if len(tries) == 1:
+            raise CephError(errno.EINVAL, "creating key with insecure key type (aes) not allowed")
+
+    ceph.answers["auth get-or-create"] = refuse_once
+    mirror_tokens.create_pool_user(ceph, "")
+    assert tries == ["client.rbd-mirror-peer"] * 2
