@@ -95,7 +95,7 @@ ROWS = [
             ),
             "pool removed": ByHand(
                 do=f"ceph osd pool rm law-shared law-shared {SURE}",
-                says="namespace law-team of pool law-shared is gone",
+                says="pool law-shared, namespace law-team of pool law-shared are gone",
                 loses_data=True,
             ),
         },
