@@ -64,6 +64,18 @@ class Site:
     def healthy(self) -> dict[str, Any]:
         return demo.wait_healthy(self.kubeconfig, seconds=LONGEST)
 
+    def are_pgs_split(self) -> bool:
+        """The mgr splits the PGs of new pools in steps, and some are inactive after each step."""
+        advice = self.ceph("osd", "pool", "autoscale-status")
+        if any(one["would_adjust"] and one["pg_autoscale_mode"] == "on" for one in advice):
+            return False
+        pools = self.ceph("osd", "pool", "ls", "detail")
+        if any(pool["pg_placement_num"] != pool["pg_num_target"] for pool in pools):
+            return False
+        states = self.ceph("status")["pgmap"]["pgs_by_state"]
+        clean = sum(one["count"] for one in states if one["state_name"].startswith("active+clean"))
+        return bool(clean == sum(pool["pg_num"] for pool in pools))
+
     def assert_sound(self) -> None:
         """A file that ends with the deletion of the cluster is the last of its lab."""
         if self.names("cephclusters"):

@@ -237,14 +237,6 @@ def lose_all_stores(site: Site, lab: Cluster) -> None:
     until(lambda: "`orchestrator recover`" in str(site.status()), 180, "the status names it")
 
 
-def are_pgs_split(site: Site) -> bool:
-    """The mgr splits the PGs of new pools in steps, and some are inactive after each step."""
-    return all(
-        pool["pg_placement_num"] == pool["pg_num_target"] >= pool["options"].get("pg_num_min", 1)
-        for pool in site.ceph("osd", "pool", "ls", "detail")
-    )
-
-
 def test_the_mons_are_rebuilt_with_a_backup(
     built: Site, lab: Cluster, tmp_path: Path, read_all: Check
 ):
@@ -253,7 +245,7 @@ def test_the_mons_are_rebuilt_with_a_backup(
     built.ceph("auth", "get-or-create", "client.far", "mon", "allow r")
     users = built.ceph("auth", "ls")
     orchestrator(built, f"backup -o {tmp_path}/saved -r {public}")
-    until(lambda: are_pgs_split(built), 300, "the new pools have their PGs")
+    until(built.are_pgs_split, 300, "the new pools have their PGs")
     lose_all_stores(built, lab)
     line = f"recover --yes --from {tmp_path}/saved --identity {tmp_path}/key"
     kill_when(built, line, lambda: not mons(built))

@@ -131,7 +131,6 @@ def test_a_pool_with_data_gets_no_size_that_has_no_places(built: Site) -> None:
     finally:
         built.kubectl("patch", POOL, "--type", "merge", "--patch", size % 3)
     until_ready(built)
-    assert "a quorum" in built.orchestrator("what-if", "--lose", "osd.0")
 
 
 def test_the_audit_needs_only_kubectl_and_finds_the_nodes_of_the_mons(built: Site) -> None:
@@ -150,6 +149,11 @@ def test_nothing_is_lost_when_the_mds_and_the_gateway_are_killed(
         count = use.write_files_while_the_mds_dies(shell, kill)
     use.files(shell, "read", count)
     assert_hidden(built, s3.keys["AWS_SECRET_ACCESS_KEY"])
+
+
+def test_what_if_says_that_clients_go_on_without_one_osd(built: Site) -> None:
+    until(built.are_pgs_split, 300, "the new pools have their PGs")
+    assert "a quorum" in built.orchestrator("what-if", "--lose", "osd.0")
 
 
 def test_what_was_deleted_or_edited_by_hand_comes_back(built: Site, shell: use.Shell) -> None:
