@@ -110,7 +110,7 @@ class Checklist:
         self.done += 1
         name, words = label(change), [_participle(line.verb)]
         if change.differs:
-            text, first = deltas.text(change.differs), change.differs[0].name
+            text, first = deltas.text(change.differs), change.differs[0].label
             is_named = name.endswith(f"/{first}")  # as an option is
             words[0] += f" ({text.removeprefix(f'{first} ') if is_named else text})"
         elif change.action in {Action.REPAIR, Action.SET, Action.RELEASE} and not daemons:

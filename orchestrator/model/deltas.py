@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from typing import Self
 
 _SHOWN = 6
+_LABELS = {"environment.GIVEN_SECRETS": "new certificate or credentials"}
+"""Words for people. The names themselves are in JSON and in the hashes of daemons."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,9 +17,13 @@ class Delta:
     wanted: str
     was: str | None
 
+    @property
+    def label(self) -> str:
+        return _LABELS.get(self.name, self.name)
+
     def __str__(self) -> str:
         before = "" if self.was is None else f", was {self.was or 'unset'}"
-        return f"{self.name} {self.wanted or 'unset'}{before}"
+        return f"{self.label} {self.wanted or 'unset'}{before}"
 
 
 def text(deltas: Sequence[Delta]) -> str:

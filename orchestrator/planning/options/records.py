@@ -25,8 +25,6 @@ _WRAPPERS = frozenset({"settings", "object", "gateway", "own", "resources", "clu
 """Keys that only group settings, and add nothing to their names."""
 _IDENTITY = frozenset({"type", "id", "service", "kind", "name", "uid"})
 _BYTES = frozenset({"memory_limit", "memory_request"})
-_SHOWN_AS = {"environment.GIVEN_SECRETS": "new certificate or credentials"}
-"""The stored names are part of the hashes, so changing them would restart daemons."""
 
 
 def config_hash(**description: object) -> str:
@@ -69,7 +67,7 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     """Compare two results of `as_texts`. If nothing was stored, all that is wanted may be new."""
     wanted, was = _with_whole_probes(wanted, was), _with_whole_probes(was, wanted)
     return tuple(
-        Delta(_SHOWN_AS.get(name, name), "(secret)", None)
+        Delta(name, "(secret)", None)
         if redact.is_secret(name)
         else Delta(name, wanted.get(name, ""), was.get(name, "") if was else None)
         for name in {**wanted, **was}

@@ -72,3 +72,8 @@ def test_the_settings_reach_the_host_and_come_back_without_changing_the_process(
 
     assert on_host.read("mds", "a").description_for(record, {}) == {"port": "80"}
     assert json.loads(text)["process"] == plain.process
+
+
+def test_programs_get_the_stored_name_of_a_setting():
+    name = "environment.GIVEN_SECRETS"
+    assert [delta.name for delta in records.between({name: "2"}, {name: "1"})] == [name]
