@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from ..common import erasure_codes
 from ..common.managed_file import HostError
 from .forecast import Forecast
-from .maps import HOLE
+from .maps import HOLE, UNKNOWN
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -108,6 +108,10 @@ class Losses:
         for number, seed in {*self._undersized, *(x for osd in osds for x in self._pgs_on[osd])}:
             pool, code = self._maps.pools[number], self._codes[number]
             pg = pool.pgs[seed]
+            if pg.state == UNKNOWN.state:  # as after a split, or a change of the mgr
+                may_stop.add(pool.name)
+                may_lose.add(pool.name)
+                continue
             shards = [shard for shard, osd in enumerate(pg.acting) if osd not in gone]
             left = [pg.acting[shard] for shard in shards]
             recovering += "recover" in pg.state

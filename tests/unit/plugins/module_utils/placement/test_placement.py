@@ -90,6 +90,14 @@ def test_a_loss_counts_the_copies_of_today(lost, down, inactive, gone, held_by):
     assert told["healing"]["held_by"].partition("(")[2] == held_by
 
 
+def test_a_pg_that_has_not_reported_is_neither_safe_nor_stopped():
+    found = cluster()
+    found.pools[1].pgs[0] = maps.UNKNOWN
+    (told,) = losses.Losses(found, losses.OPTIONS).together(["osd.3"])["losses"]
+    assert (told["inactive_pgs"], told["lost_pgs"]) == ({}, {})
+    assert told["may_stop"] == told["may_lose"] == ["data"]
+
+
 @pytest.mark.parametrize(
     ("found", "share", "sent"),
     [
