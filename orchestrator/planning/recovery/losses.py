@@ -26,7 +26,8 @@ def not_known_lost(names: Sequence[str]) -> str:
 def of_absent_mons(names: Sequence[str], first: PlacedMon, *, finds_it: bool) -> Iterator[str]:
     if names:
         until = f"unless mon.{first.name} runs and can be reached" if finds_it else "with its store"
-        yield f"make sure that {', '.join(names)} is off, and never start such a host {until}"
+        verb = "are" if len(names) > 1 else "is"
+        yield f"make sure that {', '.join(names)} {verb} off, and never start such a host {until}"
 
 
 def of_reduction(
