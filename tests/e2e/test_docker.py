@@ -30,6 +30,8 @@ def build(builder):
     builder.client("ceph orch daemon add osd ceph-3:/dev/disk/by-id/lab-disk-b --method raw")
     builder.wait(lambda status: status["osdmap"]["num_up_osds"] == 4)
     builder.client(f"sh -c 'ceph osd out {STOPPED}; ceph orch daemon stop {STOPPED} --force'")
+    # cephadm first restarts the OSDs that are older than the last mon, so a count is not enough.
+    eventually(lambda: not builder.ssh("ceph-3", "docker ps --quiet --filter name=osd-3"), 600)
     builder.wait(lambda status: status["osdmap"]["num_up_osds"] == 3)
 
 
