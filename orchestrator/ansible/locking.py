@@ -11,6 +11,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.owner import Owner
+from orchestrator.model.plan import Plan
 
 MAY_LOSE_THE_QUORUM = frozenset({"mon.yml", "site.yml", "absent.yml", "cleanup.yml"})
 """Playbooks that may leave the cluster without a quorum when they are interrupted.
@@ -42,8 +43,7 @@ def add_lock_variables(
       still renewed during a long run.
     """
     holding = hosts_to_lock(variables, facts)
-    ours = (name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
-    released = tuple(dict.fromkeys((*holding, *ours))) if last else ()
+    released = tuple(dict.fromkeys((*holding, *_locked_hosts(facts, owner)))) if last else ()
     return replace(
         variables,
         hosts={**{key: {} for key in (*variables.hosts, *holding, *released)}, **variables.hosts},
@@ -58,6 +58,23 @@ def add_lock_variables(
             "lock_in_cluster": facts.cluster is not None,
         },
     )
+
+
+def _locked_hosts(facts: Facts, owner: Owner) -> tuple[HostName, ...]:
+    return tuple(x for x, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
+
+
+def left_behind(plan: Plan, facts: Facts, owner: Owner) -> Variables | None:
+    """Return the variables of a lock that an interrupted run of this owner has left, if any."""
+    if not (facts.cluster and plan.admin_host):
+        return None
+    if not _locked_hosts(facts, owner) and all(x.id != owner.id for x in facts.cluster.locks):
+        return None
+    extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(plan.admin_host)}
+    bare = Variables(playbook="unlock.yml", targets=(), hosts={}, extra=extra)
+    found = add_lock_variables(bare, facts, owner, last=True)
+    held = {"lock_renewal_hosts": found.extra["lock_release_hosts"]}
+    return replace(found, extra={**found.extra, **held})
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:

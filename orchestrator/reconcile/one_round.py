@@ -145,6 +145,8 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
+        if seen and plan.converged and (left := locking.left_behind(plan, facts, world.owner)):
+            world.cache.locks[key] = locking.merge_locked_hosts(left, world.cache.locks.get(key))
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
 

@@ -122,6 +122,7 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
     cut_when(killed, "Keep the cluster's settings")
     end_all(processes(trio, OTHER))
     died = time.monotonic()
+    claim = json.loads(trio.ssh("ceph-1", f"cat {FILE}"))
     refused = trio.orchestrator("run", "--timeout", "0", manifest=second)
     if time.monotonic() - died < 30 or refused.code != 0:  # else it may have ended in time
         assert refused.code == 3, refused.text
@@ -131,10 +132,14 @@ def test_a_lock_of_a_killed_run_names_its_owner_and_is_taken_over_when_it_ends(t
     assert trio.orchestrator("plan", manifest=second).code == 0
     assert locks(trio) == []
     assert left_by_killed_runs(trio, OTHER)
+    text = json.dumps({**claim, "expires": time.time() + 30})  # as if killed after its work
+    key = f"ceph-orchestrator/lock/{claim['id']}"
+    trio.ssh("ceph-1", f"echo '{text}' | tee {FILE} | ceph config-key set {key} -i -")
     again = begin(trio, second, state=OTHER)
     said, _ = again.communicate(timeout=HUNG_SECONDS)
     assert again.returncode == 0, said
     assert left_by_killed_runs(trio, OTHER) == []
+    assert locks(trio) == []
 
 
 def left_by_killed_runs(site: Site, state: str) -> list[Path]:

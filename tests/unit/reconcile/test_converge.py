@@ -348,6 +348,17 @@ def test_a_cut_run_keeps_its_lock_and_goes_on_with_it_at_once(the_world, machine
     assert machines.lock is None
 
 
+@pytest.mark.parametrize(("owner", "stays"), [("ours", False), ("theirs", True)])
+def test_a_run_with_nothing_to_do_releases_only_its_own_lock(the_world, machines, owner, stays):
+    converge(KEY, the_world, Naps().patience)
+    machines.lock = {"owner": "root@killed", "id": owner, "seconds_left": 200.0}
+    machines.runs.clear()
+    the_world.cache.facts.clear()
+
+    assert converge(KEY, the_world, Naps().patience).plan.converged
+    assert (machines.lock is not None, "unlock.yml" not in machines.runs) == (stays, stays)
+
+
 def test_a_failed_run_releases_the_lock(the_world, machines):
     machines.cut_after = 2
 
