@@ -58,7 +58,9 @@ def risks(site):
 def test_the_demo_has_only_hints_from_each_source(site, tmp_path):
     wait_until_clean(site)
     saved = tmp_path / "report.json.gz"
-    saved.write_bytes(gzip.compress(site.ssh("ceph-1", "ceph report 2>&1").encode("utf-16")))
+    # Ceph makes a pipe on its stderr non-blocking, and so loses a long stdout on the same pipe.
+    report = site.ssh("ceph-1", "ceph report > report 2>&1 && cat report")
+    saved.write_bytes(gzip.compress(report.encode("utf-16")))
     for done in (
         site.cli("audit", str(saved), "-o", "json"),
         site.through("ceph-2", "audit", "-o", "json"),
