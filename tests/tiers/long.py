@@ -18,10 +18,11 @@ CHOSEN = "TEST_PARTS"
 """The environment variable with the parts that one pytest runs."""
 
 _STATE = "TEST_STATE"
+_WORDS = {True: "passed", False: "FAILED", None: "skipped"}
 
 
-def note(part: str, *, passed: bool, seconds: float) -> None:
-    """Append a result. Several processes may do so at the same time."""
+def note(part: str, *, passed: bool | None, seconds: float) -> None:
+    """Append a result; None if all tests were skipped. Several processes may do so at once."""
     result = {"part": part, "passed": passed, "seconds": round(seconds), "ended": time.time()}
     with RESULTS.open("a") as file:
         file.write(json.dumps(result | json.loads(os.environ[_STATE])) + "\n")
@@ -37,7 +38,7 @@ def results() -> dict[str, dict[str, Any]]:
 def why_due(part: str, result: dict[str, Any] | None) -> str:
     """Return why the part must run, or "" if its last result still holds."""
     if result is None or not result["passed"]:
-        return "failed" if result else "never run"
+        return _WORDS[result["passed"]].lower() if result else "never run"
     changed = _changed_since(result["tree"])
     if changed is None:
         return "its commit is unknown"
@@ -56,7 +57,7 @@ def table_lines() -> Iterator[str]:
     yield f"{'PART':22}{'RESULT':8}{'TIME':>7}  {'COMMIT':10}DUE"
     for name in _available():
         one = last.get(name)
-        result = ("passed" if one["passed"] else "FAILED") if one else "-"
+        result = _WORDS[one["passed"]] if one else "-"
         time_, commit = (minutes(one["seconds"]), one["commit"][:8]) if one else ("-", "-")
         yield f"{name:22}{result:8}{time_:>7}  {commit:10}{why_due(name, one)}".rstrip()
     hours = sum(one["seconds"] for name, one in last.items() if name in parts.PARTS) / 3600

@@ -20,7 +20,8 @@ class Recorder:
     def __init__(self, path: Path, chosen: str) -> None:
         self._path, self._chosen = path, chosen.split()
         self._reports: list[pytest.TestReport] = []
-        self._left, self._seconds, self._failed = Counter[str](), Counter[str](), set[str]()
+        self._left, self._seconds = Counter[str](), Counter[str]()
+        self._outcomes: dict[str, set[str]] = {}
 
     @pytest.hookimpl(trylast=True)
     def pytest_collection_modifyitems(self, session: pytest.Session, items: list) -> None:
@@ -43,15 +44,17 @@ class Recorder:
         with self._path.open("a") as file:
             print(json.dumps({**record, "job": self._path.stem, "seconds": seconds}), file=file)
         if self._chosen:
-            self._count(parts.of(report.nodeid), seconds, failed=worst.failed)
+            self._count(parts.of(report.nodeid), seconds, worst.outcome)
 
-    def _count(self, part: str, seconds: float, *, failed: bool) -> None:
+    def _count(self, part: str, seconds: float, outcome: str) -> None:
         self._left[part] -= 1
         self._seconds[part] += seconds
-        self._failed |= {part} if failed else set()
+        seen = self._outcomes.setdefault(part, set())
+        seen.add(outcome)
         if not self._left[part]:
-            long.note(part, passed=part not in self._failed, seconds=self._seconds[part])
-            if part in self._failed:
+            passed = None if seen == {"skipped"} else "failed" not in seen
+            long.note(part, passed=passed, seconds=self._seconds[part])
+            if "failed" in seen:
                 self._session.shouldfail = f"{part} has failed; the next part gets a new lab"
 
 

@@ -4,12 +4,14 @@ import json
 import subprocess
 import sys
 import threading
+from types import SimpleNamespace
 
 import pytest
 
 from tests import lab_folders
 from tests.tiers import long, parts, summary, touches
 from tests.tiers.jobs import Ended, Job, Jobs
+from tests.tiers.recording import Recorder
 from tests.waiting import eventually
 
 
@@ -116,6 +118,16 @@ def test_a_part_is_due_unless_it_has_passed_and_nothing_has_touched_it(monkeypat
         "passed 1:00 c touched by roles/nfs/tasks/main.yml",
         "- - - never run",
     ]
+
+
+@pytest.mark.usefixtures("results")
+def test_a_part_whose_tests_were_all_skipped_has_not_passed(tmp_path):
+    test = "tests/kubernetes/test_csi.py::test_it"
+    recorder = Recorder(tmp_path / "lab.jsonl", "k8s-csi")
+    recorder.pytest_collection_modifyitems(None, [SimpleNamespace(nodeid=test)])
+    for when, outcome in (("setup", "skipped"), ("teardown", "passed")):
+        recorder.pytest_runtest_logreport(pytest.TestReport(test, None, {}, outcome, None, when))
+    assert ["k8s-csi", "skipped", "0:00", "c", "skipped"] in map(str.split, long.table_lines())
 
 
 @pytest.mark.usefixtures("results")
