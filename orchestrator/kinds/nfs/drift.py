@@ -1,7 +1,6 @@
 """Compares the exports of a CephNFS with what Ceph has: objects, keys, directories and mounts."""
 
 from collections.abc import Collection, Iterator
-from typing import NamedTuple
 
 from orchestrator.kinds import known
 from orchestrator.kinds.nfs.spec import Export
@@ -9,17 +8,9 @@ from orchestrator.model.applications.file_facts import AccessRule, Files, NfsExp
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.shared import wording
+from orchestrator.shared.nfs_root import ROOT, Root
 
 _MOST_NAMES = 5
-
-
-class _Root(NamedTuple):
-    """The record that the module `ceph_nfs_export` keeps of an export's directory."""
-
-    filesystem_id: int
-    inode: int
-    export_id: int
-    is_made_here: int
 
 
 class InCeph:
@@ -126,9 +117,9 @@ class InCeph:
         directory = self._tree(export.filesystem_name).directories.get(export.path)
         return bool(root and root.is_made_here and directory and directory.is_empty)
 
-    def _root(self, export: Export) -> _Root | None:
-        text = known.records("NfsRoot", self._cluster).get(f"{self._name}{export.pseudo_path}")
-        return _Root(*map(int, text.split("-"))) if text else None
+    def _root(self, export: Export) -> Root | None:
+        text = known.records(ROOT, self._cluster).get(f"{self._name}{export.pseudo_path}")
+        return Root.parse(text)
 
     def _tree(self, filesystem: str) -> Tree:
         return self._files.trees.get(filesystem) or Tree()

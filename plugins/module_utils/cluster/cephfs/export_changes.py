@@ -9,11 +9,12 @@ import uuid
 from contextlib import suppress
 from functools import partial
 from operator import methodcaller
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
 from ...common.failure import Failure
 from ...nfs import exports, ganesha_conf, rados_objects
+from ...shared.nfs_root import ROOT, Root
 from ...shared.stored import NFS_EXPORT, TAKEN_PREFIX
 from .. import made_objects
 from . import file_trees
@@ -25,23 +26,11 @@ if TYPE_CHECKING:
 
     Export = Mapping[str, Any]
 
-ROOT, REMOUNT = "NfsRoot", "NfsRemount"
+REMOUNT = "NfsRemount"
 _LOAD_SECONDS = 30.0
 _PAUSE_SECONDS = 1.0
 _MGR_READS = 8192
 """`ceph nfs export rm` reads this many bytes of the list of exports, and writes back no more."""
-
-
-class Root(NamedTuple):
-    """Our record of the directory that servers have opened for an export.
-
-    They keep it open, also after another directory or filesystem has got its name.
-    """
-
-    filesystem_id: int
-    inode: int
-    export_id: int
-    is_made_here: int
 
 
 class Exports:
@@ -111,7 +100,7 @@ class Exports:
         elif differing:
             self._apply({**self._in_mgr[path], "sectype": None, **wanted})
         root = root._replace(export_id=int(self._in_mgr[path]["export_id"]))
-        self._write(ROOT, name, "-".join(map(str, root)))
+        self._write(ROOT, name, root.format())
         record.write(export["record"])
 
     def _create(self, document: Export) -> None:
@@ -161,8 +150,7 @@ class Exports:
     # Directories
 
     def _recorded_root(self, path: str) -> Root | None:
-        text = self._records.get(f"{ROOT}/{self._cluster}{path}")
-        return Root(*map(int, text.split("-"))) if text else None
+        return Root.parse(self._records.get(f"{ROOT}/{self._cluster}{path}"))
 
     def _ensure_root(self, export: Export, *, follow: bool) -> Root:
         inode, is_new = self._ensure_directory(export["filesystem"], export["path"], follow=follow)
