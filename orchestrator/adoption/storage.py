@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from orchestrator.adoption.documents import Fields, without_empty
 from orchestrator.model.disks import logical_volumes
 from orchestrator.model.facts import Cluster, Facts, Host
+from orchestrator.shared import lvm_layout
 
 
 def build_storage(facts: Facts, cluster: Cluster) -> Fields:
@@ -64,7 +65,7 @@ def _name(host: Host, volume: str, disks: Sequence[str]) -> str:
     That is the disk if ceph-volume created the volume. What an admin created is named itself,
     because it may share its disk with anything.
     """
-    if not disks or not logical_volumes.is_generated(volume):
+    if not disks or not lvm_layout.is_generated(volume):
         return volume
     below = (disk for disk in host.devices if disk.path == disks[0])
     return next(map(logical_volumes.lasting_name, below), disks[0])

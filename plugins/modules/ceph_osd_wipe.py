@@ -69,6 +69,7 @@ from ..module_utils.common import managed_file, program
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.disk import device_lock, devices, lvm_list, sanitize
 from ..module_utils.osd import osd_partitions, osd_prepare, prepare_volumes
+from ..module_utils.shared import lvm_layout
 from ..module_utils.systemd import systemctl
 
 if TYPE_CHECKING:
@@ -145,7 +146,7 @@ def _zap_partition(path: str, opened: Sequence[str]) -> None:
 
 def _zap_volume(path: str) -> None:
     _require_stopped(path)
-    if lvm_list.is_generated(path):
+    if lvm_layout.is_generated(path):
         with prepare_volumes.blanking_freed_disks([Path(path).parent.name]):
             program.run(["ceph-volume", "lvm", "zap", "--destroy", path], _ZAP_SECONDS)
     else:

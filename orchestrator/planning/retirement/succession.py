@@ -163,7 +163,7 @@ class Successor:
 
 
 def _is_generated(disk: Device) -> bool:
-    return any(map(logical_volumes.is_generated, device_names(disk)))
+    return any(map(lvm_layout.is_generated, device_names(disk)))
 
 
 def _name(disk: Device) -> str:

@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass
 from typing import TYPE_CHECKING, Any
 
 from ..common import answer, child
-from ..shared import lvm_layout, redact
+from ..shared import redact
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -62,11 +62,6 @@ def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
 
 def _has_osd_volume_name(path: str) -> bool:
     return any(name in path for name in _NAMES)
-
-
-def is_generated(volume: str) -> bool:
-    """Return whether ceph-volume or we created this volume for one OSD, and not an admin."""
-    return bool(lvm_layout.GENERATED_PATH.fullmatch(volume))
 
 
 def partition_link(uuid: str) -> str:

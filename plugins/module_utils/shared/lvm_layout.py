@@ -8,3 +8,11 @@ GENERATED_PATH = re.compile(r"/dev/ceph-[^/]{1,127}/osd-[a-z-]{2,9}-[0-9a-f-]{36
 ENOUGH = 0.99
 """A volume may be this much of its wanted size, because LVM keeps a little of each device."""
 WAL_MEGABYTES = 2048  # RocksDB keeps at most 1 GiB of log, and needs room to switch it
+
+
+def is_generated(volume: str) -> bool:
+    """Return whether ceph-volume or we created the volume with the path `/dev/GROUP/NAME`.
+
+    A wipe deletes such a volume. It only empties an admin's volume, which a new OSD can then use.
+    """
+    return bool(GENERATED_PATH.fullmatch(volume))

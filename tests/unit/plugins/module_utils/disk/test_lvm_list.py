@@ -7,7 +7,7 @@ import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import child
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.disk import lsblk, lvm_list
 
-from orchestrator.model.disks import logical_volumes
+from orchestrator.shared import lvm_layout
 
 OURS = "0a1b2c3d-1111-4222-8333-444455556666"
 OTHER = "9f8e7d6c-aaaa-4bbb-8ccc-ddddeeeeffff"
@@ -227,6 +227,6 @@ def test_a_database_on_a_partition_is_no_error_and_gets_its_lasting_name():
         ("/dev/ceph-db-0/osd-db-1", False),
     ],
 )
-def test_the_plan_and_the_wipe_agree_on_who_made_a_volume(volume, generated):
+def test_the_path_of_a_volume_tells_who_made_it(volume, generated):
     path = volume.format("0b7e9a53-7d0c-4d0e-8f5b-9f6f8f1c7a11")
-    assert lvm_list.is_generated(path) is logical_volumes.is_generated(path) is generated
+    assert lvm_layout.is_generated(path) is generated
