@@ -11,6 +11,7 @@ from ansible.errors import AnsibleFilterError
 from ..module_utils.mon import mon_election
 from ..module_utils.shared import daemon_types
 from ..module_utils.shared.certificates import certificates
+from ..module_utils.shared.ips import bracket_ipv6
 from ..module_utils.shared.letters import letter
 from ..plugin_utils.members import placed_mgrs, placed_mons
 from ..plugin_utils.mon_identity import mon_identity
@@ -369,8 +370,7 @@ def _addresses(mon: Mapping[str, Any]) -> str:
         return addresses
     if addresses:
         return "[" + ",".join(addresses) + "]"
-    host = mon["address"]
-    host = f"[{host}]" if ":" in host else host
+    host = bracket_ipv6(mon["address"])
     return f"[v2:{host}:3300,v1:{host}:6789]"
 
 

@@ -7,6 +7,7 @@ from orchestrator.model import addon_requests
 from orchestrator.model.applications.access import Access
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
+from orchestrator.shared.ips import bracket_ipv6
 
 
 def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
@@ -15,6 +16,6 @@ def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
         return Access(problem="none of its servers runs; `orchestrator run` starts them")
     virtual, port = addon_requests.address(child.annotations), child.spec.server.port
     server = virtual if addon_requests.is_held(virtual, facts) else addresses.of_host(hosts[0])
-    source = f"[{server}]" if ":" in server else server
+    source = bracket_ipv6(server)
     example = f"mount -t nfs -o nfsvers=4.1,port={port} {source}:/EXPORT /mnt"
     return Access(values={"server": server, "port": str(port)}, example=example)

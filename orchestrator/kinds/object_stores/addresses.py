@@ -5,6 +5,7 @@ from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model import addon_requests
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.objects import Child
+from orchestrator.shared.ips import bracket_ipv6
 
 
 def advertised(spec: ObjectStoreSpec) -> str:
@@ -31,4 +32,4 @@ def of_host(host: Host) -> str:
 
 
 def url(scheme: str, address: str, port: int) -> str:
-    return f"{scheme}://[{address}]:{port}" if ":" in address else f"{scheme}://{address}:{port}"
+    return f"{scheme}://{bracket_ipv6(address)}:{port}"

@@ -7,8 +7,8 @@ from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
-from orchestrator.model.mons.endpoints import bracket_ipv6
 from orchestrator.model.objects import Child
+from orchestrator.shared.ips import bracket_ipv6
 
 
 def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, Any]:

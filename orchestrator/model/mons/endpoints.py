@@ -9,6 +9,8 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from orchestrator.shared.ips import bracket_ipv6
+
 MSGR2_PORT = 3300
 MSGR1_PORT = 6789
 
@@ -35,10 +37,6 @@ def address_vector(address: str, ports: Ports) -> str:
     host = bracket_ipv6(address)
     spoken = (("v2", ports.v2), ("v1", ports.v1))
     return "[" + ",".join(f"{kind}:{host}:{port}" for kind, port in spoken if port) + "]"
-
-
-def bracket_ipv6(address: str) -> str:
-    return f"[{address}]" if ":" in address else address
 
 
 def parse_address_vector(text: str) -> tuple[tuple[str, str, int], ...]:

@@ -9,6 +9,7 @@ from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import whole_cluster
+from orchestrator.shared.ips import bracket_ipv6
 from orchestrator.shared.wording import join_limited
 
 MODULE = Subject(Noun.MGR_MODULE, "cephadm")
@@ -104,7 +105,7 @@ def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
         (one.value for one in cluster.config if one.name == "mgr/prometheus/server_port"), 9283
     )
     found = {address_of(host) for host, _ in facts.daemons(DaemonType.MGR)}
-    return sorted(f"[{one}]:{port}" if ":" in one else f"{one}:{port}" for one in found)
+    return sorted(f"{bracket_ipv6(one)}:{port}" for one in found)
 
 
 def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:

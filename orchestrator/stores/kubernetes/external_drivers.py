@@ -16,6 +16,7 @@ from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning.crush import topology
 from orchestrator.planning.network.network_options import MAP_OPTIONS
 from orchestrator.planning.services import read_affinity
+from orchestrator.shared.ips import bracket_ipv6
 from orchestrator.shared.kube_objects import parse_mount_options
 from orchestrator.shared.well_known import HOSTNAME_LABEL
 from orchestrator.stores.kubernetes.client_profiles import MOUNTING, SECRETS, secrets
@@ -39,7 +40,7 @@ def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
     for mon in sorted(ceph_state.mons, key=lambda one: one.name):
         address, ports = endpoints.parse_ip_and_ports(mon.addrs)
         port = ports.v2 if new else ports.v1 or ports.v2
-        yield f"{endpoints.bracket_ipv6(address)}:{port}"
+        yield f"{bracket_ipv6(address)}:{port}"
 
 
 def _requires_msgr2(spec: CephClusterSpec, ceph_state: Cluster) -> bool:

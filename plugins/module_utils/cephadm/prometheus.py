@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import layout, managed_file, program
 from ..common.managed_file import HostError, ManagedFile
+from ..shared.ips import bracket_ipv6
 from ..systemd.supervisor import SUPERVISOR
 
 if TYPE_CHECKING:
@@ -77,7 +78,7 @@ def _ask(url: str, active: str) -> str:
     from urllib import parse, request  # noqa: PLC0415 - the facts do not need these slow imports
 
     parts = parse.urlsplit(url)
-    host = f"[{active}]" if ":" in active else active  # the file may name a former mgr
+    host = bracket_ipv6(active)  # the file may name a former mgr
     url = parts._replace(netloc=f"{host}:{parts.port}").geturl() if active else url
     try:
         with request.build_opener(request.ProxyHandler({})).open(url, timeout=_SECONDS) as answer:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
 from ..shared import daemon_types, letters
+from ..shared.ips import bracket_ipv6
 from ..shared.well_known import CONFIG_OVERRIDE, DISASTER_PROTECTION, MON_ENDPOINTS, MON_SECRET
 from . import cluster as kubernetes_cluster
 from .clients import csi as kubernetes_csi
@@ -57,7 +58,7 @@ class Mon:
 
         If `port` is 3300, the vector has only the v2 address.
         """
-        host = f"[{self.address}]" if ":" in self.address else self.address
+        host = bracket_ipv6(self.address)
         new = f"v2:{host}:{kubernetes_mon.MSGR2}"
         only = self.port == kubernetes_mon.MSGR2
         return f"[{new}]" if only else f"[{new},v1:{host}:{self.port}]"
@@ -182,7 +183,7 @@ def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
 
 def mon_endpoints(mon_map: MonMap) -> list[str]:
     """Return the mons as `host:port`, in the order of their ids."""
-    return [f"{_bracket_ipv6(mon.address)}:{mon.port}" for mon in _sorted_mons(mon_map)]
+    return [f"{bracket_ipv6(mon.address)}:{mon.port}" for mon in _sorted_mons(mon_map)]
 
 
 def _sorted_mons(mon_map: MonMap) -> list[Mon]:
@@ -194,10 +195,6 @@ def _node_entry(mon: Mon) -> Object | None:
         return None
     zone = {"zone": mon.zone} if mon.zone else {}
     return {"Name": mon.node, "Hostname": mon.node, "Address": mon.node_address, **zone}
-
-
-def _bracket_ipv6(address: str) -> str:
-    return f"[{address}]" if ":" in address else address
 
 
 def mon_host(mon_map: MonMap) -> str:

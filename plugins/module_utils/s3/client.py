@@ -18,6 +18,7 @@ from xml.etree import ElementTree as ET
 
 from ..common.managed_file import HostError
 from ..shared import redact
+from ..shared.ips import bracket_ipv6
 from . import signing
 
 if TYPE_CHECKING:
@@ -57,7 +58,7 @@ class Endpoint:
 
     @property
     def authority(self) -> str:
-        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
+        return f"{bracket_ipv6(self.host)}:{self.port}"
 
     @property
     def url(self) -> str:
