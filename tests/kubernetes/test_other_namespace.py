@@ -89,7 +89,8 @@ def test_rooks_chart_works_unchanged(everywhere: Site):
     other, chart = replace(everywhere, namespace="third"), helm.Chart.load(CHART)
     values = chart.merge_values({"clusterName": "rook-ceph", "toolbox": {"enabled": True}})
     values["cephClusterSpec"] |= small_spec() | {"resources": None}  # the lab's nodes are small
-    del values["cephClusterSpec"]["cephVersion"]
+    image = values["cephClusterSpec"].pop("cephVersion")["image"]  # the nodes have no other one
+    values["cephImage"]["tag"] = image.rpartition(":")[2]
     del values["cephFileSystems"][0]["spec"]["metadataServer"]["resources"]
     del values["cephObjectStores"][0]["spec"]["gateway"]["resources"]
     files = chart.render(values, name="cluster", namespace=other.namespace)
