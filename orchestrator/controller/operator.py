@@ -259,15 +259,10 @@ class ManagedClusters:
         source = OneCluster(self.connection, key, uid, latest=dict(raw), with_settings=applied)
         statuses = StatusSubresource(self.connection, uid)
         cancellation = Cancellation()
-
-        def on_detection() -> None:
-            if not world.memory.unusable_image:  # that error stays while the image is tried again
-                _report_version_detection(statuses, key)
-
         callbacks = Callbacks(
             on_progress=self.listeners.on_progress,
             canceled=cancellation.canceled,
-            on_detection=on_detection,
+            on_detection=lambda: _report_version_detection(statuses, key),
         )
         ansible = self.ansible_for(source, callbacks)
         tell = event_writer(self.connection)

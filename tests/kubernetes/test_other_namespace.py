@@ -70,13 +70,31 @@ def until_served(site: Site) -> None:
     until(lambda: len(site.names("pods", "mgr_role=active")) == 1, 60, "a mgr labels its pod")
 
 
+def assert_the_status_keeps_naming_the_image(site: Site, operator: Site) -> None:
+    def is_named() -> bool:
+        return "ImagePullBackOff" in site.status().get("message", "")
+
+    until(is_named, 150, "the status says that the image cannot be pulled")
+    before = operator.passes(result="failed")
+
+    def was_tried_again() -> bool:
+        assert is_named(), site.status()
+        return operator.passes(result="failed") > before + 1
+
+    until(was_tried_again, 240, "the image is tried again")
+
+
 def test_the_commands_of_the_guide_prepare_a_namespace(everywhere: Site):
     other = replace(everywhere, namespace="second")
     commands = [block for block in blocks(ROOT / "docs" / "kubernetes.md") if block.run == "nodes"]
     shown.run(commands, ROOT, KUBECONFIG=str(other.kubeconfig))
     example = yaml.safe_load(demo.EXAMPLE.read_text())
 
-    apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": small_spec()})
+    spec = small_spec()
+    mistyped = {"cephVersion": {"image": spec["cephVersion"]["image"] + "9"}}
+    apply(other, example | {"metadata": {"name": "rook-ceph"}, "spec": spec | mistyped})
+    assert_the_status_keeps_naming_the_image(other, operator=everywhere)
+    other.patch(spec)
     until_served(other)
 
     conf = "--conf=/var/lib/rook/second/second.config"

@@ -143,8 +143,13 @@ class ClusterRunner:
         )
         self._soon: list[HostName] = []
         self._more_secrets: frozenset[str] = frozenset()
+        self._search_abandoned = threading.Event()
         self._disks = Disks(
-            lambda: self._api, self._cluster_object, canceled, settings, lambda: self._discovery_api
+            lambda: self._api,
+            self._cluster_object,
+            lambda: canceled() or self._search_abandoned.is_set(),
+            settings,
+            lambda: self._discovery_api,
         )
         self._images = Detector(
             lambda: self._api,
@@ -179,9 +184,11 @@ class ClusterRunner:
         early = not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         with ThreadPoolExecutor(max_workers=1) as pool:
             search = pool.submit(self._search_mons_early).result if early else dict
-            if trouble := self._image_error():
-                return self._failed_outcome(LOOK, trouble)
-            return self._read_full_state(restarts, search)
+            if not (trouble := self._image_error()):
+                return self._read_full_state(restarts, search)
+            self._search_abandoned.set()  # its pods would wait minutes for the same image
+        self._search_abandoned.clear()
+        return self._failed_outcome(LOOK, trouble)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""

@@ -176,6 +176,7 @@ class Detector:
 
     The last result is cached in Rook's ConfigMap. The callback `begun()` is called before a
     detection Job starts. The Job may take long, because the image must be pulled first.
+    It is not called when the same image is tried again, so that the error stays in the status.
     """
 
     def __init__(
@@ -186,6 +187,7 @@ class Detector:
         begun: Callable[[], None] = lambda: None,
     ) -> None:
         self._api, self._cluster, self._canceled, self._begun = api, cluster, canceled, begun
+        self._announced_image = ""
 
     def trouble(self, cluster: Raw | None = None, *, is_upgrade: bool = False) -> str:
         """Return the reason to reject a CephCluster's image, or "" if the image is acceptable.
@@ -243,8 +245,10 @@ class Detector:
         return known if known.get("image") == image else {}
 
     def _run_detection_job(self, cluster: Raw) -> str:
-        api = self._api()
-        self._begun()
+        api, image = self._api(), cluster["spec"]["cephVersion"]["image"]
+        if image != self._announced_image:
+            self._begun()
+            self._announced_image = image
         self._delete_job_and_pods(api)
         try:
             api.create_job(detection_job(cluster), SECONDS, self._canceled)

@@ -163,3 +163,21 @@ def test_an_image_that_cannot_be_pulled_is_named_without_waiting():
     detector = versions.Detector(lambda: api, lambda: cluster, lambda: api.pods.call_count > 6)
     assert detector.trouble().endswith(f"{IMAGE}: ImagePullBackOff no such tag")
     assert api.pods.call_count == 5
+
+
+def test_a_retry_is_not_announced_but_another_image_is():
+    waiting = {"state": {"waiting": {"reason": "ImagePullBackOff"}}}
+    pod = {"metadata": {"name": "p"}, "status": {"containerStatuses": [waiting]}}
+    api = mock.Mock(**{"config_map.return_value": None, "pods.return_value": []})
+    api.create_job.side_effect = lambda *_: api.pods.return_value.append(pod)
+    api.delete_job.side_effect = lambda _: api.pods.return_value.clear()
+    version, announced = {}, []
+    cluster = {"metadata": {"name": "c", "namespace": "n", "uid": "u"}}
+    cluster["spec"] = {"cephVersion": version}
+    detector = versions.Detector(
+        lambda: api, lambda: cluster, lambda: False, lambda: announced.append(version["image"])
+    )
+    for image in ("one", "one", "two"):
+        version["image"] = image
+        assert "ImagePullBackOff" in detector.trouble()
+    assert (announced, api.create_job.call_count) == (["one", "two"], 3)
