@@ -1,5 +1,6 @@
 """What `init` says about hosts, and the files that it writes."""
 
+import json
 from dataclasses import replace
 
 import pytest
@@ -85,3 +86,18 @@ def test_a_second_network_is_named_but_no_bridge_or_second_family(said):
     ]
     texts = survey._texts("ceph", {}, {}, {}, checks.shared_networks(hosts))
     assert "  #     public: [198.51.100.0/24]  # clients" in texts["manifests/cluster.yaml"]
+
+
+def test_each_manifest_points_editors_to_the_schema(orchestrator, monkeypatch, tmp_path):
+    disks = {name: [(facts.disk("sdb"), "")] for name in HOSTS}
+    texts = survey._texts("ceph", {name: {} for name in HOSTS}, {}, disks)
+    monkeypatch.setattr(survey, "examine", lambda *_: (texts, []))
+
+    assert orchestrator("init", *HOSTS, "-o", str(tmp_path / "site")).exit_code == 0
+
+    schema = json.loads(orchestrator("validate", "--schema").stdout)
+    for name in ("cluster.yaml", "storage.yaml"):
+        path = tmp_path / "site" / "manifests" / name
+        comment, _, target = path.read_text().splitlines()[0].partition("$schema=")
+        assert comment == "# yaml-language-server: "
+        assert json.loads((path.parent / target).read_text()) == schema
