@@ -11,6 +11,14 @@ from collections.abc import Iterator
 
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.platform import Platform
+
+
+def remedy_for_typo(field: str, platform: Platform) -> str:
+    """Say how to correct an immutable field. Where objects are stored, an edit is refused."""
+    if platform.stores_objects:
+        return f"correct spec.{field}, which is immutable: delete this object and apply it again"
+    return f"correct spec.{field}"
 
 
 def values_to_store(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:

@@ -1,9 +1,10 @@
-"""The manual's lists of annotations and inventory variables are complete."""
+"""The manual's lists of annotations, inventory variables and immutable fields are complete."""
 
 import re
 
 import yaml
 
+from orchestrator.kinds.table import KINDS
 from orchestrator.model import addon_requests
 from tests.contract.paths import ROOT
 
@@ -37,3 +38,13 @@ def test_the_page_lists_every_inventory_variable_and_no_other() -> None:
     settable = re.compile(r"ceph_\w+|\w+_timeout").fullmatch
 
     assert set(filter(settable, listed("inventory.md"))) == set(filter(settable, used))
+
+
+def test_the_page_lists_every_immutable_field_and_no_other() -> None:
+    page = (ROOT / "docs" / "reference" / "operator.md").read_text()
+    section = page.partition("## Immutable fields")[2].partition("\n## ")[0]
+    rows = re.findall(r"^\| (Ceph\w+) \| (.*) \|$", section, re.MULTILINE)
+
+    assert {kind: set(re.findall(r"`(\w+)`", fields)) for kind, fields in rows} == {
+        kind.name: set(kind.immutable) for kind in KINDS if kind.immutable
+    }

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import known, takeover
+from orchestrator.kinds import immutable, known, takeover
 from orchestrator.kinds.filesystems import planning
 from orchestrator.kinds.filesystems.group_spec import GroupSpec
 from orchestrator.model.applications import client_profiles, losses
@@ -45,7 +45,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     blocked: list[Reason] = []
     for child in children:
         if child.spec.filesystem_name not in usable:
-            blocked.append(replace(_wait_reason(child, wanted), object=child.key))
+            blocked.append(replace(_wait_reason(child, wanted, facts), object=child.key))
         elif change := _change(child, facts):
             obstacles = (*module_obstacles(child, facts), *_pool_refusal(child, wanted, facts))
             blocked += about(child.key, obstacles)
@@ -205,14 +205,13 @@ def _resets(child: Child[GroupSpec], facts: Facts) -> dict[str, Any]:
     return {"exact": True, "pool": child.spec.data_pool_name or next(iter(pools), "")}
 
 
-def _wait_reason(child: Child[GroupSpec], wanted: Objects) -> Reason:
+def _wait_reason(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Reason:
     filesystem = child.spec.filesystem_name
     text = f"group {group_name(child)} waits for filesystem {filesystem}"
     if wanted.named(planning.KIND, filesystem):
         return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
-    text += (
-        ", which is not there. Add a CephFilesystem of that name, or correct spec.filesystemName"
-    )
+    remedy = immutable.remedy_for_typo("filesystemName", facts.platform)
+    text += f", which is not there. Add a CephFilesystem of that name, or {remedy}"
     return Reason(code="SubVolumeGroupWaits", message=text)
 
 

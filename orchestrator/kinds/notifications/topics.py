@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 from urllib.parse import urlsplit
 
-from orchestrator.kinds import sites
+from orchestrator.kinds import immutable, sites
 from orchestrator.kinds.notifications import drift, logins, records, work
 from orchestrator.kinds.notifications.records import TOPIC, NotificationRecord
 from orchestrator.kinds.notifications.topic_spec import Amqp, Http, Kafka, Target, TopicSpec
@@ -147,7 +147,8 @@ def _store_obstacles(
     name = topic.spec.object_store_name
     store = sites.find(stores.KIND, name, wanted)
     if store is None or name not in usable:
-        yield _impossible(topic, "no manifest describes this store; correct spec.objectStoreName")
+        remedy = immutable.remedy_for_typo("objectStoreName", facts.platform)
+        yield _impossible(topic, f"no manifest describes this store; {remedy}")
     elif is_external(store.spec):
         yield _impossible(topic, "topics are not supported in an external store")
     elif found_gateways.is_realm_unknown(store, facts):

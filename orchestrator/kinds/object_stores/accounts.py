@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.kinds import sites, takeover, user_secrets
+from orchestrator.kinds import immutable, sites, takeover, user_secrets
 from orchestrator.kinds.object_stores import contents, found_gateways, planning, secrets
 from orchestrator.kinds.object_stores.account_spec import AccountSpec
 from orchestrator.kinds.object_stores.planning import Usability
@@ -99,7 +99,8 @@ def blocking_reasons(
     if facts.cluster and (facts.cluster.made is None or facts.cluster.pools is None):
         yield UNKNOWN
     elif spec.store not in usable:
-        text = f"{subject}: no manifest describes its object store {spec.store}; correct spec.store"
+        remedy = immutable.remedy_for_typo("store", facts.platform)
+        text = f"{subject}: no manifest describes its object store {spec.store}; {remedy}"
         yield Reason(code="ObjectUserImpossible", message=text)
     elif usable[spec.store] is not Usability.USABLE:
         text = f"{subject} waits for its object store {spec.store}"

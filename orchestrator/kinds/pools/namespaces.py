@@ -7,7 +7,7 @@ namespace is ours. Whether it is still there, its pool tells.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.kinds import known, takeover
+from orchestrator.kinds import immutable, known, takeover
 from orchestrator.kinds.mirroring.changes import after_deletion, join
 from orchestrator.kinds.pools import mirroring, planning
 from orchestrator.kinds.pools.namespace_spec import NamespaceSpec
@@ -183,9 +183,7 @@ def _blocking_reasons(
     found = known.pools(facts.cluster).get(pool)
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
-        text += f"name {pool}, or correct blockPoolName"
-        if facts.platform.stores_objects:
-            text += "; that is immutable, so delete this object and apply it again"
+        text += f"name {pool}, or {immutable.remedy_for_typo('blockPoolName', facts.platform)}"
         yield Reason(code="RadosNamespaceWaits", message=text)
     elif parent.spec.name or parent.spec.is_erasure_coded or (found and found.erasure_coded):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"

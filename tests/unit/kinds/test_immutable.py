@@ -1,0 +1,38 @@
+"""A mistyped immutable field gets a remedy that the platform accepts."""
+
+import pytest
+
+from orchestrator.model.objects import Objects
+from orchestrator.model.platform import Platform
+from tests.fakes import facts
+from tests.unit.kinds.test_field_effects import VALID
+from tests.unit.kinds.test_invalid_specs import KINDS, parsed
+
+
+@pytest.mark.parametrize(
+    ("platform", "ending"),
+    [
+        (Platform.HOSTS, ""),
+        (Platform.KUBERNETES, ", which is immutable: delete this object and apply it again"),
+    ],
+)
+@pytest.mark.parametrize(
+    ("kind", "field"),
+    [
+        ("CephBlockPoolRadosNamespace", "blockPoolName"),
+        ("CephFilesystemSubVolumeGroup", "filesystemName"),
+        ("CephBucketTopic", "objectStoreName"),
+        ("CephObjectStoreAccount", "store"),
+    ],
+)
+def test_a_missing_parent_is_corrected_as_the_platform_allows(kind, field, platform, ending):
+    manifest = parsed(kind, platform, spec=VALID[kind])
+    wanted = Objects(cluster=manifest.cluster, children=manifest.children)
+    host = facts.host("x", pods=platform is Platform.KUBERNETES)
+    seen = facts.changed(
+        facts.healthy(), host, cluster=facts.view(pools=(), filesystems=(), made={})
+    )
+
+    (reason,) = KINDS[kind].plan(wanted, seen).blocked
+
+    assert reason.message.endswith(f"correct spec.{field}{ending}")
