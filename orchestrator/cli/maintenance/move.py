@@ -21,7 +21,7 @@ def move() -> None:
 @ending.report_user_errors
 def pause(target: options.Target) -> NoReturn:
     """Send no further PGs, except those that lack replicas. Those under way arrive."""
-    _wish(target, "pause", "the backfill is paused until `orchestrator move resume`")
+    _request(target, "pause", "the backfill is paused until `orchestrator move resume`")
 
 
 @move.command()
@@ -29,7 +29,7 @@ def pause(target: options.Target) -> NoReturn:
 @ending.report_user_errors
 def resume(target: options.Target) -> NoReturn:
     """Go forward again after `pause` or `undo`."""
-    _wish(target, "resume", f"{_NEXT_RUN} goes on with the backfill")
+    _request(target, "resume", f"{_NEXT_RUN} goes on with the backfill")
 
 
 @move.command()
@@ -37,10 +37,10 @@ def resume(target: options.Target) -> NoReturn:
 @ending.report_user_errors
 def undo(target: options.Target) -> NoReturn:
     """Send the data back at the same pace. New OSDs stay empty, and drains wait."""
-    _wish(target, "undo", f"{_NEXT_RUN} sends the data back")
+    _request(target, "undo", f"{_NEXT_RUN} sends the data back")
 
 
-def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
+def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
     from orchestrator.cli.common import reading, stations
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
@@ -48,7 +48,7 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
     from orchestrator.workstation.procedures import mon_playbooks
 
     station = stations.build_workstation(target, reading.quiet_progress_view())
-    given = {"object_roles": ["move"], "move_action": wish, "facts_hosts": []}
+    given = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
     if target.inventories and mon_playbooks.store_on_last_host(station, "objects.yml", given):
         ending.stop(ending.CONVERGED, last_words)
     cluster, plan = daemons.look(station).cluster, station.plan()[0]
@@ -56,9 +56,9 @@ def _wish(target: options.Target, wish: str, last_words: str) -> NoReturn:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
         ending.print_to_stderr("no throttled backfill is under way, so nothing was changed")
-        sys.exit(ending.CONVERGED if wish == "resume" else ending.BLOCKED)
+        sys.exit(ending.CONVERGED if action == "resume" else ending.BLOCKED)
     change = Change(
-        action=Action.SET, subject=Subject(Noun.PART, "throttled backfill"), reason=wish
+        action=Action.SET, subject=Subject(Noun.PART, "throttled backfill"), reason=action
     )
-    mon_playbooks.require_ok(station, station.request(gentle.step(plan, change, action=wish)))
+    mon_playbooks.require_ok(station, station.request(gentle.step(plan, change, action=action)))
     ending.stop(ending.CONVERGED, last_words)
