@@ -120,7 +120,7 @@ def kill(lab: Lab, host: str) -> None:
 @command()
 @click.argument("host")
 def start(lab: Lab, host: str) -> None:
-    """Boot a host that was killed."""
+    """Boot a host after `kill`, or after a reboot, which only switches it off."""
     labs.start(lab, host)
 
 
