@@ -184,6 +184,16 @@ def test_the_site_has_the_anchors_that_commands_link_to(site: Path) -> None:
     assert {code.lower() for code in codes} | {"devices"} <= set(re.findall(r'id="([^"]+)"', page))
 
 
+def test_the_site_has_the_pages_that_messages_name(site: Path) -> None:
+    sources = (path.read_text() for path in ROOT.glob("orchestrator/**/*.py"))
+    named = {one for text in sources for one in re.findall(r"docs/([\w/-]+)\.md#?([\w-]*)", text)}
+
+    assert ("backups", "open-one") in named
+    for page, anchor in named:
+        html = (site / page / "index.html").read_text()
+        assert not anchor or f'id="{anchor}"' in html, (page, anchor)
+
+
 def test_every_page_can_be_reached() -> None:
     config = yaml.load((ROOT / "mkdocs.yml").read_text(), Loader=yaml.CSafeLoader)
     named = set(re.findall(r"[\w/-]+\.md", str(config["nav"])))

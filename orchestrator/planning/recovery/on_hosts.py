@@ -270,7 +270,8 @@ class _Planner:
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
         aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
         if aside and not also:
-            warnings.append(f"{aside} may have an older store; docs/recovery.md says how to use it")
+            page = "docs/reference/recovery.md#what-a-rebuilt-mon-store-has"
+            warnings.append(f"{aside} may have an older store; {page} says how to use it")
         return Recovery(first=first, steps=steps, warnings=tuple(warnings))
 
     def _aside_steps(self, first: PlacedMon) -> Iterator[RecoveryStep]:
