@@ -39,6 +39,8 @@ def summary(forecast: Forecast) -> Iterator[tuple[str, str]]:
             else ": no recovery was seen here"
         )
         yield "time", f"{time_text(work, forecast.pace)}{why}"
+        if flags := ", ".join(forecast.flags):
+            yield "flags", f"{flags}: data can wait until you unset that"
     if osd := forecast.fullest:
         now = "new" if osd.now is None else f"now {osd.now:.0%}"
         yield "fullest OSD", f"osd.{osd.id} in {osd.place[-1]}, {osd.after:.0%} afterwards ({now})"
@@ -52,6 +54,7 @@ def document(forecast: Forecast) -> dict[str, Any]:
         "moved_pgs": sum(pool.moved_pgs for pool in pools),
         "moved_bytes": sum(pool.moved_bytes for pool in pools),
         "seconds": round(work / forecast.pace) if forecast.pace else None,
+        "flags": list(forecast.flags),
         "fullest": osd and {"osd": osd.id, "now": osd.now, "after": osd.after},
         "pools": list(map(asdict, pools)),
     }

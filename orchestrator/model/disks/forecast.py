@@ -82,6 +82,7 @@ class Forecast:
     - `no_upmaps`: why data cannot be moved gently
     - `error`, `transient`: why there is no answer, and whether waiting helps
     - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
+    - `flags`: those of the cluster's flags that hold data back, such as `nobackfill`
     """
 
     pools: tuple[PoolForecast, ...] = ()
@@ -93,6 +94,7 @@ class Forecast:
     transient: bool = False
     asked: tuple[Edit, ...] = ()
     pace: float = 0
+    flags: tuple[str, ...] = ()
 
     def answers(self, edits: Sequence[Edit]) -> bool:
         return all(edit in self.asked for edit in edits)

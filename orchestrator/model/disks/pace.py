@@ -97,7 +97,7 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     if move.error:
         return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"
-    names = join_limited([f"osd.{osd}" for osd in move.osds]) or "earlier places"
+    names = join_limited([f"osd.{osd}" for osd in move.osds])
     if not (left := move.waiting_pgs + move.moving_pgs):
         if requested_state(cluster) == "undo" and move.osds:
             return f"taken back for {names}; `orchestrator move resume` begins again"
@@ -105,8 +105,9 @@ def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
         return "all PGs have arrived" if move.osds else f"it waits for {unborn} to be up and in"
     time = time_text(move.recovered_bytes, rate * stored(cluster).part_of_day)
     done = f"{1 - move.bytes_left / (move.most_bytes or 1):.0%} done"
+    subject = f"for {names}" if names else "PGs return to the OSDs that CRUSH chooses"
     parts = (
-        f"for {names}: {'going back' if requested_state(cluster) == 'undo' else done}",
+        f"{subject}: {'going back' if requested_state(cluster) == 'undo' else done}",
         f"{pluralize(left, 'PG')} with {format_bytes(move.bytes_left)} left",
         f"{move.moving_pgs} under way",
         f"{move.stuck_pgs} wait for an OSD that is down" if move.stuck_pgs else "",

@@ -13,6 +13,7 @@ from orchestrator.planning.moves import edits
 from orchestrator.shared.wording import join_limited
 
 _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
+_HOLDING_FLAGS = ("nobackfill", "norebalance", "norecover")
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
@@ -57,7 +58,9 @@ def with_answer(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> F
     """Take only the forecast from a later look, so that the plan and its edits stay the same."""
     answer = later.forecast if later else None
     answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
-    forecast = replace(answer, asked=tuple(asked), pace=facts.pace)
+    every = facts.cluster.osd_flags.get("", ()) if facts.cluster else ()
+    flags = tuple(flag for flag in every if flag in _HOLDING_FLAGS)
+    forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
     return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))
 
 

@@ -104,6 +104,26 @@ def test_the_time_follows_the_pace_and_the_hours():
     assert documents.plan_document(planned)["data"]["seconds"] == 4 * 3600
 
 
+def test_the_forecast_names_the_flags_that_hold_data_back():
+    pools = (PoolForecast(name="data", pgs=8, moved_pgs=2, recovered_bytes=3600),)
+    flags = {"": ("noscrub", "nobackfill", "norebalance")}
+    held = plan(in_ceph(asked("drain", filled()), osd_flags=flags), pools=pools).forecast
+    free = plan(asked("drain", filled()), pools=pools).forecast
+
+    assert dict(forecasts.summary(held))["flags"].startswith("nobackfill, norebalance: ")
+    assert forecasts.document(held)["flags"] == ["nobackfill", "norebalance"]
+    assert "flags" not in dict(forecasts.summary(free))
+
+
+@pytest.mark.parametrize(
+    ("osds", "begins"),
+    [((2,), "for osd.2: 75% done"), ((), "PGs return to the OSDs that CRUSH chooses: 75% done")],
+)
+def test_the_progress_says_where_the_pgs_go(osds, begins):
+    found = moving(filled(), osds=osds, moving_pgs=1, bytes_left=1, most_bytes=4)
+    assert plan(found, GENTLE).blocked[0].message.startswith(begins)
+
+
 def test_data_is_held_before_a_disk_comes_and_a_drain_stays_in():
     planned = plan(asked("drain", with_disk(filled())), GENTLE)
     assert lines(planned) == ["set backfill throttle", PREPARE, "start throttled drain"]
