@@ -10,12 +10,11 @@ from orchestrator.model.daemons import upgrade
 from orchestrator.model.disks import pace
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding
 from orchestrator.model.spec.base import Int64, Section, StringMap
+from orchestrator.shared import kube_names
 
 # A manifest without a namespace gets this namespace, as with kubectl.
 DEFAULT_NAMESPACE = "default"
 
-_LABEL = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?"
-_SUBDOMAIN = re.compile(rf"{_LABEL}(\.{_LABEL})*")
 _CEPH_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 _NAME_LENGTH = 253
 _NAMESPACE_LENGTH = 63
@@ -44,7 +43,7 @@ def check_names(metadata: Metadata) -> tuple[Finding, ...]:
 def is_name_for_ceph_only(name: str) -> bool:
     """Return whether a name is invalid in Kubernetes, but safe in Ceph and on hosts."""
     safe = len(name) <= _NAME_LENGTH and _CEPH_NAME.fullmatch(name)
-    return bool(safe) and not _SUBDOMAIN.fullmatch(name)
+    return bool(safe) and not kube_names.VALID.fullmatch(name)
 
 
 def keeps_ceph_name(metadata: Metadata) -> bool:
@@ -86,14 +85,14 @@ def _check_name(name: str) -> tuple[Finding, ...]:
     path = ("metadata", "name")
     if not name:
         return (Finding(path, "is required", "add metadata.name", ABSENT),)
-    if len(name) > _NAME_LENGTH or not _SUBDOMAIN.fullmatch(name):
+    if len(name) > _NAME_LENGTH or not kube_names.VALID.fullmatch(name):
         message = "must be a DNS name of lower-case letters, digits, dashes and dots"
         return (Finding(path, message, "begin and end it with a letter or a digit", name),)
     return ()
 
 
 def _check_namespace(namespace: str) -> tuple[Finding, ...]:
-    valid = len(namespace) <= _NAMESPACE_LENGTH and re.fullmatch(_LABEL, namespace)
+    valid = len(namespace) <= _NAMESPACE_LENGTH and re.fullmatch(kube_names.PART, namespace)
     if namespace and not valid:
         message = "must be at most 63 lower-case letters, digits and dashes"
         remedy = "begin and end it with a letter or a digit"
