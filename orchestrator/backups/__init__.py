@@ -1,4 +1,7 @@
-"""Opens backups on the workstation, and compares them. A host makes them: see `backup.yml`."""
+"""Opens backups on the workstation, and compares them.
+
+A host makes them, and deletes the expired ones: see `plugins/module_utils/cluster/backup_*.py`.
+"""
 
 
 class BackupError(Exception):

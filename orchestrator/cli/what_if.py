@@ -107,24 +107,24 @@ def _exit_code(verdicts: Sequence[LossVerdict], *, must_heal: bool) -> int:
 def _show(
     found: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
 ) -> None:
-    from orchestrator.console import documents, findings, verdicts
+    from orchestrator.console import documents, findings, what_if_answers
 
     if output == "text":
         heading = ["The worst single loss at each level:"] if is_chosen else []
-        text = "\n\n".join((*heading, *(verdicts.text(one, pace) for one in found)))
+        text = "\n\n".join((*heading, *(what_if_answers.text(one, pace) for one in found)))
         click.echo("\n".join(map(findings.printable, text.split("\n"))))
     else:
-        losses = list(map(verdicts.document, found))
+        losses = list(map(what_if_answers.document, found))
         click.echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
 
 
 def _draw(
     page: Path, source: sources.Source, judge: Judge, worst: LossVerdict, told: Forecast
 ) -> None:
-    from orchestrator.console import verdicts
+    from orchestrator.console import what_if_answers
 
     told = told if told.osds else _lose(judge, worst.lost, source.ask)[1]
-    rows, title = verdicts.rows(worst, source.facts.pace), verdicts.headline(worst)
+    rows, title = what_if_answers.rows(worst, source.facts.pace), what_if_answers.headline(worst)
     report.write_picture(page, source.cluster, f"{source.name} {title}", rows, told)
 
 

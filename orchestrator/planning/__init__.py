@@ -42,7 +42,7 @@ from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders,
 from orchestrator.planning.identity.identity import Fresh, Unknown, identify
 from orchestrator.planning.keys import rotation
 from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
-from orchestrator.planning.mons import mon_claims, mon_failover, mon_places, mon_stores, mons
+from orchestrator.planning.mons import failover_notices, mon_claims, mon_places, mon_stores, mons
 from orchestrator.planning.mons.mon_places import electing
 from orchestrator.planning.network import osd_networks
 from orchestrator.planning.options import full_ratios, mgr_ports, mutes, resources
@@ -266,7 +266,7 @@ def _plan_steps_in_order(
         notices=(
             *mon_layout.notices,
             *mon_claims.notices(context),
-            *mon_failover.notices(spec, facts, mon_layout),
+            *failover_notices.notices(spec, facts, mon_layout),
         ),
         fsid=fsid,
         mons=context.mons,

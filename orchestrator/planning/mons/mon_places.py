@@ -16,8 +16,8 @@ from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
+    failover_rules,
     mon_claims,
-    mon_faults,
     mon_members,
     mon_peers,
     mon_spreading,
@@ -182,7 +182,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         return Mons(blocked=(_unreadable_monmap_reason(unread),))
     if unread:
         return Mons(placed=members)  # a monmap that cannot be read is not changed
-    judge = mon_faults.Judge(spec=spec, facts=facts, evicted=places.evicted)
+    judge = failover_rules.Judge(spec=spec, facts=facts, evicted=places.evicted)
     faults = judge.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)

@@ -16,7 +16,7 @@ from orchestrator.ansible.inventories import InventoryError
 from orchestrator.model.manifest import SpecError
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
-from orchestrator.planning.mons import mon_failover
+from orchestrator.planning.mons import failover_notices
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import StoreError
 from orchestrator.workstation.on_hosts import Workstation
@@ -136,7 +136,7 @@ class Watch:
             self._handle_result(station, result)
             if warning:
                 self._report_status(warning)
-            return mon_failover.pause_before_next_run(
+            return failover_notices.pause_before_next_run(
                 cluster.spec,
                 result.facts,
                 usual=min(self._usual_pause(), result.plan.again or math.inf),

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.console import verdicts
+from orchestrator.console import what_if_answers
 from orchestrator.model.daemons.containers import Containers, OtherContainer
 from orchestrator.model.disks.forecast import Damage, Forecast, Healing
 from orchestrator.model.facts import CrushRule, DaemonType, Filesystem
@@ -65,7 +65,7 @@ def test_a_filesystem_stops_with_its_last_mds_or_with_a_pool():
     ],
 )
 def test_healing_is_told(healing, said):
-    rows = dict(verdicts.rows(verdict(racked(), "osd.2", healing=healing), 0))
+    rows = dict(what_if_answers.rows(verdict(racked(), "osd.2", healing=healing), 0))
     assert rows["healing"].startswith(said)
 
 
@@ -145,7 +145,7 @@ def test_mons_on_hosts_that_the_inventory_lacks_do_not_count_as_alive():
     found = replace(racked(), hosts={"store-a": racked().hosts["store-a"]})
     judge = Judge(found, found.cluster)
     told = judge.verdict([judge.find("store-b"), judge.find("store-c")], Damage())
-    assert verdicts.headline(told).endswith("CANNOT TELL")
+    assert what_if_answers.headline(told).endswith("CANNOT TELL")
     assert "where the mons b, c are" in told.unknown
 
 
@@ -164,7 +164,7 @@ def test_an_empty_pool_loses_no_data():
         racked(), df={"pools": {}}, pools=(replace(racked().cluster.pools[0], stored=0),)
     )
     told = verdict(found, "osd.2", lost_pgs={"data": 1}, inactive_pgs={"data": 1})
-    assert verdicts.headline(told).endswith("CLIENTS STOP")
+    assert what_if_answers.headline(told).endswith("CLIENTS STOP")
 
 
 def test_a_host_in_two_trees_serves_the_pools_of_both():

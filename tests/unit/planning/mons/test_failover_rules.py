@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 import pytest
 
 from orchestrator.model.facts import DaemonType, MonMember, Outage
-from orchestrator.planning.mons import mon_faults, mon_members
+from orchestrator.planning.mons import failover_rules, mon_members
 from orchestrator.planning.mons.mon_hosts import Places
 from tests.fakes import facts
 
@@ -17,7 +17,7 @@ NOW = datetime(2030, 1, 2, tzinfo=UTC)
 def faults(seen, **values):
     spec = facts.spec(**values)
     evicted = Places(spec=spec, facts=seen).evicted
-    judge = mon_faults.Judge(spec=spec, facts=seen, evicted=evicted)
+    judge = failover_rules.Judge(spec=spec, facts=seen, evicted=evicted)
     return judge.faults(mon_members.members(seen))
 
 

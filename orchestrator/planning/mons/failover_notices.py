@@ -13,7 +13,7 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import drained_nodes
-from orchestrator.planning.mons import mon_faults, mon_places
+from orchestrator.planning.mons import failover_rules, mon_places
 from orchestrator.planning.mons.mon_places import Mons
 from orchestrator.planning.mons.monmap_order import PAIR, Add, Transition
 
@@ -74,7 +74,7 @@ def pause_before_next_run(
     """
     if left := _seconds_left(spec, facts) if facts else {}:
         return _pause_in_outage(usual, min(left.values()), min(run_seconds, LONGEST_LOOK))
-    limit = mon_faults.timeout(spec)
+    limit = failover_rules.timeout(spec)
     return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
 
 
@@ -97,7 +97,7 @@ def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
 
     Mons whose timeout has passed already are left out.
     """
-    limit = mon_faults.timeout(spec)
+    limit = failover_rules.timeout(spec)
     return {
         name: math.floor(limit - outage.seconds) + 1
         for name, outage in sorted(retirement.unexpected_outages(facts).items())

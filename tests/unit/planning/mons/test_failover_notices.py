@@ -8,7 +8,7 @@ import pytest
 
 from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Outage
-from orchestrator.planning.mons import mon_failover
+from orchestrator.planning.mons import failover_notices
 from tests.fakes import facts
 
 SPARE = replace(
@@ -41,7 +41,9 @@ def moves(plan):
 
 
 def pause(wanted, seen, usual=math.inf, run_seconds=0):
-    return mon_failover.pause_before_next_run(wanted, seen, usual=usual, run_seconds=run_seconds)
+    return failover_notices.pause_before_next_run(
+        wanted, seen, usual=usual, run_seconds=run_seconds
+    )
 
 
 def test_what_is_announced_is_planned_when_the_time_has_passed():
