@@ -7,6 +7,9 @@ Two programs start the work: `workstation`, behind the commands of `cli`, and th
 2. plan: the cluster in `planning`, its resources in `kinds`, programs beside Ceph in `addons`
 3. run: the first step, with `ansible`
 4. report: `status`, which `console` prints and `report` makes a page of
+
+What a step does is outside of this package: in `playbooks/`, `roles/`, and the modules of
+`plugins/`. So are the pods of daemons, in `plugins/module_utils/kubernetes/pods/`.
 """
 
 __version__ = "0.3.0"

@@ -96,7 +96,7 @@ def reboot(
 
     It stops at the first host that does not come back, and goes on when it is called again.
     """
-    from orchestrator.cli.maintenance import reboot as rebooting
+    from orchestrator.cli.maintenance import reboot_dialog
     from orchestrator.workstation.procedures.reboot import RebootOptions
 
     if cancel and check:
@@ -104,8 +104,8 @@ def reboot(
     if not cancel and bool(arguments["names"]) == every:
         raise click.UsageError("name hosts, or use --all")
     timeout = arguments.pop("timeout")
-    call = rebooting.build(target, RebootOptions(**arguments), timeout)
+    call = reboot_dialog.build(target, RebootOptions(**arguments), timeout)
     if cancel:
         call.cancel()
     else:
-        rebooting.carry_out(call, check=check, yes=yes)
+        reboot_dialog.carry_out(call, check=check, yes=yes)

@@ -1,4 +1,4 @@
-"""`orchestrator host reboot`: checks the arguments, asks, and calls the procedure."""
+"""Checks the arguments of `host reboot` in `host.py`, asks, and calls the procedure."""
 
 import signal
 import sys
