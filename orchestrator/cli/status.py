@@ -49,7 +49,8 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
         ending.print_to_stderr(text)
         sys.exit(ending.FAILED)
     if output == "table":
-        Console().print(statuses.status_table(key, found), crop=False)
+        unready = kubernetes.resources_not_ready(target, key) if kubernetes.is_meant(target) else ""
+        Console().print(statuses.status_table(key, found, unready), crop=False)
     else:
         click.echo(documents.dumps(_status_document(key, found), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)

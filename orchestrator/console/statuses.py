@@ -22,7 +22,7 @@ _MOST_NAMES = 8
 _AT_WORK = {"mon": "in quorum", "mgr": "up", "osd": "up"}
 
 
-def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
+def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = "") -> RenderableType:
     """Return one row for the cluster, then its message, then the details."""
     ceph = status.get("ceph") or {}
     # Like Rook, the status has HEALTH_ERR if Ceph did not answer.
@@ -38,7 +38,8 @@ def status_table(key: ClusterKey, status: Mapping[str, Any]) -> RenderableType:
     )
     # Rook's message for a ready cluster is false after an adoption or a recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
-    return Group(table, Rows([("", message and f"\n{message}\n")]), Rows(_details(ceph, status)))
+    details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
+    return Group(table, Rows([("", message and f"\n{message}\n")]), Rows(details))
 
 
 def _is_silent(ceph: Mapping[str, Any]) -> bool:
@@ -160,8 +161,9 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 def _data(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     if found := seen.get("survives"):
         level, warning = found.get("level", "").replace("osd", "OSD"), found.get("warning")
-        text = f"the loss of any one {level}" if level else "no further loss for certain"
-        text += f"; for more, it is not known {found['unknown']}" if found.get("unknown") else ""
+        text = f"the loss of any one {level}" if level else "perhaps no further loss"
+        if unknown := found.get("unknown"):
+            text += f"; {'for more, ' if level else ''}it is not known {unknown}"
         yield "survives", f"{text}; WARNING: {warning}" if warning else text
     if seen.get("move") and "operations" not in seen:
         yield "move", seen["move"]

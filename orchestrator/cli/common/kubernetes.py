@@ -18,6 +18,7 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import Manifest, Platform
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ClusterKey
+from orchestrator.shared.wording import join_limited
 from orchestrator.workstation.on_hosts import Workstation
 
 MISSING = (
@@ -104,6 +105,18 @@ def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:
     from orchestrator.stores.kubernetes import clusters
 
     return clusters.key_of(raw), dict(raw.get("status") or {})
+
+
+def resources_not_ready(target: Target, key: ClusterKey) -> str:
+    """Name the cluster's resources that are not ready; the CephCluster's status lacks them."""
+    from orchestrator.stores import StoreError
+    from orchestrator.stores.kubernetes import children, connection
+
+    try:
+        names = [*children.not_ready(connection.connect(target.kubeconfig), key.namespace)]
+    except StoreError as error:
+        return f"unknown: {error}"
+    return f"{join_limited(names)}; `kubectl describe` says why" if names else ""
 
 
 def stored_cluster(target: Target) -> dict[str, Any]:

@@ -126,6 +126,8 @@ def test_a_run_makes_the_pools_of_kubernetes_and_names_one_that_is_not_ready(
     assert "cannot stand beside replicated" in done.output
     assert list(site.runner().machines.pools) == ["images"]
     assert site.ready()
+    shown = " ".join(orchestrator("status", operator=False).output.split())
+    assert "not ready CephBlockPool mixed (Failure); `kubectl describe` says why" in shown
 
 
 def test_a_plan_names_the_pools_of_kubernetes_and_of_the_manifest(
