@@ -48,8 +48,9 @@ def validate(  # noqa: PLR0913 - one for each option
     Exit codes: 0 valid, 2 a mistake.
     """
     from orchestrator.cli.common import reading
+    from orchestrator.kinds import immutable
+    from orchestrator.kinds.table import CHILDREN
     from orchestrator.model.facts import Host
-    from orchestrator.model.plan import Reason
     from orchestrator.model.platform import Platform
     from orchestrator.planning.disks import storage_nodes
     from orchestrator.shared.wording import pluralize
@@ -62,7 +63,7 @@ def validate(  # noqa: PLR0913 - one for each option
         text = "spec.cephVersion.image is empty; remedy: name an image of Ceph"
         ending.stop(ending.USAGE, f"Error: {manifest}: {text}")
     checked = [f"CephCluster {found.cluster.key}", pluralize(len(found.children), "resource")]
-    unmatched: tuple[Reason, ...] = ()
+    unmatched = [*immutable.missing_parents(CHILDREN, found.children)]
     if inventories:
         given = passwords.prompt_for_passwords(asked)
         with tempfile.TemporaryDirectory() as scratch:
@@ -70,9 +71,9 @@ def validate(  # noqa: PLR0913 - one for each option
             listed = [Host(name=member.name) for member in hosts.runner.members()]
         checked.append(pluralize(len(listed), "host"))
         nodes = storage_nodes.assign(spec, listed)
-        unmatched = (*nodes.refused, *nodes.unknown)
-    for reason in unmatched:
-        ending.print_to_stderr(f"Warning: {manifest}: {reason.message}")
+        unmatched += (reason.message for reason in (*nodes.refused, *nodes.unknown))
+    for warning in unmatched:
+        ending.print_to_stderr(f"Warning: {manifest}: {warning}")
     if strict and (unmatched or found.warnings or any(manifest.warnings())):
         sys.exit(ending.USAGE)
     click.echo(f"valid: {', '.join(checked)}")

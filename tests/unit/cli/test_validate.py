@@ -59,3 +59,20 @@ def test_a_node_that_the_inventory_lacks_is_named(orchestrator, tmp_path):
     (tmp_path / "hosts.yml").write_text("all: {hosts: {one: {}}}")
     done = orchestrator("validate", "-f", "F", "-i", "I", "--strict")
     assert (done.exit_code, "storage.nodes names on, and the" in done.stderr) == (2, True)
+
+
+@pytest.mark.parametrize(("pool", "code"), [("images", 0), ("imgaes", 2)])
+def test_a_mistyped_parent_is_named(orchestrator, tmp_path, pool, code):
+    specs = {
+        ("CephBlockPool", "images"): {"replicated": {"size": 3}},
+        ("CephBlockPoolRadosNamespace", "blue"): {"blockPoolName": pool},
+    }
+    more = [
+        {"apiVersion": "ceph.rook.io/v1", "kind": kind, "spec": spec}
+        | {"metadata": {"name": name, "namespace": "rook-ceph"}}
+        for (kind, name), spec in specs.items()
+    ]
+    (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}\n---\n{yaml.safe_dump_all(more)}")
+    done = orchestrator("validate", "-f", "F", "--strict")
+    warning = f'blue: spec.blockPoolName: "{pool}" is no CephBlockPool of these files'
+    assert (done.exit_code, warning in done.stderr) == (code, bool(code)), done.output
