@@ -3,12 +3,15 @@
 The tests run in order on one cluster. The node is back at the end.
 """
 
+import json
+
 import pytest
 
 from lab.kubernetes import cluster
 from lab.kubernetes.cluster import Cluster
 from tests.kubernetes.outage import CHECK_SECONDS, in_quorum, lose_a_node, mons
 from tests.kubernetes.site import Site, until
+from tests.kubernetes.workstation import orchestrator
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
@@ -46,6 +49,16 @@ def test_the_status_reports_the_outage_in_time(built: Site, lost: str, placed: d
     until(lambda: f"{lost}: " in message(built), CHECK_SECONDS, "the status names the node")
     assert in_quorum(built) == {mon for mon, node in placed.items() if node != lost}
     assert mons(built) == placed
+
+
+def test_no_daemon_of_the_lost_node_is_called_running(built: Site, lost: str):
+    said = orchestrator(built, "daemons --type mon -o json", (0,), kubectl=True)
+    rows = json.JSONDecoder().raw_decode(said[said.index("{") :])[0]["daemons"]
+    assert sorted((row["host"] == lost, row["state"]) for row in rows) == [
+        (False, "running"),
+        (False, "running"),
+        (True, "unknown"),
+    ]
 
 
 def test_other_work_goes_on(built: Site, lost: str):

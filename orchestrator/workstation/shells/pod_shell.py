@@ -81,7 +81,7 @@ class PodShell:
                 row,
                 host=pod["spec"].get("nodeName"),
                 state="running"
-                if began
+                if began and row.host  # a node that is off cannot correct its pods' state
                 else text_at(_main_status(pod), "state", "waiting", "reason") or row.state,
                 serves=bool(ready) if len(pods) > 1 else row.serves,
                 ports=_ports(pod),
