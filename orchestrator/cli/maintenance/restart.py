@@ -25,7 +25,7 @@ _SMALLEST_QUORUM = 2
 @options.target_options
 @daemons.type_option
 @click.option("--check", is_flag=True, help="Only show what would be done.")
-@click.option("--cancel", is_flag=True, help="Take back all restarts that are not done yet.")
+@click.option("--cancel", is_flag=True, help="Take back all restarts that have not begun.")
 @options.output_option
 @options.patience_option
 @options.lock_option
@@ -74,8 +74,12 @@ def restart(  # noqa: PLR0913 - one for each option
     stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
     mon_playbooks.require_ok(station, stored)
     if cancel:
+        ending.print_to_stderr("a restart that has already begun goes on")
         sys.exit(ending.CONVERGED)
-    ending.if_interrupted("`orchestrator run` or the operator restarts the rest")
+    ending.if_interrupted(
+        "`orchestrator run` or the operator restarts the rest. `orchestrator status` lists them, "
+        "and `orchestrator restart --cancel` takes them back"
+    )
     with view.showing():
         waiting = Patience(seconds=patience, sleep=time.sleep)
         own_lock = lock_seconds if target.inventories else None

@@ -67,7 +67,8 @@ def _await(station: Workstation, names: Collection[str], patience: Patience) -> 
     """Wait until each has restarted and serves. The time begins again with each one."""
     fewest, until = len(names) + 1, 0.0
     while left := _unfinished(mon_playbooks.look(station), names):
-        waits = Reason(code="RestartWaits", message=f"not back yet: {', '.join(left)}")
+        text = f"still to restart, or to serve again: {', '.join(left)}"
+        waits = Reason(code="RestartWaits", message=text)
         if len(left) < fewest:
             fewest, until = len(left), patience.clock() + patience.seconds
             station.world.on_wait(waits)
