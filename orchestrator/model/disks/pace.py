@@ -94,6 +94,12 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     return round(seen[0] + (seen[-1] - seen[0]) * _WEIGHT_OF_NEWS) if seen else 0
 
 
+def holding_flags(cluster: Cluster) -> tuple[str, ...]:
+    """Return those of the cluster's flags that hold data back."""
+    holding = ("nobackfill", "norebalance", "norecover")
+    return tuple(flag for flag in cluster.osd_flags.get("", ()) if flag in holding)
+
+
 def progress_text(move: Move, cluster: Cluster, rate: float) -> str:
     if move.error:
         return f"{'it waits' if move.transient else 'it cannot go on'}: {move.error}"

@@ -6,6 +6,7 @@ The plan first lists its edits. `reconcile` asks Ceph about them, and plans agai
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from orchestrator.model.disks import pace
 from orchestrator.model.disks.forecast import Edit, Forecast
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
@@ -13,7 +14,6 @@ from orchestrator.planning.moves import edits
 from orchestrator.shared.wording import join_limited
 
 _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
-_HOLDING_FLAGS = ("nobackfill", "norebalance", "norecover")
 
 
 def add_to_plan(plan: Plan, facts: Facts) -> Plan:
@@ -58,8 +58,7 @@ def with_answer(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> F
     """Take only the forecast from a later look, so that the plan and its edits stay the same."""
     answer = later.forecast if later else None
     answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
-    every = facts.cluster.osd_flags.get("", ()) if facts.cluster else ()
-    flags = tuple(flag for flag in every if flag in _HOLDING_FLAGS)
+    flags = pace.holding_flags(facts.cluster) if facts.cluster else ()
     forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
     return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))
 

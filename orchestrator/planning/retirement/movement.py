@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
+from orchestrator.model.disks import pace
 from orchestrator.model.facts import Cluster
 from orchestrator.planning import stop_consent
 from orchestrator.shared import wording
@@ -31,7 +32,8 @@ def estimate(cluster: Cluster) -> str:
         if speed
         else "none moves at the moment"
     )
-    return f"{wording.pluralize(left, 'object')} to move, {time}"
+    flags = "".join(f"; {flag} is set" for flag in pace.holding_flags(cluster))
+    return f"{wording.pluralize(left, 'object')} to move, {time}{flags}"
 
 
 def _number(section: Mapping[str, Any], name: str) -> float:

@@ -43,6 +43,15 @@ def test_it_waits_with_an_estimate():
     )
 
 
+def test_the_estimate_names_a_flag_that_holds_the_data_back():
+    found = in_ceph(
+        out(asked("remove"), "7 placement groups left"),
+        status={"pgmap": {"misplaced_objects": 20}},
+        osd_flags={"": ("noscrub", "nobackfill")},
+    )
+    assert reasons(found)["OsdDraining"].endswith("none moves at the moment; nobackfill is set")
+
+
 def test_only_a_clear_yes_destroys():
     found = out(asked("remove", zap=True))
     assert changes(found) == ["destroy osd.2"]
