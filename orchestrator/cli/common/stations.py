@@ -26,7 +26,8 @@ def build_workstation(
         return kubernetes.build_workstation(target, view, preview=preview)
     if target.manifest is None:
         raise click.UsageError(
-            "Missing option '-f' / '--filename'. Or go into the folder that `init` has written."
+            "Missing option '-f' / '--filename'. Or go into the folder that `init` has written. "
+            "For Kubernetes, give --kubeconfig."
         )
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")

@@ -122,7 +122,7 @@ def _warn_if_nodes_ignored(spec: CephClusterSpec) -> Iterator[Finding]:
         yield Finding(
             ("storage", "nodes"),
             "is ignored because storage.useAllNodes is true",
-            "set useAllNodes to false to use these nodes only",
+            "name the disks in storage.devices, or set useAllNodes to false and list every node",
         )
 
 

@@ -11,7 +11,8 @@ def test_nodes_are_ignored_with_a_warning_if_use_all_nodes_is_set():
     assert warnings(text) == [
         (
             "f.yaml:7: spec.storage.nodes: is ignored because storage.useAllNodes is true; "
-            "remedy: set useAllNodes to false to use these nodes only"
+            "remedy: name the disks in storage.devices, or set useAllNodes to false and list "
+            "every node"
         )
     ]
 
