@@ -59,6 +59,13 @@ def places(site):
     return {pg["pgid"]: set(pg["up"]) for pg in site.ceph("pg ls")["pg_stats"]}
 
 
+def places_in_the_map(site):
+    """The reports of PGs lag, so they can still show the seconds between weights and upmaps."""
+    dump = "ceph osd getmap -o /tmp/map && osdmaptool /tmp/map --clear-temp --test-map-pgs-dump"
+    rows = (line.split("\t") for line in site.ssh("ceph-1", dump).splitlines() if "\t[" in line)
+    return {name: set(json.loads(up)) for name, up, _ in rows}
+
+
 def test_a_host_is_added_gently_although_runs_are_killed(site):
     wait_until_clean(site)
     before, later = places(site), datetime.now(UTC) + timedelta(hours=3)
@@ -66,7 +73,7 @@ def test_a_host_is_added_gently_although_runs_are_killed(site):
     told = json.loads(site.orchestrator("plan", "-o", "json").out)["data"]
     with witness.writing(partial(site.ssh, "ceph-1")):
         assert "note: DataHeld" in site.orchestrator("run").err
-        assert (len(osds(site)), places(site)) == (4, before)
+        assert (len(osds(site)), places_in_the_map(site)) == (4, before)
         assert "norebalance" not in site.ceph("osd dump")["flags"]
         heals_although_nobody_runs(site)
         assert places(site) == before
