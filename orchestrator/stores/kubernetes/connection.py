@@ -232,12 +232,7 @@ def connect(kubeconfig: Path | None = None, context: str = "") -> Connection:
         # The client raises these exceptions for a file that is not a kubeconfig.
         raise AccessError(_bad_kubeconfig_message(kubeconfig, "it is no kubeconfig")) from error
     settings.connection_pool_maxsize = MOST_CONNECTIONS
-    settings.tcp_keepalive = True
-    api = client.ApiClient(settings)
-    api.rest_client.request = kube_requests.with_default_timeout(
-        api.rest_client.request, (CONNECT_SECONDS, ANSWER_SECONDS)
-    )
-    return Connection(api)
+    return Connection(kube_requests.api_client(client, settings, (CONNECT_SECONDS, ANSWER_SECONDS)))
 
 
 def _bad_kubeconfig_message(kubeconfig: Path | None, reason: str) -> str:

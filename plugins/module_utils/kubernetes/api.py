@@ -302,13 +302,9 @@ def plain_client() -> Any:  # noqa: ANN401 - the client's own
             library.config.load_kube_config(config_file=path, client_configuration=settings)
         else:
             library.config.load_incluster_config(client_configuration=settings)
-        client = library.client.ApiClient(settings)
+        return kube_requests.api_client(library.client, settings, _LIMITS)
     except Exception as error:
         raise KubernetesError(f"the API server cannot be reached: {error}") from error
-    client.rest_client.request = kube_requests.with_default_timeout(
-        client.rest_client.request, _LIMITS
-    )
-    return client
 
 
 def _as_dict(response: Any) -> Object:  # noqa: ANN401 - kubernetes.dynamic's

@@ -16,6 +16,17 @@ The default path is easy to guess, so another user could put a forged file there
 """
 
 
+def api_client(library: Any, settings: Any, seconds: tuple[float, float]) -> Any:  # noqa: ANN401
+    """Return an ApiClient that notices a lost connection, by timeouts and by TCP keepalive.
+
+    `library` is the module `kubernetes.client`, and `settings` is its Configuration.
+    """
+    settings.keep_alive = True
+    client = library.ApiClient(settings)
+    client.rest_client.request = with_default_timeout(client.rest_client.request, seconds)
+    return client
+
+
 def with_default_timeout(
     request: Callable[..., Any], seconds: tuple[float, float]
 ) -> Callable[..., Any]:

@@ -7,9 +7,13 @@ import socket
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes import (
+    api as modules_api,
+)
 from kubernetes import client
 from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import MaxRetryError, ReadTimeoutError
@@ -138,3 +142,19 @@ def test_a_limit_that_was_given_counts(silent):
         leases.read_namespaced_lease("x", "ns", _request_timeout=0.1)
 
     assert time.monotonic() - began < 20
+
+
+@pytest.mark.parametrize("caller", ["operator", "module"])
+def test_the_kernel_probes_an_idle_connection(silent, monkeypatch, caller):
+    monkeypatch.setenv(modules_api.KUBECONFIG, str(silent))
+    api = connect(silent).api if caller == "operator" else modules_api.plain_client()
+    pool = api.rest_client.pool_manager.connection_from_url(api.configuration.host)
+    with closing(pool._get_conn()) as link:
+        link.connect()
+        assert link.sock.getsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE) == 1
+        assert link.sock.getsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE) == 30
+
+
+def test_the_client_knows_each_setting_that_it_is_given(silent):
+    """It accepts any attribute, so a misspelt one would have no effect."""
+    assert vars(connect(silent).api.configuration).keys() == vars(client.Configuration()).keys()
