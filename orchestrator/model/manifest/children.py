@@ -185,6 +185,7 @@ def _parse_resource(
     child = _child(one, meta.model, spec.model)
     if oversized:
         return child, tuple(oversized), ()
+    strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(
@@ -195,9 +196,8 @@ def _parse_resource(
             *_cross_field_errors(kind, spec, cluster),
             *(() if spec.refused or meta.refused else kind.check_context(child, cluster.spec)),
         ),
-        texts.check_strings(raw),
+        texts.check_strings(raw, strange),
     )
-    strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     warnings = (
         *(replace(one, message=f"{one.message}: ignored") for one in strange),
         *rule.apply(kind.warnings, spec.model, spec.refused),

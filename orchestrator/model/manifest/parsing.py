@@ -159,7 +159,7 @@ class _Reader:
         costly = [error for error in errors if effects.matters(error, self.platform)]
         refused = (
             *earlier,
-            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw))),
+            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw, strange))),
         )
         if refused:
             raise SpecError(refused)

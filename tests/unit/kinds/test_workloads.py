@@ -124,7 +124,7 @@ def test_options_and_ports_reach_the_configuration_file():
     ("spec", "words"),
     [
         ({"ports": {"ioPort": 5500}}, "is also the gatewayPort"),
-        ({"nvmeofConfig": {"a": {"b": "1\n[ceph]"}}}, "must be one line"),
+        ({"nvmeofConfig": {"a": {"b": "1\n"}}}, "must be one line"),
         ({"nvmeofConfig": {"a]": {"b": "1"}}}, "is not the name of a section"),
         ({"group": "$(x)"}, "must be a plain name"),
         ({"resources": {"limits": {"cpu": 1}, "requests": {"cpu": 2}}}, "raise the limit"),

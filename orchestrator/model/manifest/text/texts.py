@@ -1,17 +1,18 @@
-"""Checks all strings in a resource for unreplaced variables and for stray Unicode characters.
+"""Checks all strings in a resource for control characters, unreplaced variables and pasted signs.
 
 If a field has such a mistake, its other errors are hidden, because they would be misleading.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import lru_cache
 
-from orchestrator.model.manifest.mistakes.problems import Finding, Path
-from orchestrator.model.manifest.text import traces, unfilled
+from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path
+from orchestrator.model.manifest.text import traces, unfilled, unfit
 
+_UNREAD = (("metadata", "managedFields"), ("status",))
+_ANNOTATIONS, _OUR_PREFIX = ("metadata", "annotations"), "ceph-orchestrator/"
 _FREE = (
-    ("metadata", "annotations"),
-    ("metadata", "managedFields"),
+    _ANNOTATIONS,
     ("spec", "additionalConfig", "bucketLifecycle"),
     ("spec", "additionalConfig", "bucketPolicy"),
     ("spec", "annotations"),
@@ -24,9 +25,8 @@ _FREE = (
     ("spec", "metadataServer", "livenessProbe"),
     ("spec", "metadataServer", "startupProbe"),
     ("spec", "security", "kms"),
-    ("status",),
 )
-"""The fields whose strings are not checked.
+"""The fields whose strings may have variables and any printable character.
 
 They contain text for other programs, shell commands, or values that must not appear in
 messages.
@@ -45,9 +45,14 @@ _PROSE = (("spec", "displayName"), ("spec", "opaqueData"))
 """The fields with free text, where a typographic quote or a joined emoji is no mistake."""
 
 
-def check_strings(raw: Mapping[str, object]) -> tuple[Finding, ...]:
-    """Check all strings in a resource. Return at most one finding for each string."""
-    return tuple(_check_nested_strings(raw, ()))
+def check_strings(
+    raw: Mapping[str, object], unknown: Iterable[Finding] = ()
+) -> tuple[Finding, ...]:
+    """Check all strings in a resource. Return at most one finding for each string.
+
+    `unknown` has the unknown fields. Their text goes nowhere, so it may have any character.
+    """
+    return tuple(_check_nested_strings(raw, (), {field.path for field in unknown}))
 
 
 def merge_findings(
@@ -62,27 +67,44 @@ def merge_findings(
     yield from (error for error in errors if error.path not in places)
 
 
-def _check_nested_strings(value: object, path: Path) -> Iterator[Finding]:
-    if path in _FREE:
+def _check_nested_strings(
+    value: object, path: Path, unknown: Collection[Path]
+) -> Iterator[Finding]:
+    if path in _UNREAD or _is_foreign_annotation(path):
         return
     match value:
         case str():
-            yield from _check_string(value, path)
+            unfitness = None if _is_below(path, unknown) else unfit.find_in_value(value, path)
+            yield from _check_string(value, path, unfitness)
         case Mapping():
             for key, inner in value.items():
-                yield from _check_string(str(key), (*path, str(key)))
-                yield from _check_nested_strings(inner, (*path, str(key)))
+                below = (*path, str(key))
+                yield from _check_string(str(key), below, unfit.find_in_key(str(key)))
+                yield from _check_nested_strings(inner, below, unknown)
         case tuple():
             for index, inner in enumerate(value):
-                yield from _check_nested_strings(inner, (*path, index))
+                yield from _check_nested_strings(inner, (*path, index), unknown)
 
 
-def _check_string(text: str, path: Path) -> Iterator[Finding]:
-    if any(path[: len(options)] == options for options in _OPTIONS):
-        if wrong := unfilled.find_option_placeholder(text):
-            yield Finding(path, *wrong)
-    elif wrong := (unfilled.find_placeholder if path in _PROSE else _problem_and_remedy)(text):
-        yield Finding(path, *wrong, text)
+def _is_foreign_annotation(path: Path) -> bool:
+    return path[:-1] == _ANNOTATIONS and not str(path[-1]).startswith(_OUR_PREFIX)
+
+
+def _check_string(text: str, path: Path, unfitness: unfilled.Words | None) -> Iterator[Finding]:
+    if wrong := unfitness or _find_mistake(text, path):
+        yield Finding(path, *wrong, ABSENT if _is_below(path, _OPTIONS) else text)
+
+
+def _find_mistake(text: str, path: Path) -> unfilled.Words | None:
+    if _is_below(path, _FREE):
+        return None
+    if _is_below(path, _OPTIONS):
+        return unfilled.find_option_placeholder(text)
+    return (unfilled.find_placeholder if path in _PROSE else _problem_and_remedy)(text)
+
+
+def _is_below(path: Path, sections: Collection[Path]) -> bool:
+    return any(path[:depth] in sections for depth in range(1, len(path) + 1))
 
 
 @lru_cache(maxsize=256)  # objects of one kind repeat most of their words

@@ -37,7 +37,7 @@ def test_a_usual_name_is_accepted(name):
         ({"name": "bootstrap-osd"}, 'spec.name: "bootstrap-osd": is taken'),
         ({"name": "csi-rbd-node"}, 'spec.name: "csi-rbd-node": is taken'),
         ({"name": "../../root"}, 'spec.name: "../../root": must begin with a letter'),
-        ({"name": "a]\n[b"}, "must begin with a letter"),
+        ({"name": "a][b"}, "must begin with a letter"),
     ],
 )
 def test_a_mistake_refuses_the_manifest(spec, message):

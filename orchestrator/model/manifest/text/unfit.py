@@ -1,0 +1,71 @@
+"""Finds text that its target cannot hold: control characters, and names too long for Kubernetes.
+
+A program's arguments end at NUL, a line of ceph.conf at a line break, and UTF-8 has no lone
+surrogates. Such text is refused here for every kind, so that no planner or module meets it.
+"""
+
+import re
+from functools import lru_cache
+
+from orchestrator.model.manifest.mistakes.problems import Path
+from orchestrator.model.manifest.text.unfilled import Words
+
+_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
+_CONTROL_IN_DOCUMENT = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\ud800-\udfff]")
+_LINE_BREAK = ("a line break", "write it on one line")
+_KNOWN = {"\n": _LINE_BREAK, "\r": _LINE_BREAK, "\t": ("a tab", "write a space")}
+
+_DOCUMENTS = re.compile(
+    r"\.(annotations\.|exec\.command$|additionalConfig\.bucket(Lifecycle|Policy)$)"
+    r"|^spec\.(caps\.|cephConfig\.|opaqueData$)"
+)
+"""The fields whose values may have lines and tabs. Ceph stores caps and options as they are."""
+
+_NAMESPACES = re.compile(
+    r"\.(allowUsersInNamespaces|clusterNamespace|machineDisruptionBudgetNamespace|namespaces"
+    r"|objectStoreNamespace|(dataSourceRef|metadata|targetRef)\.namespace)$"
+)
+_OBJECTS = re.compile(
+    r"(ClassName|SecretName|\.secretNames?|(Ref|\.dataSource|\.metadata)\.name|Ref\.key"
+    r"|\.(caBundle|configMap|sslCertificate)Ref|\.(configmap|node|scheduler|volume)Name)$"
+    r"|^spec\.(blockPoolName|filesystemName|objectBucketName|objectStoreName|realm|store|topic"
+    r"|zone\.name|zoneGroup)$"
+    r"|^spec\.(cephConfigFromSecret|gateway\.rgwConfigFromSecret|priorityClassNames)\."
+)
+_REFERENCES = ((_NAMESPACES, "a namespace", 63), (_OBJECTS, "a name in Kubernetes", 253))
+"""The fields that name something in Kubernetes, with the most characters that it allows."""
+
+
+def find_in_key(key: str) -> Words | None:
+    """Return (message, remedy) if the key of a map has a control character, or None."""
+    return _control_character(_CONTROL.search(key))
+
+
+def find_in_value(text: str, path: Path) -> Words | None:
+    """Return (message, remedy) if the field at `path` cannot hold the text, or None."""
+    is_document, reference = _purpose(".".join(part for part in path if isinstance(part, str)))
+    if is_document:
+        return _control_character(_CONTROL_IN_DOCUMENT.search(text))
+    if not reference:
+        # YAML ends the text after `|` or `>` with a line break.
+        return _control_character(_CONTROL.search(text.rstrip("\n")))
+    noun, longest = reference
+    if len(text) > longest:
+        return f"has {len(text):,} characters, but {noun} has at most {longest}", "correct the name"
+    return _control_character(_CONTROL.search(text))
+
+
+@lru_cache(maxsize=256)
+def _purpose(field: str) -> tuple[bool, tuple[str, int] | None]:
+    """Return whether a field is a document, and what it names in Kubernetes."""
+    references = ((noun, most) for fields, noun, most in _REFERENCES if fields.search(field))
+    return bool(_DOCUMENTS.search(field)), next(references, None)
+
+
+def _control_character(match: re.Match[str] | None) -> Words | None:
+    if match is None:
+        return None
+    character = match.group()
+    noun = "half of a surrogate pair" if character >= "\ud800" else "a control character"
+    what, remedy = _KNOWN.get(character, (f"{noun}, U+{ord(character):04X},", "remove it"))
+    return f"holds {what} at position {match.start() + 1}", remedy
