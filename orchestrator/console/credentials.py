@@ -6,6 +6,8 @@ import json
 import shlex
 from typing import TYPE_CHECKING
 
+from orchestrator.shared import conf_syntax
+
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
@@ -36,11 +38,11 @@ def as_text(credentials: Credentials) -> str:
             *(("# for example: " + access.example,) if access.example else ()),
             *more,
             "[global]",
-            f"fsid = {credentials.fsid}",
-            f"mon_host = {credentials.mon_host}",
+            conf_syntax.option("fsid", str(credentials.fsid)),
+            conf_syntax.option("mon_host", credentials.mon_host),
             "",
-            f"[{access.user}]",
-            *(f"{name} = {value}" for name, value in credentials.secrets.items()),
+            conf_syntax.heading(access.user),
+            *(conf_syntax.option(name, value) for name, value in credentials.secrets.items()),
         )
     )
 

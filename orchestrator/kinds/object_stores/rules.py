@@ -4,7 +4,7 @@ Rook refuses such manifests too.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds.object_stores import shared_pools, vault
@@ -18,6 +18,7 @@ from orchestrator.model.manifest.checks import resource_rules
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.shared import conf_syntax, redact
 
 _HIGHEST_PORT = 65535
 _PART_OF_PATH = re.compile(r"(?!\.\.?$)[\w.@+-]+", re.ASCII)
@@ -116,6 +117,46 @@ def _check_keystone(spec: ObjectStoreSpec) -> Iterator[Finding]:
         yield Finding((*path, "serviceUserSecretName"), "must not be empty", "name a Secret")
 
 
+def _option_texts(spec: ObjectStoreSpec) -> Iterator[tuple[Path, str]]:
+    """Yield the free texts that become the value of an option, or an item of its list."""
+    for field, given in _option_maps(spec).items():
+        yield from ((("gateway", field, name), value) for name, value in given.items())
+    if keystone := spec.auth.keystone:
+        yield ("auth", "keystone", "url"), keystone.url
+    if swift := spec.protocols.swift:
+        yield ("protocols", "swift", "urlPrefix"), swift.url_prefix or ""
+    yield from _list_items(spec)
+
+
+def _option_maps(spec: ObjectStoreSpec) -> dict[str, Mapping[str, str]]:
+    return {"rgwConfig": spec.gateway.rgw_config, "rgwCommandFlags": spec.gateway.rgw_command_flags}
+
+
+def _list_items(spec: ObjectStoreSpec) -> Iterator[tuple[Path, str]]:
+    if keystone := spec.auth.keystone:
+        for index, role in enumerate(keystone.accepted_roles):
+            yield ("auth", "keystone", "acceptedRoles", index), role
+    if hosting := spec.hosting:
+        for index, name in enumerate(hosting.dns_names):
+            yield ("hosting", "dnsNames", index), name
+        if endpoint := hosting.advertise_endpoint:
+            yield ("hosting", "advertiseEndpoint", "dnsName"), endpoint.dns_name
+
+
+def _check_option_syntax(spec: ObjectStoreSpec) -> Iterator[Finding]:
+    for field, given in _option_maps(spec).items():
+        for name in filter(conf_syntax.name_problem, given):
+            problem = f"is no name of an option: it {conf_syntax.name_problem(name)}"
+            yield Finding(("gateway", field, name), problem, "write a name like rgw_dns_name")
+    for path, value in _option_texts(spec):
+        if problem := conf_syntax.value_problem(value):
+            shown = () if redact.is_secret(str(path[-1])) else (value,)
+            yield Finding(path, f"{problem}, which Ceph would lose", "remove that", *shown)
+    for path, item in _list_items(spec):
+        if "," in item:
+            yield Finding(path, "has a comma, where Ceph would split it", "write one name", item)
+
+
 def _check_secret_options(spec: ObjectStoreSpec) -> Iterator[Finding]:
     for option, source in spec.gateway.rgw_config_from_secret.items():
         if not source.name:
@@ -197,6 +238,7 @@ REFUSALS: tuple[Rule[ObjectStoreSpec], ...] = (
     Rule(_check_vault, ("security.**",)),
     Rule(_check_tls, ("security.**",)),
     Rule(_check_keystone, ("auth.**",)),
+    Rule(_check_option_syntax, ("gateway.**", "auth.**", "protocols.**", "hosting.**")),
     Rule(_check_secret_options, ("gateway.**",)),
     Rule(_check_mounts, ("gateway.**",)),
     Rule(_check_instances, ("gateway.**",)),

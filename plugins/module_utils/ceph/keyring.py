@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from ..common import program
 from ..conf import ceph_conf
+from ..shared import conf_syntax
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -58,8 +59,11 @@ def key_of(text: str, entity: str) -> str:
 
 
 def render(entity: str, key: str, caps: Mapping[str, str] | None = None) -> str:
-    lines = [f"[{entity}]", f"\tkey = {key}"]
-    lines += [f'\tcaps {service} = "{cap}"' for service, cap in sorted((caps or {}).items())]
+    """Return the section of a keyring for one user."""
+    lines = [conf_syntax.heading(entity), "\t" + conf_syntax.option("key", key.strip())]
+    for service, cap in sorted((caps or {}).items()):
+        in_one_line = " ".join(cap.strip().splitlines())  # in caps, a line break is a blank
+        lines.append("\t" + conf_syntax.option(f"caps {service}", in_one_line, quoted=True))
     return "\n".join(lines) + "\n"
 
 

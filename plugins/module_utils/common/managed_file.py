@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..conf import ceph_conf, conf_record
-from ..shared import redact
+from ..shared import conf_syntax, redact
 from . import host_image
 
 if TYPE_CHECKING:
@@ -157,7 +157,7 @@ def conf_file(
     """
     text = read(path)
     there = ceph_conf.parse(text)
-    wanted = ceph_conf.edit(text, _non_empty_settings(settings))
+    wanted = _edited_conf(path, text, _non_empty_settings(settings))
     wanted = ceph_conf.remove_options(wanted, removed) if removed else wanted
     lacking = {
         section: {
@@ -167,9 +167,16 @@ def conf_file(
         }
         for section, options in _non_empty_settings(defaults or {}).items()
     }
-    content = ceph_conf.edit(wanted, lacking)
+    content = _edited_conf(path, wanted, lacking)
     note = ManagedFile(conf_record.PATH, conf_record.updated_record(text, content))
     return ManagedFile(path, content, keep=True, note=None if content == text else note)
+
+
+def _edited_conf(path: str, text: str, settings: Mapping[str, Mapping[str, str]]) -> str:
+    try:
+        return ceph_conf.edit(text, settings)
+    except conf_syntax.ConfSyntaxError as error:
+        raise HostError(f"{error}, which {path} cannot hold") from None
 
 
 def run_and_exit(

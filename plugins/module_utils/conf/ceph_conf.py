@@ -5,12 +5,14 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
+from ..shared import conf_syntax
+
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
 
-_SECTION = re.compile(r"^\s*\[([^]]*)\]")
+_SECTION = re.compile(r"^\s*\[((?:\\.|[^]\\])*)\]")
 _OPTION = re.compile(r"^\s*([^=#;\[\s][^=]*)=(.*)$")
-_COMMENT = re.compile(r"(?<!\\)[#;].*")
+_LINE = re.compile(r"[^\r\n]*(?:\r\n?|\n)|[^\r\n]+")
 
 
 class Entry(NamedTuple):
@@ -47,7 +49,8 @@ def parse(text: str) -> dict[str, dict[str, str]]:
 def edit(text: str, settings: Mapping[str, Mapping[str, str | None]]) -> str:
     """Set options in the text of ceph.conf. The value None removes an option.
 
-    All other text stays exactly as it is.
+    All other text stays exactly as it is. Raise ConfSyntaxError for a section, name or value
+    that the file cannot hold.
     """
     wanted = {
         section: {option_name(name): value for name, value in options.items()}
@@ -118,7 +121,7 @@ def _edit_entry(entry: Entry, options: Mapping[str, str | None]) -> str:
     value = options[entry.name]
     if value is None:
         return ""
-    return entry.text if value == entry.value else f"{entry.name} = {value}\n"
+    return entry.text if value == entry.value else conf_syntax.option(entry.name, value) + "\n"
 
 
 def _missing_lines(
@@ -126,7 +129,7 @@ def _missing_lines(
 ) -> dict[str, list[str]]:
     return {
         section: [
-            f"{name} = {value}\n"
+            conf_syntax.option(name, value) + "\n"
             for name, value in options.items()
             if value is not None and (section, name) not in present
         ]
@@ -144,36 +147,30 @@ def _add_missing_lines(
         lines[last_line[section] : last_line[section]] = missing[section]
     for section, added in missing.items():
         if added and section not in last_line:
-            lines += [*(["\n"] if lines else []), f"[{section}]\n", *added]
+            lines += [*(["\n"] if lines else []), conf_syntax.heading(section) + "\n", *added]
     return "".join(lines)
 
 
 def _entries(text: str) -> Iterator[Entry]:
-    section, pending = "", ""
-    for line in text.splitlines(keepends=True):
+    section, pending, joined = "", "", ""
+    for line in _LINE.findall(text):
         pending += line
-        if line.rstrip("\r\n").endswith("\\"):
-            continue
-        entry = _entry(pending, section)
-        section, pending = entry.section, ""
-        yield entry
+        bare = line.rstrip("\r\n")
+        # Ceph keeps the indentation of a continued line. Behind a separator it means nothing.
+        bare = bare.lstrip(" \t") if joined.endswith((",", " ", "\t")) else bare
+        is_continued = bare == conf_syntax.before_comment(bare) + "\\"
+        joined += bare[:-1] if is_continued else bare
+        if not is_continued:
+            entry = _entry(pending, joined, section)
+            section, pending, joined = entry.section, "", ""
+            yield entry
     if pending:
-        yield _entry(pending, section)
+        yield _entry(pending, joined, section)
 
 
-def _entry(text: str, section: str) -> Entry:
-    joined = re.sub(r"\\\r?\n\s*", "", text).rstrip()
-    header = _SECTION.match(joined)
-    if header:
-        return Entry(text, header.group(1).strip(), "", "")
-    option = _OPTION.match(joined)
-    if not option:
-        return Entry(text, section, "", "")
-    value = _COMMENT.sub("", option.group(2)).strip()
-    return Entry(text, section, option_name(option.group(1)), _strip_quotes(value))
-
-
-def _strip_quotes(value: str) -> str:
-    if len(value) > 1 and value[0] == value[-1] and value[0] in "\"'":
-        return value[1:-1]
-    return value
+def _entry(text: str, joined: str, section: str) -> Entry:
+    if header := _SECTION.match(joined):
+        return Entry(text, conf_syntax.unescape(header[1]), "", "")
+    if option := _OPTION.match(joined):
+        return Entry(text, section, option_name(option[1]), conf_syntax.read_value(option[2]))
+    return Entry(text, section, "", "")

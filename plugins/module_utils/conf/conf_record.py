@@ -13,6 +13,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ..shared import conf_syntax
 from . import ceph_conf
 
 if TYPE_CHECKING:
@@ -66,7 +67,9 @@ def revert_our_lines(text: str) -> str:
         section: {
             name: entry["before"]
             for name, entry in options.items()
-            if there.get(section, {}).get(name) == entry["value"]
+            # Releases that escaped nothing recorded a value as it stands in the file.
+            if there.get(section, {}).get(name)
+            in (entry["value"], conf_syntax.read_value(entry["value"]))
         }
         for section, options in _entries(text).items()
     }

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import keyring
-from ..shared import daemon_types, letters
+from ..shared import conf_syntax, daemon_types, letters
 from ..shared.ips import bracket_ipv6
 from ..shared.well_known import CONFIG_OVERRIDE, DISASTER_PROTECTION, MON_ENDPOINTS, MON_SECRET
 from . import cluster as kubernetes_cluster
@@ -343,5 +343,6 @@ def with_credentials(current: Identity, credentials_secret: Mapping[str, Any] | 
 
 def render_conf(fsid: str, hosts: str, keyring_path: str) -> str:
     """Return the ceph.conf with which the operator's own clients reach the cluster."""
-    lines = [f"fsid = {fsid}", f"mon_host = {hosts}", f"keyring = {keyring_path}"]
+    options = {"fsid": fsid, "mon_host": hosts, "keyring": keyring_path}
+    lines = (conf_syntax.option(name, value.strip()) for name, value in options.items())
     return "[global]\n" + "".join(f"{line}\n" for line in lines)

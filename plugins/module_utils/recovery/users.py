@@ -80,13 +80,7 @@ def choose(
 
 
 def render(users: Iterable[User]) -> str:
-    return "".join(
-        keyring.render(user["entity"], user["key"], _quoted(user["caps"])) for user in users
-    )
-
-
-def _quoted(caps: Mapping[str, str]) -> dict[str, str]:
-    return {name: re.sub(r'(["\\])', r"\\\1", cap) for name, cap in caps.items()}
+    return "".join(keyring.render(user["entity"], user["key"], user["caps"]) for user in users)
 
 
 def _usual_caps(entity: str) -> Mapping[str, str]:

@@ -11,6 +11,7 @@ from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.manifest.documents import Document
 from orchestrator.model.manifest.mistakes.problems import Path, Problem, path_text
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.shared import conf_syntax
 from orchestrator.shared.well_known import CONFIG_OVERRIDE
 
 _TEXT: Path = ("data", "config")
@@ -70,7 +71,6 @@ def _options_by_section(document: Document) -> Mapping[str, Mapping[str, str]]:
     reader = configparser.RawConfigParser(
         delimiters=("=",),
         comment_prefixes=("#", ";"),
-        inline_comment_prefixes=("#", ";"),
         strict=False,
         default_section="",
     )
@@ -79,7 +79,10 @@ def _options_by_section(document: Document) -> Mapping[str, Mapping[str, str]]:
         reader.read_string("\n".join(("[global]", *lines)))
     except configparser.Error:
         return {}
-    return {section: dict(reader.items(section)) for section in reader.sections()}
+    return {
+        section: {name: conf_syntax.read_value(value) for name, value in reader.items(section)}
+        for section in reader.sections()
+    }
 
 
 def _normalize_option_name(name: str) -> str:
