@@ -149,7 +149,7 @@ def _check_option_syntax(spec: ObjectStoreSpec) -> Iterator[Finding]:
             problem = f"is no name of an option: it {conf_syntax.name_problem(name)}"
             yield Finding(("gateway", field, name), problem, "write a name like rgw_dns_name")
     for path, value in _option_texts(spec):
-        if problem := conf_syntax.value_problem(value):
+        if problem := conf_syntax.value_problem(value.rstrip("\n")):
             shown = () if redact.is_secret(str(path[-1])) else (value,)
             yield Finding(path, f"{problem}, which Ceph would lose", "remove that", *shown)
     for path, item in _list_items(spec):

@@ -194,7 +194,8 @@ def run_and_exit(
 
 def _non_empty_settings(settings: Mapping[str, Any]) -> dict[str, dict[str, str]]:
     return {
-        section: {name: str(value) for name, value in (options or {}).items() if value}
+        # A block of YAML ends with a line break, which is no part of the value.
+        section: {name: str(value).rstrip("\n") for name, value in (options or {}).items() if value}
         for section, options in settings.items()
     }
 

@@ -14,6 +14,8 @@ BLANKS = " \t\n\r\v\f"
 
 _UNWRITABLE = re.compile("[\0\n\r\ud800-\udfff]")
 _NAME = re.compile(r"[^\0-\x1f\x7f=\[#;\\\ud800-\udfff]+")
+_SPECIAL = re.compile(r"""[\\#;]|^["']""")
+_SPECIAL_IN_QUOTES = re.compile(r'[\\#;"]')
 _ESCAPE = re.compile(r"\\(.)")
 _QUOTED = re.compile(r"""("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*')[ \t]*(?:[#;].*)?""")
 _UNQUOTED = re.compile(r"(?:\\.|[^\\#;])*")
@@ -53,7 +55,7 @@ def option(name: str, value: str, *, quoted: bool = False) -> str:
         raise ConfSyntaxError(f"the name of the option {name!r} {problem}")
     if problem := value_problem(value):
         raise ConfSyntaxError(f"the value of the option {name} {problem}")
-    escaped = re.sub(r'[\\#;"]' if quoted else r"""[\\#;]|^["']""", r"\\\g<0>", value)
+    escaped = (_SPECIAL_IN_QUOTES if quoted else _SPECIAL).sub(r"\\\g<0>", value)
     return f'{name} = "{escaped}"' if quoted else f"{name} = {escaped}"
 
 

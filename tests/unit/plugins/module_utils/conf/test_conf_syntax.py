@@ -53,7 +53,10 @@ def test_a_foreign_file_is_read_as_ceph_reads_it(lines, options):
 @pytest.mark.parametrize(
     "settings",
     [
-        *({"osd": {"a": value}} for value in (*awkward.LINE_BREAKS, "a\0", " a", "a\t", "\udc80")),
+        *(
+            {"osd": {"a": value}}
+            for value in (*awkward.LINE_BREAKS[:-1], "a\0", " a", "a\t", "\udc80")
+        ),
         *({"osd": {name: "b"}} for name in ("", "a=b", "[a]", "#a", "a;", "a\\", "a\0")),
         *({section: {"a": "b"}} for section in ("", *awkward.LINE_BREAKS)),
     ],
@@ -68,6 +71,11 @@ def test_caps_come_back_from_a_keyring(value):
     text = keyring.render(f"client.{value}", "AQ==", {"mon": value, "osd": "allow r,\nallow w\n"})
     options = {"key": "AQ==", "caps_mon": value, "caps_osd": "allow r, allow w"}
     assert ceph_conf.parse(text) == {f"client.{value}": options}
+
+
+def test_a_block_of_yaml_loses_its_last_line_break(tmp_path):
+    file = managed_file.conf_file(str(tmp_path / "ceph.conf"), {"osd": {"a": "b\n"}})
+    assert file.content == "[osd]\na = b\n"
 
 
 def test_an_unescaped_line_of_an_earlier_release_is_still_ours(tmp_path, monkeypatch):
