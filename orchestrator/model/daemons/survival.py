@@ -13,14 +13,25 @@ from orchestrator.model.disks import rule_places
 from orchestrator.model.disks.forecast import Damage, Healing
 from orchestrator.model.disks.rule_places import Leaf
 from orchestrator.model.facts import Cluster, DaemonType, Host, Pool
-from orchestrator.model.formats.raw import mapping_at
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.mons import mon_zones
 from orchestrator.model.names import OsdId
+
+_DAMAGED = {
+    "recovery_unfound": "objects are unfound",
+    "backfill_unfound": "objects are unfound",
+    "incomplete": "PGs are incomplete",
+    "down": "PGs are down",
+    "inconsistent": "PGs are inconsistent",
+    "stale": "PGs have not reported",
+}
+"""In these states, even an OSD of a PG's acting set may lack the data."""
 
 _DOUBTS = {
     "undersized": "PGs lack replicas",
     "unknown": "PGs have not reported",
-    "stale": "PGs have not reported",
+    **_DAMAGED,
+    "degraded": "PGs are degraded",
 }
 """With PGs in these states, the rules do not tell how many copies there are, nor where."""
 
@@ -78,15 +89,15 @@ class Rules:
             Alike(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
             for (rule, size, *_), pools in kinds.items()
         ]
-        lacks_one = _has_state(cluster.status, "degraded") and not any(
-            osd.id in self._down for osd in self._osds
-        )
+        states = _pg_states(cluster.status)
+        lacks_one = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
         self._copies = [
             min(one.copies_on(self._osds), one.pools[0].size - lacks_one) for one in self.alike
         ]
-        self._doubt = next((_DOUBTS[x] for x in _DOUBTS if _has_state(cluster.status, x)), "")
-        self.lacks_copies = _has_state(cluster.status, "undersized")
-        self._moves = _has_state(cluster.status, "remapped")
+        self._doubt = next((_DOUBTS[state] for state in _DOUBTS if state in states), "")
+        self.damage_today = next((_DAMAGED[state] for state in _DAMAGED if state in states), "")
+        self.lacks_copies = "undersized" in states
+        self._moves = "remapped" in states
 
     def damage(self, lost: Collection[OsdId]) -> Damage:
         gone = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
@@ -98,10 +109,19 @@ class Rules:
                 may_lose += (pool.name for pool in one.pools)
             if left < max(needed, 1 if self._has_one_site(one, gone) else pool.min_size):
                 may_stop += (pool.name for pool in one.pools)
-        # Until PGs have arrived, their copies follow the rules and the tree of before.
-        is_moving = self._moves and len(lost) > 1
+        is_moving = self._moves and not self._is_harmless_anywhere(lost)
         doubt = self._doubt or ("data is being moved" if is_moving else "")
         return Damage(may_stop=tuple(may_stop), may_lose=tuple(may_lose), doubt=doubt)
+
+    def _is_harmless_anywhere(self, lost: Collection[OsdId]) -> bool:
+        """Return whether each pool can spare these OSDs, wherever its copies are.
+
+        A remapped PG follows no rule: it may be on OSDs that are out, or twice in one host. An OSD
+        has only one replica of a PG, but `pg_temp` can give it several erasure-coded shards.
+        """
+        pools = self._cluster.pools or ()
+        spare = (0 if pool.data_chunks else pool.size - pool.min_size for pool in pools)
+        return len(lost) <= min((1, *spare))
 
     def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
         """The rules tell whether there are places, but not whether these have room."""
@@ -120,6 +140,16 @@ class Rules:
         return len({osd.location.get(one.domain) for osd in self._osds if osd.id not in ids}) == 1
 
 
-def _has_state(status: Mapping[str, Any], word: str) -> bool:
-    states = mapping_at(status, "pgmap").get("pgs_by_state")
-    return isinstance(states, list) and any(word in text for text in map(str, states))
+def _pg_states(status: Mapping[str, Any]) -> set[str]:
+    """Return each word that is in the state of some PG, such as `degraded`.
+
+    The mgr collects these states, so they lag behind the OSD map, and freeze without a mgr.
+    """
+    counts = mapping_at(status, "pgmap").get("pgs_by_state")
+    names = (text_at(count, "state_name") for count in counts) if isinstance(counts, list) else ()
+    states = {word for name in names for word in name.split("+")}
+    if mapping_at(status, "osdmap").get("num_remapped_pgs"):
+        states.add("remapped")
+    if "MGR_DOWN" in mapping_at(mapping_at(status, "health"), "checks"):
+        states.add("stale")
+    return states

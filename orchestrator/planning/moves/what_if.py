@@ -296,7 +296,7 @@ class Judge:
         if damage.healing and damage.healing.unknown:
             osds = {osd for part in parts for osd in part.osds}
             damage = replace(damage, healing=self.rules.healing(osds, damage.healing.unknown))
-        return self.verdict(parts, damage)
+        return self.verdict(parts, replace(damage, doubt=self.rules.damage_today))
 
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossVerdict:
         left = list(self._staying(lost))

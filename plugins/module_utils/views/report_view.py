@@ -80,6 +80,7 @@ class Report:
             "status": {
                 "health": report["health"],
                 "pgmap": {"pgs_by_state": states},
+                "osdmap": {"num_remapped_pgs": len(report["osdmap"].get("pg_temp", ()))},
                 "servicemap": report.get("servicemap", {}),
             },
             "versions": self._versions(),

@@ -172,3 +172,58 @@ def test_a_host_in_two_trees_serves_the_pools_of_both():
     rule = CrushRule(name="r", root="fast", failure_domain="host")
     found = in_ceph(racked(), crush_links=links, crush_rules=(rule,))
     assert survived.summary(found, found.cluster)["level"] == "host"
+
+
+def in_state(state, **status):
+    return {"pgmap": {"pgs_by_state": [{"state_name": state, "count": 1}]}, **status}
+
+
+def judge_of(status, **pool):
+    """Osd.12 is out, so no rule puts data on it."""
+    seen = with_two_osds(cluster(3))
+    osds = tuple(replace(osd, in_=osd.id != 12) for osd in seen.cluster.osds)
+    pools = (replace(seen.cluster.pools[0], **pool),)
+    seen = in_ceph(seen, status=status, osds=osds, pools=pools)
+    return Judge(seen, seen.cluster)
+
+
+@pytest.mark.parametrize("lost", ["osd.0", "osd.12"])
+@pytest.mark.parametrize(
+    "status",
+    [in_state("active+clean+remapped"), in_state("active+clean", osdmap={"num_remapped_pgs": 1})],
+)
+@pytest.mark.parametrize(
+    ("pool", "is_known"),
+    [
+        ({}, True),
+        ({"data_chunks": 2, "min_size": 2}, False),
+        ({"size": 1, "min_size": 1}, False),
+        ({"size": 2, "min_size": 2}, False),
+    ],
+)
+def test_rules_do_not_tell_what_an_osd_holds_while_pgs_are_remapped(lost, status, pool, is_known):
+    judge = judge_of(status, **pool)
+    answer = judge.by_rules([judge.find(lost)])
+    assert what_if_answers.headline(answer).endswith("served" if is_known else "CANNOT TELL")
+    assert ("all of it" in dict(what_if_answers.rows(answer, 0))["data"]) == is_known
+
+
+@pytest.mark.parametrize("has_places", [True, False])
+@pytest.mark.parametrize(
+    ("status", "doubt"),
+    [
+        (in_state("active+clean+scrubbing+deep"), ""),
+        (in_state("active+recovery_unfound"), "objects are unfound"),
+        (in_state("active+backfill_unfound"), "objects are unfound"),
+        (in_state("incomplete"), "PGs are incomplete"),
+        (in_state("down"), "PGs are down"),
+        (in_state("active+clean+inconsistent"), "PGs are inconsistent"),
+        (in_state("stale+active+clean"), "PGs have not reported"),
+        (in_state("active+clean", health={"checks": {"MGR_DOWN": {}}}), "PGs have not reported"),
+    ],
+)
+def test_no_loss_is_safe_while_pgs_may_lack_their_data(status, doubt, has_places):
+    judge = judge_of(status)
+    forecast = Forecast(losses=(Damage(),)) if has_places else Forecast(error="no crushtool")
+    answer, _ = judge.lose([judge.find("osd.0")], lambda _question: forecast)
+    assert (answer.damage.doubt, answer.survives) == (doubt, not doubt)
