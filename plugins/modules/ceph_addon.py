@@ -65,7 +65,7 @@ options:
         type: str
         default: ""
       peers:
-        description: The addresses of the hosts that its files name. They are only stored.
+        description: The addresses of the hosts that its files name. They may send the protocol.
         type: dict
         default: {}
       free_address:

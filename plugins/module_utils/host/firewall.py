@@ -6,6 +6,7 @@ firewalld is active by default on RHEL and related distributions. ufw counts as 
 from __future__ import annotations
 
 import re
+from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,7 +15,7 @@ from ..shared import daemon_types
 from . import ufw
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Sequence
 
 _RUNS = Path("/run/systemd/units/invocation:firewalld.service")
 _SERVICES = {
@@ -89,14 +90,18 @@ def _open_in_ufw(ports: Sequence[str]) -> None:
         )
 
 
-def allow_protocol(name: str, peers: Iterable[str]) -> None:
+def allow_protocol(name: str, peers: Collection[str]) -> None:
+    """Let in an IP protocol, such as VRRP, from these addresses alone."""
     if ufw.is_enabled():
         ufw.allow_protocol(name, peers)
-    for zone in _zones():
+    rules = [
+        f'--add-rich-rule=rule family="ipv{ip_address(peer).version}" source address="{peer}" '
+        f'protocol value="{name}" accept'
+        for peer in peers
+    ]
+    for zone in _zones() if rules else ():
         for lasting in ([], ["--permanent"]):
-            program.run(
-                ["firewall-cmd", f"--zone={zone}", *lasting, f"--add-protocol={name}"], _SECONDS
-            )
+            program.run(["firewall-cmd", f"--zone={zone}", *lasting, *rules], _SECONDS)
 
 
 def _zones() -> dict[str, list[str]]:

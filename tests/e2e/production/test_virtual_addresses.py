@@ -1,6 +1,7 @@
 """One address for the gateways of an object store."""
 
 import json
+import shlex
 import ssl
 from itertools import pairwise
 
@@ -62,6 +63,49 @@ def test_the_address_of_another_machine_is_refused(admin, login):
     with writing(login) as (_, errors):
         assert "another machine has" in admin.tries("run").text
     admin.ask("store", virtual_address=admin.free_address(100))
+    admin("run")
+    assert errors == []
+
+
+# It advertises a higher priority than ours for three seconds, as another VRRP router would.
+OTHER_ROUTER = """
+import socket, struct, sys, time
+own, holder, address = map(socket.inet_aton, sys.argv[1:])
+def advert(checksum):
+    return struct.pack("!BBBBHH4s", 0x31, address[3], 200, 1, 50, checksum, address)
+total = sum(struct.unpack("!12H", own + holder + struct.pack("!HH", 112, 12) + advert(0)))
+link = socket.socket(socket.AF_INET, socket.SOCK_RAW, 112)
+link.setsockopt(socket.IPPROTO_IP, socket.IP_TTL, 255)
+link.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_TTL, 255)
+link.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, own)
+for _ in range(15):
+    link.sendto(advert(0xFFFF - total % 0xFFFF), (sys.argv[2], 0))
+    time.sleep(0.2)
+"""
+
+
+def gives_way(admin, holder, sender, target):
+    """Return whether the holder gives the address up for the sender's advertisements."""
+    log = "journalctl -u 'ceph-orchestrator-keepalived.*' | grep -c 'Entering BACKUP' || true"
+    before = admin.site.ssh(holder, log)
+    words = ["python3", "-c", OTHER_ROUTER, admin.address(sender), target, admin.free_address(100)]
+    admin.site.ssh(sender, shlex.join(words))
+    return admin.site.ssh(holder, log) != before
+
+
+@pytest.mark.long
+def test_only_a_peer_can_take_the_address_away(admin, login):
+    holder = admin.holder(admin.free_address(100))
+    (peer,) = set(EDGE) - {holder}
+    assert not gives_way(admin, holder, "ceph-1", admin.address(holder))
+    assert gives_way(admin, holder, peer, admin.address(holder))
+
+    admin.ask("store", virtual_hosts=holder)
+    admin("run")
+    with writing(login) as (_, errors):
+        for target in (admin.address(holder), "224.0.0.18"):
+            assert not gives_way(admin, holder, "ceph-1", target)
+    admin.ask("store", virtual_hosts="")
     admin("run")
     assert errors == []
 

@@ -98,6 +98,15 @@ def test_a_host_without_a_gateway_can_have_the_address():
     )
 
 
+@pytest.mark.parametrize(("hosts", "peer"), [("ab", "192.0.2.2"), ("a", ADDRESS)])
+def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
+    (group,) = virtual_addresses.groups(wish(), with_gateways(facts.healthy(), hosts))
+    keepalived = next(addon for addon in group.addons if addon.protocol)
+    (conf,) = keepalived.files.values()
+    words = re.sub(r"#.*", "", conf).split()
+    assert words[words.index("check_unicast_src") :][1:5] == ["unicast_peer", "{", peer, "}"]
+
+
 def test_a_silent_host_stays_a_peer():
     seen = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
     assert plan(wish(), seen).steps == ()

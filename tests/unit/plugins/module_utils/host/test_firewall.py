@@ -112,6 +112,20 @@ def test_the_default_zone_counts_if_firewalld_calls_none_active(firewalld, monke
     assert firewall.closed_ranges([]) == ["1-79/tcp", "81-65535/tcp"]
 
 
+@pytest.mark.parametrize(("peer", "family"), [("192.0.2.2", "ipv4"), ("2001:db8::2", "ipv6")])
+def test_firewalld_lets_in_vrrp_only_from_peers(monkeypatch, peer, family):
+    commands = []
+    monkeypatch.setattr(firewall, "_zones", lambda: {"public": []})
+    monkeypatch.setattr(firewall.ufw, "is_enabled", lambda: False)
+    monkeypatch.setattr(firewall.program, "run", lambda words, _seconds: commands.append(words[1:]))
+    firewall.allow_protocol("vrrp", [peer])
+    rule = f'rule family="{family}" source address="{peer}" protocol value="vrrp" accept'
+    assert commands == [
+        ["--zone=public", f"--add-rich-rule={rule}"],
+        ["--zone=public", "--permanent", f"--add-rich-rule={rule}"],
+    ]
+
+
 UFW = """\
 Status: active
 Logging: on (low)
