@@ -158,7 +158,7 @@ ALONE = {
             *files("integration", "key_stores"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),
             *files("kubernetes", "service_monitors services_play spare_osds"),
-            *files("packaging", "collection sanity"),
+            *files("packaging", "collection readme sanity"),
         ]
     ),
 }

@@ -1,0 +1,32 @@
+"""The README's first commands work as typed, with Debian's own Python, in a new clone."""
+
+import json
+import os
+
+import pytest
+
+from bench import reports
+from handbook.shown import blocks
+from tests.packaging.conftest import ROOT, call
+
+pytestmark = [pytest.mark.packaging, pytest.mark.timeout(600)]
+
+INSTALL, AUDIT, *_ = blocks(ROOT / "README.md")
+
+
+def test_the_manual_installs_it_in_the_same_way():
+    assert next(blocks(ROOT / "docs" / "init.md")).commands == INSTALL.commands
+
+
+@pytest.mark.long
+def test_the_first_commands_install_it_and_audit_a_cluster(tmp_path):
+    report = reports.report(reports.Shape(hosts=4, pools={"data": 128}))
+    (tmp_path / "report.json").write_text(json.dumps(report))
+    call("git", "clone", "--quiet", ROOT, "clone", cwd=tmp_path)
+    typed = [command.text for command in (*INSTALL.commands, *AUDIT.commands)]
+    script = "\n".join(("ceph() { cat ../report.json; }", *typed))
+    debian = {"PATH": os.pathsep.join(("/usr/sbin", "/usr/bin", "/sbin", "/bin"))}
+
+    done = call("bash", "-ec", script, cwd=tmp_path / "clone", env=debian, timeout=550)
+
+    assert "on 4 hosts, HEALTH_OK. Audit: " in done.stdout
