@@ -57,7 +57,9 @@ def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
 
 
 def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]:
-    versions = (releases.parse_version(mon.version) for _, mon in facts.daemons(DaemonType.MON))
+    running = [mon.version for _, mon in facts.daemons(DaemonType.MON)]
+    installed = (host.ceph_version for host in facts.hosts.values())
+    versions = map(releases.parse_version, running or installed)
     if (
         addon_requests.has_host_metrics(cluster.annotations)
         and min(filter(None, versions), default=(0,))[0] >= _WITHOUT_COUNTERS

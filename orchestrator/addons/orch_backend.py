@@ -73,21 +73,26 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
 
 
-def steps(cluster: CephCluster, plan: Plan, facts: Facts) -> Iterator[AddonStep]:
-    asked, is_known = _is_asked(cluster), facts.cluster and not facts.cluster.unanswered
+def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
+    """Yield the change that turns the module on or off, if one is due."""
+    asked = _is_asked(cluster)
     if {is_on(facts), _backend(facts) == ORCH_MODULE} == {asked} or (
         asked and any(_refusals(facts))
     ):
         return
-    change = Change(
+    yield Change(
         action=Action.ENABLE if asked else Action.DISABLE,
         subject=Subject(Noun.MGR_MODULE, ORCH_MODULE),
         reason=f"{addon_requests.ORCH_BACKEND} is {'on' if asked else 'off'}; all mgrs restart",
     )
-    if plan.admin_host and is_known:
-        roles = {"orch_backend": {"orch_backend_enabled": asked}}
+
+
+def steps(cluster: CephCluster, plan: Plan, facts: Facts) -> Iterator[AddonStep]:
+    is_known = facts.cluster and not facts.cluster.unanswered
+    if plan.admin_host and is_known and (changes := tuple(switches(cluster, facts))):
+        roles = {"orch_backend": {"orch_backend_enabled": _is_asked(cluster)}}
         yield AddonStep(
-            changes=(change,),
+            changes=changes,
             fsid=plan.fsid,
             mons=plan.mons,
             admin_host=plan.admin_host,

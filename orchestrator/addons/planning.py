@@ -1,6 +1,6 @@
 """Compares the wanted add-ons with the hosts. They come after Ceph's own daemons."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -11,12 +11,12 @@ from orchestrator.model import addon_requests
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.packages import Order
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import Facts, FoundAddon, Host
+from orchestrator.model.facts import Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning import firewall
+from orchestrator.planning import firewall, new_daemons
 from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.options import records
 
@@ -40,18 +40,51 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
 
 def add_to_plan(plan: Plan, objects: Objects, facts: Facts) -> Plan:
     plan = replace(plan, notices=(*plan.notices, *_without_effect(objects, facts)))
-    if facts.platform.has_services or facts.cluster is None or plan.admin_host is None:
+    if facts.platform.has_services or plan.admin_host is None:
         return plan
     facts = foreign_hosts.exclude(facts)[0]
-    groups = [
-        _with_missing_packages(_with_port_conflicts(group))
-        for group in (
-            *virtual_addresses.groups(objects, facts),
-            *monitoring.groups(objects.cluster, facts),
-            orch_backend.group(objects.cluster, facts),
-            needrestart.group(facts),
-        )
-    ]
+    groups = list(_groups(objects, facts)) if facts.cluster else []
+    if facts.cluster:
+        plan = _with_steps(plan, groups, objects, facts)
+    if coming := new_daemons.of_plan(objects.cluster.spec, plan):
+        refused = {name for group in groups if group.refused for name in group.names}
+        plan = _with_later_work(plan, refused, objects, new_daemons.with_daemons(facts, coming))
+    return plan
+
+
+def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
+    """Yield all groups. The new add-ons of one keep their ports from those of the next."""
+    promised: dict[HostName, list[HeldPort]] = {}
+    for asked in (
+        *virtual_addresses.groups(objects, facts),
+        *monitoring.groups(objects.cluster, facts),
+        orch_backend.group(objects.cluster, facts),
+        needrestart.group(facts),
+    ):
+        yield (group := _with_missing_packages(_with_port_conflicts(asked, promised)))
+        for addon in (addon for addon in group.addons if not _found(addon)):
+            own = (HeldPort(port=port, daemon=addon.name, listens=False) for port in addon.ports)
+            promised.setdefault(addon.host.name, []).extend(own)
+
+
+def _with_later_work(plan: Plan, refused: Collection[str], objects: Objects, facts: Facts) -> Plan:
+    """Add the changes and refusals that a later plan will have. `facts` have the new daemons."""
+    groups = [group for group in _groups(objects, facts) if group.names[0] not in refused]
+    work = (change for group in groups for part in _work(facts, group) for change, _ in part)
+    switches = () if facts.cluster else orch_backend.switches(objects.cluster, facts)
+    listed = {(change.subject, change.host) for change in (*plan.changes, *plan.later)}
+    later = (change for change in (*work, *switches) if (change.subject, change.host) not in listed)
+    blocked = (why for group in groups for why in group.refused)
+    notices = (notice for group in groups for notice in _closed_ports(group))
+    return replace(
+        plan,
+        later=(*plan.later, *later),
+        blocked=tuple(dict.fromkeys((*plan.blocked, *blocked))),
+        notices=(*plan.notices, *(notice for notice in notices if notice not in plan.notices)),
+    )
+
+
+def _with_steps(plan: Plan, groups: Sequence[Group], objects: Objects, facts: Facts) -> Plan:
     removals = list(_removals(groups, objects, facts))
     # A step for each group, so that one which fails holds up no other.
     parts = [(removals, []), *(_work(facts, group) for group in groups)]
@@ -85,15 +118,21 @@ def _is_usable(facts: Facts, host: Host) -> bool:
     return host.reachable and not any(facts.turn(host, daemon).rest for daemon in host.daemons)
 
 
-def _with_port_conflicts(group: Group) -> Group:
+def _with_port_conflicts(group: Group, promised: Mapping[HostName, Sequence[HeldPort]]) -> Group:
     conflicts = [
-        ports.in_use(addon.host, addon.name, held, "the manifest")
+        ports.in_use(addon.host, addon.name, held, _port_field(addon, held.port))
         for addon in group.addons
         for found in [_found(addon)]
-        for held in addon.host.held_ports
+        for held in (*addon.host.held_ports, *promised.get(addon.host.name, ()))
         if held.port in addon.ports and not (found and found.running and held.port in found.ports)
     ]
     return replace(group, addons=(), refused=conflicts) if conflicts else group
+
+
+def _port_field(addon: Addon, port: int) -> str:
+    """Name where a port is set. Those of monitoring are fixed, so only its rival's can change."""
+    fields = {"port": addon_requests.PORT, "secure_port": addon_requests.SECURE_PORT}
+    return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
 
 def _queries(groups: Sequence[Group], facts: Facts) -> Iterator[tuple[HostName, Order]]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain
 
-from orchestrator.kinds import replicated
+from orchestrator.kinds import first_pools, replicated
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.kinds.joining import merge_variables
 from orchestrator.kinds.mirroring import changes as mirroring
@@ -18,7 +18,7 @@ from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
 from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
-from orchestrator.planning import stretch
+from orchestrator.planning import new_daemons, stretch
 from orchestrator.planning.moves import edits
 
 
@@ -30,10 +30,37 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
     """
     if facts.cluster is None and cluster.admin_host is None:
         return cluster  # what exists is unknown, so each resource would get false advice
-    if stretch.holds_resources(wanted.cluster.spec, facts):
+    is_held = stretch.holds_resources(wanted.cluster.spec, facts)
+    if is_held and facts.cluster:
         return cluster  # the cluster's plan reports that the resources wait
+    facts = new_daemons.with_ports(facts, new_daemons.of_plan(wanted.cluster.spec, cluster))
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
-    return _add_to_plan([rule, *plan_each_kind(wanted, facts)], wanted, facts, cluster)
+    planned = [rule, *plan_each_kind(wanted, facts)]
+    if is_held:
+        planned = [
+            replace(part, changes=(), later=(*part.changes, *part.later)) for part in planned
+        ]
+    elif facts.cluster is None:
+        planned = _without_impossible_pools(planned, wanted, facts, cluster)
+    return _add_to_plan(planned, wanted, facts, cluster)
+
+
+def _without_impossible_pools(
+    planned: Sequence[ObjectPlan], wanted: Objects, facts: Facts, cluster: Plan
+) -> list[ObjectPlan]:
+    """Let a new cluster's plan refuse the resources for whose pools its OSDs will be too few."""
+    crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(cluster.devices))
+    checked = first_pools.check(first_pools.described(wanted), crush_map)
+    refused = {reason.object for reason in checked.blocked}
+    return [
+        checked,
+        *(
+            replace(
+                part, changes=tuple(line for line in part.changes if line.object not in refused)
+            )
+            for part in planned
+        ),
+    ]
 
 
 def plan_alone(wanted: Objects, deleted: Children, facts: Facts, place: Plan) -> Plan:

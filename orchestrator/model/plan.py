@@ -16,7 +16,7 @@ from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks.decisions import Decision, WantedDevice
 from orchestrator.model.disks.forecast import Edit, Forecast
-from orchestrator.model.facts import NO_RESTARTS, DaemonType, Restarts
+from orchestrator.model.facts import NO_RESTARTS, DaemonType, HeldPort, Restarts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.names import Fsid, HostName, ObjectKey, OsdId
@@ -76,6 +76,7 @@ class Change:
     - `loss`: set if the change makes something again that Ceph has lost
     - `stops`: the name of the daemon that it may stop for a moment
     - `ends`: the name of a daemon that may still be of use, and that it stops for good
+    - `ports`: where the daemon that it creates will listen
     """
 
     action: Action
@@ -90,6 +91,7 @@ class Change:
     loss: Loss | None = None
     stops: str = field(default="", compare=False)
     ends: str = field(default="", compare=False)
+    ports: tuple[HeldPort, ...] = field(default=(), compare=False)
 
     @property
     def warning(self) -> str:
@@ -102,6 +104,7 @@ class Reason:
 
     `code` is a stable identifier. `message` also says how to fix the problem. `object` is as
     in `Change`. It is not compared, so that a plan tells once what several resources share.
+    `dangling` says that it is about something that the manifests name and do not describe.
     """
 
     code: str
@@ -110,6 +113,7 @@ class Reason:
     transient: bool = False
     object: ObjectKey | None = field(default=None, compare=False)
     subject: Subject | None = field(default=None, compare=False)
+    dangling: bool = field(default=False, compare=False)
 
 
 Line = TypeVar("Line", Change, Reason)

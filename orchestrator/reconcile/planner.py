@@ -95,7 +95,7 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         return _plan_resources(objects, with_turns(objects, facts), memory.mode)
     if isinstance(memory.mode, Adoption):
         return _plan_adoption(objects, facts)
-    objects = images.with_default_image(addons.with_options(objects, facts), facts)
+    objects = images.with_default_image(objects, facts)
     cluster = objects.cluster
     facts = mark_failed_hosts(facts, memory.failed_hosts)
     if cluster.deleting and facts.identity is None:
@@ -107,6 +107,8 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     facts = packages.predict_facts(facts)
     pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
     facts = in_service.with_turns(conversions.with_turns(pulls.predict_facts(facts)))
+    objects = addons.with_options(objects, facts)  # they depend on the version of Ceph
+    cluster = objects.cluster
 
     despite = consent.tolerated_fsids(cluster.annotations)
     whole = planning.propose(cluster.spec, facts, deleting=cluster.deleting, despite=despite)

@@ -49,7 +49,7 @@ class HostSet:
     - `grows`: whether daemons may be added
     - `shares_hosts`: whether several may run on one host, if there is no other
     - `moves`: whether a daemon gets a successor when its host no longer suits it
-    - `ports`: where each daemon listens; `port_field` is their place in the manifest
+    - `ports`: where each daemon listens; `port_field` returns a port's place in the manifest
     - `changed_options`: returns the names of the options for which a daemon must restart
     - `packages`: what a host needs, if that is more than the package of the program's name
     """
@@ -66,7 +66,7 @@ class HostSet:
     shares_hosts: bool = False
     moves: bool = True
     ports: Sequence[HeldPort] = ()
-    port_field: str = ""
+    port_field: Callable[[int], str] = lambda _port: ""
     changed_options: Callable[[Host, Daemon], Sequence[str]] = lambda _host, _daemon: ()
     packages: str = ""
 
@@ -74,10 +74,7 @@ class HostSet:
     def plan(self) -> SetPlan:
         wanted = self.wanted
         members = [self._member(host, daemon) for host, daemon in self._kept]
-        creations = [
-            self._work(self._change(Action.CREATE, daemon_id, host, wanted.reason), daemon_id, host)
-            for daemon_id, host in self._new.items()
-        ]
+        creations = [self._creation(daemon_id, host) for daemon_id, host in self._new.items()]
         # The keys of former daemons stay, for example after a host was reinstalled.
         absent = self._unseen if len(members) < wanted.count else ()
         removals = list(self._removals())
@@ -200,9 +197,11 @@ class HostSet:
             text = f"{about.program} is not installed; install {packages} to place {subject} here"
             return Reason(code="MissingPackage", host=host.name, message=text)
         rival = ports.obstacle(host, subject, self.ports)
-        return (
-            ports.in_use(host, f"no place for {subject}", rival, self.port_field) if rival else None
-        )
+        return self._port_in_use(host, f"no place for {subject}", rival) if rival else None
+
+    def _creation(self, daemon_id: str, host: Host) -> DaemonChange:
+        change = self._change(Action.CREATE, daemon_id, host, self.wanted.reason)
+        return self._work(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
     def _no_place(self) -> Iterator[Reason]:
         yield from filter(None, map(self._unfit, self._candidates))
@@ -304,10 +303,13 @@ class HostSet:
     @cached_property
     def _port_conflicts(self) -> Mapping[str, Reason]:
         return {
-            daemon.id: ports.in_use(host, f"{daemon.name} stays as it is", rival, self.port_field)
+            daemon.id: self._port_in_use(host, f"{daemon.name} stays as it is", rival)
             for host, daemon in self._with_our_ports
             if (rival := ports.obstacle(host, daemon.name, self.ports))
         }
+
+    def _port_in_use(self, host: Host, subject: str, rival: HeldPort) -> Reason:
+        return ports.in_use(host, subject, rival, self.port_field(rival.port))
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
         return firewall.blocked_ports(host, [f"{held.port}/tcp" for held in self.ports])

@@ -15,10 +15,12 @@ from orchestrator.kinds.nfs import exports, servers, shared_pool
 from orchestrator.kinds.nfs.drift import InCeph
 from orchestrator.kinds.nfs.servers import KIND, NFS
 from orchestrator.kinds.nfs.spec import NfsSpec
+from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import new_daemons
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared.wording import pluralize
@@ -107,9 +109,11 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) 
     """Compare each CephNFS with its current state in the cluster.
 
     Two NFS servers on one host cannot share a port. So a new server is placed on a host where its
-    port is still free.
+    port is still free, also of the RGWs that the same step creates.
     """
     filesystems = usable_filesystem_names(wanted, facts)
+    if not facts.platform.places_daemons:
+        facts = new_daemons.with_ports(facts, stores.plan(wanted, facts).changes)
     for child in children:
         if facts.platform.places_daemons:
             yield _Nfs(child, servers.plan_pods(child, facts), wanted, facts, filesystems)

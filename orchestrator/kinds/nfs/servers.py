@@ -112,7 +112,7 @@ def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, facts: Facts) -> H
         keyed=with_keys(name, facts),
         new_ids=partial(_free_ids, name),
         ports=[HeldPort(port=server.port)],
-        port_field="spec.server.port",
+        port_field=lambda _port: "spec.server.port",
         packages="the packages nfs-ganesha, nfs-ganesha-ceph and nfs-ganesha-rados-grace",
     )
 

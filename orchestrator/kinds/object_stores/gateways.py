@@ -74,6 +74,11 @@ class Gateways:
         endpoints = frontends.endpoints(self._conf_options[options.FRONTENDS])
         return [HeldPort(port=port, address=address) for port, address, _ in endpoints if port]
 
+    def _port_field(self, port: int) -> str:
+        if options.custom_frontends(self.spec):
+            return options.FRONTENDS
+        return "spec.gateway.port" if port == self.spec.gateway.port else "spec.gateway.securePort"
+
     @cached_property
     def on_hosts(self) -> HostSet:
         wanted = DaemonSet(
@@ -94,9 +99,7 @@ class Gateways:
             adopted=self.ids,
             grows=self._grows,
             ports=self._ports,
-            port_field=options.FRONTENDS
-            if options.custom_frontends(self.spec)
-            else "spec.gateway.port",
+            port_field=self._port_field,
             changed_options=self._changed_options,
         )
 

@@ -83,7 +83,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 def plan_without_mirroring(wanted: Objects, facts: Facts) -> ObjectPlan:
     return plan_pools(
-        [_wanted_pool(child, facts.cluster) for child in wanted.of(KIND)],
+        [wanted_pool(child, facts.cluster) for child in wanted.of(KIND)],
         facts.cluster,
         crush_roots.of_cluster(wanted),
     )
@@ -94,7 +94,7 @@ def pool_name(child: Child[BlockPoolSpec]) -> str:
     return child.spec.name or child.key.name
 
 
-def _wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
+def wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
     name = pool_name(child)
     own = {".mgr": "mgr", ".nfs": "nfs", ".nvmeof": "nvmeof-meta", ".rgw.root": "rgw"}.get(
         name, "rbd"

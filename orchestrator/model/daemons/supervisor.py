@@ -7,7 +7,7 @@ The facts report an image's programs like a host's.
 from dataclasses import replace
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.facts import NO_FSID, Daemon, Host
 
 STOP_PACKAGED_NFS = (
     "If nobody uses nfs-ganesha.service: systemctl disable --now nfs-ganesha.service"
@@ -16,6 +16,21 @@ STOP_PACKAGED_NFS = (
 
 def unit_name(daemon: Daemon) -> str:
     return (daemon.unit or daemon.type.about.names.unit(daemon.id)).removesuffix(".service")
+
+
+def new_daemon(host: Host, kind: DaemonType, daemon_id: str) -> Daemon:
+    """Return what is known in advance of a daemon that a plan creates on this host."""
+    unit = f"ceph-{host.conf.fsid}@{kind}.{daemon_id}" if host.runtime.has_containers else ""
+    return Daemon(
+        type=kind,
+        id=daemon_id,
+        fsid=NO_FSID,
+        active="active",
+        unit=unit,
+        data=True,
+        keyring=True,
+        enabled=True,
+    )
 
 
 def folder(daemon: Daemon) -> str:

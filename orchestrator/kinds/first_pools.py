@@ -1,0 +1,72 @@
+"""Checks the pools of a new cluster against the OSDs that it is going to have."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from orchestrator.kinds import sites
+from orchestrator.kinds.filesystems import planning as filesystems
+from orchestrator.kinds.object_stores import planning as stores
+from orchestrator.kinds.object_stores import zone_pools
+from orchestrator.kinds.pools import crush_roots, feasible
+from orchestrator.kinds.pools import planning as pools
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.facts import NO_FSID, Cluster, Facts, Osd
+from orchestrator.model.names import ObjectKey, OsdId
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import ObjectPlan, about
+from orchestrator.planning.crush import topology
+
+
+def described(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
+    """Yield each pool of the manifests, with the resource that describes it."""
+    root = crush_roots.of_cluster(wanted)
+    for child in (child for child in wanted.children if not child.deleting):
+        kind, name = child.key.kind, child.key.name
+        own: Iterable[WantedPool] = ()
+        if kind == pools.KIND:
+            own = [pools.wanted_pool(child, None)]
+        elif kind == filesystems.KIND:
+            own = filesystems.wanted_pools(name, child.spec)
+        elif kind == sites.ZONE or (kind == stores.KIND and not child.spec.zone.name):
+            own = zone_pools.wanted_pools(kind, name, child.spec)
+        yield from ((child.key, pools.resolve(pool, None, None, root)) for pool in own)
+
+
+def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
+    """Return the OSDs that the selected disks will hold.
+
+    Ceph decides whether a disk without a class is `ssd` or `nvme`, so its OSD is listed as both.
+    """
+    disks = [
+        (device.host, wanted.device_class, device.disk.rotational)
+        for device in devices
+        if (wanted := device.wanted)
+        for _ in range(wanted.osds_per_device)
+    ]
+    return [
+        Osd(id=OsdId(number), uuid="", up=True, in_=True, host=host, device_class=device_class)
+        for number, (host, given, rotational) in enumerate(disks)
+        for device_class in ([given] if given else ["hdd"] if rotational else ["ssd", "nvme"])
+    ]
+
+
+def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
+    """Return a cluster that has only these OSDs, on hosts that are placed by their labels."""
+    root, names = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
+    places = {
+        str(name): {feasible.ROOT: root, **topology.location_from_labels(host)}
+        for name, host in facts.hosts.items()
+        if name in names
+    }
+    return Cluster(fsid=NO_FSID, quorum_names=(), mons=(), osds=tuple(osds), crush_hosts=places)
+
+
+def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:
+    """Return the reasons that a plan will give for these pools once the OSDs exist."""
+    judged = [
+        (key, *feasible.check_pool(pool.name, pool.spec, cluster)) for key, pool in described_pools
+    ]
+    return ObjectPlan(
+        blocked=tuple(reason for key, impossible, _ in judged for reason in about(key, impossible)),
+        notices=tuple(reason for key, _, undersized in judged for reason in about(key, undersized)),
+    )
