@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from orchestrator.model.formats.times import timestamp
+from orchestrator.shared.kube_names import NAME_LIMIT
 from orchestrator.stores.kubernetes.clusters import key_of, reference
 from orchestrator.stores.kubernetes.connection import EVENT, Connection
 
@@ -37,7 +38,8 @@ class Events:
         """
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
-        name = f"{key.name}.{_digest(about['uid'], kind, reason, topic or text)}"
+        digest = _digest(about["uid"], kind, reason, topic or text)
+        name = f"{key.name[: NAME_LIMIT - 1 - len(digest)].rstrip('.-')}.{digest}"
         if topic and self._recent_text(name) == text:
             return
         known = self.connection.get(EVENT, key.namespace, name)
