@@ -10,10 +10,11 @@ This module uses the informer of the kubernetes client, and adds three things:
 If a list request fails, no object counts as deleted.
 """
 
+import json
 import math
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -22,12 +23,12 @@ from typing import Any
 from kubernetes.client.exceptions import ApiException
 from kubernetes.dynamic.exceptions import DynamicApiError
 from kubernetes.informer import ADDED, DELETED, ERROR, MODIFIED, SharedInformer
+from kubernetes.watch.watch import iter_resp_lines
 
 from orchestrator.controller.logs import log
 from orchestrator.controller.object_changes import News, SeenObjects, View, identity_text
 from orchestrator.model.formats.raw import Raw
-from orchestrator.shared import kube_requests
-from orchestrator.stores.kubernetes import answers
+from orchestrator.stores.kubernetes import excerpts, pages
 from orchestrator.stores.kubernetes.connection import (
     CONNECT_SECONDS,
     FORBIDDEN,
@@ -90,6 +91,25 @@ class Version:
 
 
 @dataclass(slots=True)
+class CutEvents:
+    """The response of a watch, whose objects are cut before the client's informer keeps them."""
+
+    response: Any
+    cut: pages.Cut
+
+    def stream(self, **_options: object) -> Iterator[bytes]:
+        for line in filter(None, iter_resp_lines(self.response)):
+            event = pages.decode(line.encode(), self._cut_event)
+            yield json.dumps(event).encode() + b"\n"
+
+    def _cut_event(self, event: dict[str, Any]) -> dict[str, Any]:
+        return {**event, "object": self.cut(event["object"])}
+
+    def __getattr__(self, name: str) -> Any:  # noqa: ANN401 - urllib3's own
+        return getattr(self.response, name)
+
+
+@dataclass(slots=True)
 class Source:
     """Sends the requests of the informer to the API server."""
 
@@ -118,13 +138,14 @@ class Source:
             header_params=self._headers(watching=watching),
             _request_timeout=(CONNECT_SECONDS, self.resync_seconds + LATE_SECONDS),
         )
+        cut: pages.Cut = excerpts.of_watched if self.subject.metadata_only else dict
         if watching:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
-            return asked(allow_watch_bookmarks=True)
-        found = kube_requests.read_all(lambda **piece: answers.decode(asked(**piece).data))
+            return CutEvents(asked(allow_watch_bookmarks=True), cut)
+        items, version = pages.read_list(asked, cut)
         self.failures = 0
-        return _listing(found)
+        return Listing(items=items, metadata=Version(version))
 
     def _headers(self, *, watching: bool) -> dict[str, str]:
         if not self.subject.metadata_only:
@@ -282,10 +303,3 @@ def _is_missing_or_forbidden(error: Exception) -> bool:
 
 def _http_status(error: Exception) -> int | None:
     return error.status if isinstance(error, ApiException | DynamicApiError) else None
-
-
-def _listing(raw: Mapping[str, Any]) -> Listing:
-    """Turn the API server's answer into a Listing. `items: null` counts as an empty list."""
-    items = [one for one in raw.get("items") or () if isinstance(one, dict)]
-    version = str((raw.get("metadata") or {}).get("resourceVersion") or "")
-    return Listing(items=items, metadata=Version(version))

@@ -230,6 +230,8 @@ def event_writer(connection: Connection) -> Tell:
             events.tell(raw, kind, reason, message, topic)
         except StoreError as error:
             log.warning("the event could not be written", reason=reason, why=str(error))
+        except Exception:  # noqa: BLE001 - logged; no pass ends because of an Event
+            log.exception("the event could not be written", reason=reason)
 
     return tell
 

@@ -19,6 +19,8 @@ from orchestrator.model.platform import Platform
 from orchestrator.shared.well_known import DIGEST_ANNOTATION
 
 KEYS = ("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")
+_VARIABLES = ("BUCKET_HOST", "BUCKET_NAME", "BUCKET_PORT", "BUCKET_REGION", "BUCKET_SUBREGION")
+_LONGEST_VARIABLE = 1024
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,7 +64,7 @@ class Context:
       unrelated Secret already has the claim's name.
     - `has_keys`: whether the claim's Secret exists and is unchanged
     - `key_digest`: the digest of the secret key in it
-    - `config_map`: the data of the claim's ConfigMap
+    - `config_map`: our variables in the claim's ConfigMap
     """
 
     platform: Platform = Platform.HOSTS
@@ -122,7 +124,7 @@ def read(claim: Raw, around: Surroundings) -> Context:
         taken=tuple(kind for kind, one in found.items() if one and kind not in own),
         has_keys=_has_keys(own.get("Secret")),
         key_digest=contents.digest_of_data(_data(own.get("Secret")).get(KEYS[1], "")),
-        config_map=_data(own.get("ConfigMap")),
+        config_map=_variables(_data(own.get("ConfigMap"))),
     )
 
 
@@ -195,6 +197,11 @@ def _object_bucket(raw: Raw) -> ObjectBucket:
 def _data(raw: Raw | None) -> dict[str, str]:
     """Return the data of a Secret or ConfigMap. Empty if the object is being deleted."""
     return {} if text_at(raw, "metadata", "deletionTimestamp") else texts_at(raw, "data")
+
+
+def _variables(data: Mapping[str, str]) -> dict[str, str]:
+    """A tenant can fill the ConfigMap with a megabyte, which would stay in memory."""
+    return {name: data[name][:_LONGEST_VARIABLE] for name in _VARIABLES if name in data}
 
 
 def _has_keys(secret: Raw | None) -> bool:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from orchestrator.kinds.object_stores import contents
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.manifest.surroundings import Surroundings
+from orchestrator.shared.kube_names import NAME_LIMIT
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,7 +23,8 @@ class Seen:
 
 def is_secret_name(name: str) -> bool:
     """Return whether the name is safe as a part of a URL of the API server."""
-    return name[:1].isalnum() and all(one.isalnum() or one in "._-" for one in name)
+    fits = len(name) <= NAME_LIMIT and name.isascii() and name[:1].isalnum()
+    return fits and all(letter.isalnum() or letter in "._-" for letter in name)
 
 
 def beside(resource: Raw, name: str, around: Surroundings) -> Raw | None:

@@ -4,6 +4,7 @@ import base64
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import Any
 
 from orchestrator.kinds.object_stores import contents, given_secrets
@@ -14,6 +15,8 @@ from orchestrator.model.objects import Child
 
 MOST_KEYS = 16
 """Each key costs the operator two requests in every pass."""
+MOST_FIELDS = 64
+"""We write far fewer into a Secret. A tenant can add thousands, and each would stay in memory."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,7 +71,8 @@ def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
         text_at(owner, "uid") for owner in _items(secret, "metadata", "ownerReferences")
     ):
         return ()
-    values = {key: contents.digest_of_data(text) for key, text in texts_at(secret, "data").items()}
+    fields = islice(texts_at(secret, "data").items(), MOST_FIELDS)
+    values = {key: contents.digest_of_data(text) for key, text in fields}
     record = text_at(secret, "metadata", "annotations", "orchestrator.ceph.io/record")
     intact = record == _digest(texts_at(secret, "data"))
     return (UserSecret(name=name, owner=uid, values=values, intact=intact),)

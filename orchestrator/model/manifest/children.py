@@ -27,7 +27,13 @@ from orchestrator.model.spec.base import Section
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Object:
-    """One resource before validation. `place` is its location, for error messages."""
+    """One resource before validation.
+
+    - `place`: its location, for error messages
+    - `errors`: what went wrong while it and its context were read
+    - `lacks_context`: a Secret or ConfigMap could not be read, so a later attempt may succeed
+    - `defect`: an unexpected exception, after which nothing is known of the resource
+    """
 
     kind: Kind
     raw: Mapping[str, object]
@@ -35,6 +41,9 @@ class Object:
     platform: Platform = Platform.KUBERNETES
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
     context: Any = None
+    errors: tuple[Finding, ...] = ()
+    lacks_context: bool = False
+    defect: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,13 +187,12 @@ def _parse_resource(
     Invalid values are left out of the returned resource.
     """
     kind = one.kind
-    most_values = limits.VALUES_OF_TENANT if kind.cluster_namespace else limits.VALUES_OF_CHILD
-    raw, oversized = limits.cut(one.raw, most_values)
+    raw, oversized = limits.cut_resource(one.raw, of_tenant=bool(kind.cluster_namespace))
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
     child = _child(one, meta.model, spec.model)
-    if oversized:
-        return child, tuple(oversized), ()
+    if one.errors or oversized:
+        return child, (*one.errors, *oversized), ()
     strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     errors = texts.merge_findings(
         (

@@ -1,17 +1,47 @@
 """Reads the objects that belong to a CephCluster, such as CephBlockPools, from the API server."""
 
 from collections.abc import Iterator
+from typing import Any, NamedTuple
 
 from orchestrator.kinds import states
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import defects
 from orchestrator.model.manifest import children
-from orchestrator.model.objects import Children
+from orchestrator.model.names import ObjectKey
+from orchestrator.model.objects import Child, Children
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
-from orchestrator.stores.kubernetes.clusters import key_of
-from orchestrator.stores.kubernetes.connection import Connection
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
+from orchestrator.stores.kubernetes.connection import Connection, Object
 from orchestrator.stores.kubernetes.finder import Finder
+
+
+class Parsed(NamedTuple):
+    """A resource after validation. With `is_unknown`, nothing but its name may be relied on."""
+
+    child: Child[Any]
+    problems: tuple[str, ...]
+    warnings: tuple[str, ...] = ()
+    is_unknown: bool = False
+
+
+def parse_alone(raw: Object, prepared: children.Object, cluster: CephCluster) -> Parsed:
+    """Validate one resource. Any exception becomes its problem."""
+    defect, kind, key = prepared.defect, prepared.kind, key_of(raw)
+    if not defect:
+        try:
+            child, problems, warnings = children.parse_one(prepared, cluster)
+            return Parsed(child, tuple(map(str, problems)), tuple(map(str, warnings)))
+        except Exception as error:  # noqa: BLE001 - the other resources go on
+            defect = defects.describe(error)
+    bare = Child(
+        key=ObjectKey(kind.name, key.namespace, key.name),
+        spec=kind.spec.model_construct(),
+        deleting=is_being_deleted(raw),
+        uid=uid_of(raw),
+    )
+    return Parsed(bare, (defect,), is_unknown=True)
 
 
 def list_valid_resources(
@@ -22,9 +52,8 @@ def list_valid_resources(
     Objects that are being deleted are left out. Raises StoreError.
     """
     finder = Finder(connection, cluster.key.namespace, settings or OperatorSettings())
-    objects = (prepared for kind in CHILDREN for _, prepared in finder.resources(kind))
-    found = children.read(objects, cluster).children
-    return tuple(child for child in found if not child.deleting)
+    parsed = (parse_alone(*pair, cluster) for kind in CHILDREN for pair in finder.resources(kind))
+    return tuple(child for child, problems, *_ in parsed if not (problems or child.deleting))
 
 
 def not_ready(connection: Connection, namespace: str) -> Iterator[str]:

@@ -25,9 +25,9 @@ from kubernetes.dynamic.exceptions import DynamicApiError, ResourceNotFoundError
 from urllib3.exceptions import HTTPError, MaxRetryError
 from yaml import YAMLError
 
-from orchestrator.shared import kube_requests
+from orchestrator.shared import kube_names, kube_requests
 from orchestrator.stores import AccessError, SilentError, StoreError
-from orchestrator.stores.kubernetes import answers
+from orchestrator.stores.kubernetes import answers, excerpts, pages
 
 Object = dict[str, Any]
 
@@ -139,17 +139,28 @@ class Connection:
 
         `namespace` is empty for kinds that have no namespaces, such as Node.
         """
+        if not _can_be_name(name) or (namespace and not _can_be_name(namespace)):
+            return None
         label = _object_label(kind, namespace, name)
         with suppress(NotFoundError), translate_errors(f"cannot read {label}"):
             return self._send_request(kind, "get", name=name, namespace=namespace or None)
         return None
 
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
-        """Return all objects of a kind, in one namespace or in all namespaces."""
-        wanted: Object = {"namespace": namespace or None, "label_selector": labels or None}
+        """Return all objects of a kind, in one namespace or in all namespaces.
+
+        Of resources such as bucket claims, and of their parts, it returns excerpts.
+        """
         with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
-            found = kube_requests.read_all(partial(self._send_request, kind, "get", **wanted))
-            return list(found.get("items") or ())
+            ask = partial(
+                self.resource(kind).get,
+                serialize=False,
+                namespace=namespace or None,
+                label_selector=labels or None,
+                _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS),
+            )
+            cut = partial(excerpts.of_listed, kind.api_version, kind.name, labels)
+            return pages.read_list(ask, cut)[0]
 
     def create(self, kind: Kind, body: Mapping[str, Any]) -> Object:
         """Create the object. Raises ConflictError if an object with this name exists."""
@@ -307,6 +318,12 @@ def _no_answer_message(error: MaxRetryError) -> str:
 
 def _first_line(error: BaseException) -> str:
     return (str(error) or type(error).__name__).splitlines()[0]
+
+
+def _can_be_name(text: str) -> bool:
+    """Return whether an object can have this name. Another text would change the request's path."""
+    fits = 0 < len(text) <= kube_names.NAME_LIMIT and text.isprintable()
+    return fits and text not in {".", ".."} and "/" not in text and "%" not in text
 
 
 def _namespace(body: Mapping[str, Any]) -> str | None:

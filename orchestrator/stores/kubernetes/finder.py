@@ -1,21 +1,31 @@
 """Finds the objects that belong to a CephCluster, in its own namespace and in others."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from orchestrator.kinds import immutable
 from orchestrator.kinds.buckets import context
 from orchestrator.kinds.buckets import names as bucket_names
 from orchestrator.kinds.table import KINDS
+from orchestrator.model import defects
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.model.manifest.mistakes.place import Place
+from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.shared.well_known import PROVISIONER_LABEL
-from orchestrator.stores.kubernetes import claims
+from orchestrator.stores import SilentError, StoreError
+from orchestrator.stores.kubernetes import claims, excerpts
 from orchestrator.stores.kubernetes.clusters import key_of
-from orchestrator.stores.kubernetes.connection import Connection, ForbiddenError, Kind, Object
+from orchestrator.stores.kubernetes.connection import (
+    CEPH_CLUSTER,
+    Connection,
+    ForbiddenError,
+    Kind,
+    Object,
+)
 
 CLUSTER_NAMESPACE = "ceph-orchestrator/cluster-namespace"
 """The annotation that stores the namespace of an object's CephCluster.
@@ -33,7 +43,7 @@ class Finder:
     """Finds the objects that belong to the CephCluster in `namespace`.
 
     A Finder caches each list that it reads from the API server. Create a new Finder to get
-    fresh data. The methods raise StoreError.
+    fresh data. The methods raise StoreError only for what concerns all objects of a kind.
 
     With `singly`, it gets the parts of a claim by their names, and not from the lists of all parts.
     """
@@ -49,8 +59,7 @@ class Finder:
     def resources(self, kind: TableKind) -> list[tuple[Object, children.Object]]:
         """Return the cluster's objects of one kind.
 
-        Each item is a pair: the raw object from the API server, and the same object prepared
-        for validation.
+        Each item is a pair: the excerpt of the object, and the same prepared for validation.
         """
         try:
             return [(raw, self.prepared(kind, raw)) for raw in self.objects(kind)]
@@ -64,9 +73,9 @@ class Finder:
             return []
 
     def objects(self, kind: TableKind) -> list[Object]:
-        listed = self._of_table(kind, self.namespace).values()
+        listed = self.everywhere(kind)
         if kind.cluster_namespace is None:
-            return list(listed)
+            return listed
         return [raw for raw in listed if self.cluster_namespace(kind, raw) == self.namespace]
 
     def everywhere(self, kind: TableKind) -> list[Object]:
@@ -74,20 +83,55 @@ class Finder:
 
         Use this for kinds such as ObjectBucketClaim, which can be in any namespace.
         """
-        return list(self._of_table(kind, self.namespace).values())
+        listed = self._of_table(kind, self.namespace).values()
+        return [excerpts.of_resource(kind, raw) for raw in listed]
 
     def cluster_namespace(self, kind: TableKind, raw: Object) -> str:
         """Return the namespace of the object's CephCluster, or "" if the object has no cluster."""
         if kind.cluster_namespace is None:
             return key_of(raw).namespace
-        found = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
-        if found or (kind.name == bucket_names.KIND and context.is_shut_out(raw, self._around)):
-            return found
+        raw = excerpts.of_resource(kind, raw)
+        try:
+            named = kind.cluster_namespace(immutable.with_original_values(kind, raw), self._around)
+            is_claim = kind.name == bucket_names.KIND
+            if named or (is_claim and context.is_shut_out(raw, self._around)):
+                return named
+        except StoreError:
+            raise
+        except Exception as error:  # noqa: BLE001 - the other objects go on
+            self.warn(f"the cluster of a {kind.name} is unknown: {defects.describe(error)}")
         return text_at(raw, "metadata", "annotations", CLUSTER_NAMESPACE)
 
     def prepared(self, kind: TableKind, raw: Object) -> children.Object:
-        original = immutable.with_original_values(kind, raw)
-        return children.from_api_object(original, kind, self._around)
+        """Return the object with its context. What fails for it alone becomes one of its errors."""
+        excerpt = excerpts.of_resource(kind, raw)
+        failures: dict[tuple[str, str, str], Finding] = {}
+
+        def get(kind_name: str, namespace: str, name: str) -> Raw | None:
+            try:
+                return self._get(kind_name, namespace, name)
+            except StoreError as error:
+                if kind_name not in claims.DELIVERED:
+                    raise
+                self._raise_if_server_is_away(error)
+                failures[kind_name, namespace, name] = Finding((), str(error))
+                return None
+
+        try:
+            original = immutable.with_original_values(kind, excerpt)
+            resource = children.from_api_object(original, kind, replace(self._around, get=get))
+        except StoreError:
+            raise
+        except Exception as error:  # noqa: BLE001 - the other objects go on
+            place = Place(source=f"{kind.name} {key_of(excerpt)}")
+            return children.Object(kind=kind, raw={}, place=place, defect=defects.describe(error))
+        errors = (*excerpt.errors, *failures.values())
+        return replace(resource, errors=errors, lacks_context=bool(failures))
+
+    def _raise_if_server_is_away(self, error: StoreError) -> None:
+        """Otherwise each object would wait for its own timeout, and be blamed for it."""
+        if isinstance(error, SilentError):
+            self.connection.list(CEPH_CLUSTER, self.namespace)
 
     @property
     def _around(self) -> Surroundings:
@@ -99,20 +143,21 @@ class Finder:
         if kind := claims.WITHOUT_NAMESPACE.get(kind_name):
             return self._list_if_served(kind, "").get(("", name))
         if kind := claims.DELIVERED.get(kind_name):
-            labelled = {} if self.singly else self._labelled(kind)
-            return labelled.get((namespace, name)) or self.connection.get(kind, namespace, name)
+            listed = None if self.singly else self._labelled(kind).get((namespace, name))
+            is_whole = listed and not isinstance(listed, excerpts.Excerpt)
+            return listed if is_whole else self.connection.get(kind, namespace, name)
         table_kind = next(one for one in KINDS if one.name == kind_name)
         return self._of_table(table_kind, namespace).get((namespace, name))
 
     def _labelled(self, kind: Kind) -> Listing:
         """Return the Secrets or ConfigMaps of all bucket claims, found by their label.
 
-        The result is empty if the operator has no permission to list them. The caller then
-        reads each object separately, which only costs more API requests.
+        The result is empty if they cannot be listed: a permission may be missing, or the server
+        cannot decrypt one of them. The caller then reads each separately, which costs requests.
         """
         try:
             return self._list(kind, "", labels=PROVISIONER_LABEL)
-        except ForbiddenError:
+        except StoreError:
             return self._lists.setdefault((kind, ""), {})
 
     def _of_table(self, kind: TableKind, namespace: str) -> Listing:
@@ -134,8 +179,6 @@ class Finder:
     def _list(self, kind: Kind, namespace: str, **selector: str) -> Listing:
         if (kind, namespace) not in self._lists:
             found = self.connection.list(kind, namespace, **selector)
-            for raw in found:  # half of a small object, and no write starts from a list
-                raw["metadata"].pop("managedFields", None)
             keyed = ((key_of(one), one) for one in found)
             self._lists[kind, namespace] = {(key.namespace, key.name): one for key, one in keyed}
         return self._lists[kind, namespace]

@@ -12,6 +12,9 @@ from __future__ import annotations
 import hashlib
 import re
 
+NAME_LIMIT = 253
+"""No object that we read can have a longer name."""
+
 OBJECT_LIMIT = 63
 JOB_LIMIT = 53
 """The maximum length of a Job's name.

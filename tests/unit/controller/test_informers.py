@@ -57,6 +57,7 @@ class Answer:
     ended: threading.Event = field(default_factory=threading.Event)
 
     def stream(self, **_arguments):
+        yield self.data
         for one in self.events:
             yield json.dumps(one).encode() + b"\n"
         if self.open:

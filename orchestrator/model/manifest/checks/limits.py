@@ -14,7 +14,10 @@ LONGEST_DOCUMENT = 262_144
 DEEPEST = 32
 VALUES_OF_TENANT, VALUES_OF_CHILD, VALUES_OF_CLUSTER = 1_000, 50_000, 500_000
 """How many values one field of `spec` or `metadata` may have, on all its levels together."""
+BYTES_OF_TENANT = 2**19
+"""How much memory the `spec` and `metadata` of a tenant's object may take together."""
 
+_BYTES_OF_VALUE, _BYTES_OF_WIDE_CHARACTER = 64, 4
 _DOCUMENTS = frozenset({"annotations", "bucketLifecycle", "bucketPolicy"})
 
 
@@ -35,6 +38,42 @@ def cut(raw: Mapping[str, object], most_values: int) -> tuple[Mapping[str, objec
         kept[section] = {name: value for name, value in fields.items() if name not in excesses}
         errors += list(excesses.values())
     return kept, errors
+
+
+def cut_resource(
+    raw: Mapping[str, object], *, of_tenant: bool
+) -> tuple[Mapping[str, object], list[Finding]]:
+    """Like `cut`, with the limits of a resource. A tenant's loses its largest fields if need be."""
+    kept, errors = cut(raw, VALUES_OF_TENANT if of_tenant else VALUES_OF_CHILD)
+    sections = {
+        section: fields
+        for section in ("metadata", "spec")
+        if of_tenant and isinstance(fields := kept.get(section), dict)
+    }
+    sizes = sorted(
+        (_bytes(name) + _bytes(value), section, name)
+        for section, fields in sections.items()
+        for name, value in fields.items()
+        if name != "managedFields"
+    )
+    total = sum(size for size, _, _ in sizes)
+    if total > BYTES_OF_TENANT:
+        message = f"makes the object larger than {BYTES_OF_TENANT // 1024} KiB"
+        errors.append(Finding(sizes[-1][1:], message, "write less"))
+    while total > BYTES_OF_TENANT:
+        size, section, name = sizes.pop()
+        del sections[section][name]
+        total -= size
+    return kept, errors
+
+
+def _bytes(value: object) -> int:
+    """Estimate the memory of a value. One wide character makes Python widen the whole text."""
+    if isinstance(value, str):
+        return _BYTES_OF_VALUE + len(value) * (1 if value.isascii() else _BYTES_OF_WIDE_CHARACTER)
+    if isinstance(value, Mapping):
+        return _BYTES_OF_VALUE + sum(map(_bytes, value)) + sum(map(_bytes, value.values()))
+    return _BYTES_OF_VALUE + (sum(map(_bytes, value)) if isinstance(value, tuple | list) else 0)
 
 
 def _excess(field: object, root: Path, most_values: int) -> Finding | None:

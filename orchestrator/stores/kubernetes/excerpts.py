@@ -1,0 +1,112 @@
+"""Cuts what tenants can write down to a bounded size and a known shape, as soon as it is read.
+
+An excerpt is only for reading. Each write starts from the whole object, which it gets by name.
+"""
+
+import hashlib
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at, texts_at, value_at
+from orchestrator.model.manifest.checks import limits
+from orchestrator.model.manifest.kind import Kind
+from orchestrator.model.manifest.mistakes.problems import Finding
+from orchestrator.shared.kube_names import NAME_LIMIT
+from orchestrator.shared.well_known import PROVISIONER_LABEL
+
+Object = dict[str, Any]
+
+SMALL_BYTES = 16_384
+"""A claim's Secret, the labels of an object, or a tenant's status are far smaller than this."""
+MOST_MARKS = 16
+
+_KINDS = {(kind.api_version, kind.name): kind for kind in CHILDREN}
+_OUR_MARKS = ("ceph-orchestrator/", "ceph.io", "rook.io", "objectbucket.io/", "do_not_reconcile")
+_OWN_STATUS = ("conditions", "info", "observedGeneration", "phase")
+
+
+class Excerpt(dict[str, Any]):
+    """An object without its oversized fields. `errors` names those that make it invalid."""
+
+    errors: tuple[Finding, ...] = ()
+
+
+def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Object:
+    """Return what a list keeps of an object. Only an admin can write those that stay whole."""
+    if kind := _KINDS.get((api_version, kind_name)):
+        return of_resource(kind, raw)
+    if labels != PROVISIONER_LABEL or _is_small(raw := _without_managed_fields(raw)):
+        return raw
+    return Excerpt(metadata={key: text_at(raw, "metadata", key) for key in ("namespace", "name")})
+
+
+def of_resource(kind: Kind, raw: Raw) -> Excerpt:
+    """Return a resource, such as a bucket claim, within the limits and with a readable status."""
+    if isinstance(raw, Excerpt):
+        return raw
+    kept, errors = limits.cut_resource(raw, of_tenant=bool(kind.cluster_namespace))
+    excerpt = Excerpt(_without_managed_fields(kept))
+    excerpt.errors = tuple(errors)
+    if errors:
+        excerpt["metadata"] = {**_our_marks(mapping_at(raw, "metadata")), **excerpt["metadata"]}
+    if "status" in raw:
+        status = readable_status(raw)
+        if kind.cluster_namespace and not _is_small(status):
+            status = {key: status[key] for key in _OWN_STATUS if _is_small(status.get(key))}
+        excerpt["status"] = status
+    return excerpt
+
+
+def readable_status(raw: Raw) -> Object:
+    """Return a resource's status without the values that we read and whose type is wrong."""
+    status = dict(mapping_at(raw, "status"))
+    shapes = {"conditions": list, "cephx": Mapping, "info": Mapping, "phase": str}
+    for name, shape in shapes.items():
+        if not isinstance(status.get(name), shape):
+            status.pop(name, None)
+    if "conditions" in status:
+        status["conditions"] = [entry for entry in status["conditions"] if text_at(entry, "type")]
+    if "info" in status:
+        status["info"] = texts_at(status, "info")
+    return status
+
+
+def of_watched(raw: Object) -> Object:
+    """Return an object's metadata for an informer. A digest shows changes of what is too large."""
+    excerpt = _without_managed_fields(raw)
+    meta = excerpt["metadata"]
+    for name in [name for name, value in meta.items() if not _is_small(value)]:
+        marks, value = _our_marks(meta).get(name), meta.pop(name)
+        if isinstance(value, Mapping):
+            digest = hashlib.sha256(json.dumps(value, sort_keys=True).encode()).hexdigest()
+            meta[name] = {**(marks or {}), "digest": digest}
+        elif marks:
+            meta[name] = marks
+    return excerpt
+
+
+def _our_marks(meta: Raw) -> Object:
+    """Return our own labels, annotations and finalizers, which say who must clean up."""
+
+    def is_ours(name: str, text: str = "") -> bool:
+        return len(name + text) <= 2 * NAME_LIMIT and any(mark in name for mark in _OUR_MARKS)
+
+    finalizers = value_at(meta, "finalizers")
+    names = filter(is_ours, finalizers) if isinstance(finalizers, list) else ()
+    marks: Object = {"finalizers": list(names)[-MOST_MARKS:]}
+    for field in ("labels", "annotations"):
+        pairs = [pair for pair in texts_at(meta, field).items() if is_ours(*pair)]
+        marks[field] = dict(pairs[:MOST_MARKS])
+    return marks
+
+
+def _without_managed_fields(raw: Raw) -> Object:
+    meta = dict(mapping_at(raw, "metadata"))
+    meta.pop("managedFields", None)
+    return {**raw, "metadata": meta}
+
+
+def _is_small(value: object) -> bool:
+    return value is not None and len(json.dumps(value)) <= SMALL_BYTES

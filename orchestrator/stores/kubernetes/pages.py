@@ -1,0 +1,81 @@
+"""Reads a list from the API server in pages of a limited number of bytes.
+
+Kubernetes limits a page only by the number of its objects, and each may have 1.5 MiB. Decoded, that
+can take 40 times as much memory.
+"""
+
+import threading
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Any
+
+from orchestrator.shared import kube_requests
+from orchestrator.stores.kubernetes import answers
+
+Object = dict[str, Any]
+Ask = Callable[..., Any]
+"""Sends one list request with `limit` and `_continue`, and returns urllib3's unread response."""
+Cut = Callable[[Object], Object]
+
+FIRST_SIZE, GROWTH = 64, 8
+MOST_BYTES = 4 * 2**20
+PLANNED_BYTES = 3 * 2**20
+_CHUNK_BYTES = 2**16
+
+_decoding = threading.Lock()
+"""Only one page is whole at a time, however many threads list. They share one processor anyway."""
+
+
+def read_list(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
+    """Return what `cut` leaves of each object of a list, and the list's resourceVersion."""
+    try:
+        return _read_pages(ask, cut)
+    except Exception as error:
+        if kube_requests.http_status(error) != HTTPStatus.GONE:
+            raise
+    return _read_pages(ask, cut)  # the continue token has expired
+
+
+def decode(data: bytes, cut: Cut) -> Object:
+    """Decode an answer, and return what `cut` leaves of it."""
+    with _decoding:
+        return cut(answers.decode(data))
+
+
+def _read_pages(ask: Ask, cut: Cut) -> tuple[list[Object], str]:
+    def cut_page(page: Object) -> Object:
+        listed = (item for item in page.get("items") or () if isinstance(item, dict))
+        return {"metadata": page.get("metadata") or {}, "items": list(map(cut, listed))}
+
+    items: list[Object] = []
+    size, token = FIRST_SIZE, None
+    while True:
+        data = _receive(ask, size, token)
+        if data is None:
+            size = max(1, size // GROWTH)
+            continue
+        page = decode(data, cut_page)
+        items += page["items"]
+        if not (token := page["metadata"].get("continue")):
+            return items, str(page["metadata"].get("resourceVersion") or "")
+        fitting = size * PLANNED_BYTES // len(data)
+        size = max(1, min(fitting, size * GROWTH, kube_requests.PAGE_SIZE))
+
+
+def _receive(ask: Ask, size: int, token: str | None) -> bytes | None:
+    """Return one page, or None if a smaller one must be requested."""
+    try:
+        response = ask(limit=size, _continue=token)
+        data = bytearray()
+        for chunk in response.stream(amt=_CHUNK_BYTES):
+            data += chunk
+            if len(data) > MOST_BYTES and size > 1:
+                response.close()
+                response.release_conn()
+                return None
+    except Exception as error:
+        # A server can take too long for a page of large objects that follows one of small ones.
+        if size <= FIRST_SIZE or kube_requests.http_status(error) == HTTPStatus.GONE:
+            raise
+        return None
+    return bytes(data)
