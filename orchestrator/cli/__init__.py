@@ -32,6 +32,7 @@ from orchestrator.cli.common import ending, options, repeats
 from orchestrator.cli.daily import bundle, daemons, logs, monitoring, tools
 from orchestrator.cli.maintenance import dismiss, host, move, osd, restart, upgrade
 from orchestrator.cli.recovery import backup, recover
+from orchestrator.console import escaping
 
 
 def main() -> NoReturn:
@@ -73,6 +74,14 @@ _BY_TASK: dict[str, tuple[click.Command, ...]] = {
 
 
 class _ByTask(repeats.Group):
+    def invoke(self, ctx: click.Context) -> object:
+        """Run the command. Escape the text of an error that click itself will print."""
+        try:
+            return super().invoke(ctx)
+        except click.ClickException as error:
+            error.message = escaping.paragraph(error.message)
+            raise
+
     def format_commands(self, _ctx: click.Context, formatter: click.HelpFormatter) -> None:
         width = max(map(len, self.commands))
         for task, commands in _BY_TASK.items():

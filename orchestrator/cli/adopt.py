@@ -12,6 +12,8 @@ import click
 from click.core import ParameterSource
 
 from orchestrator.cli.common import ending, options, passwords, sources
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 from orchestrator.workstation.init import INVENTORY
 
 if TYPE_CHECKING:
@@ -88,18 +90,18 @@ def adopt(  # noqa: PLR0913 - one for each option
     found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
     if found.refused:
         lines = plans.blocked_lines(found.refused)
-        ending.print_to_stderr("\n".join((*lines, *links.help_lines(found.refused))))
+        ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(found.refused))))
         sys.exit(ending.BLOCKED)
     if inventory:
         _refuse_to_overwrite(folder / INVENTORY)
         _write(folder, {INVENTORY: inventory})
-        click.echo(f"wrote {folder / INVENTORY}")
+        echo(f"wrote {folder / INVENTORY}")
         inventories = (*(() if is_whole(facts) else inventories), folder / INVENTORY)
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
     given = [word for path in inventories for word in ("-i", str(path))]
-    click.echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
+    echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
     _show_risks(facts, given)
-    click.echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *given])}")
+    echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *given])}")
     sys.exit(ending.CONVERGED)
 
 
@@ -109,8 +111,8 @@ def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
     _refuse_to_overwrite(folder / INVENTORY)
     found = cephadm.translate(sources.Sources(specs).read(), name)
     _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests, INVENTORY: found.inventory})
-    click.echo(f"wrote {folder / MANIFESTS} and {folder / INVENTORY}, for a new cluster")
-    click.echo(f"next: read {folder / NOTES}, which lists what they do not say")
+    echo(f"wrote {folder / MANIFESTS} and {folder / INVENTORY}, for a new cluster")
+    echo(f"next: read {folder / NOTES}, which lists what they do not say")
     sys.exit(ending.CONVERGED)
 
 
@@ -138,8 +140,8 @@ def _show_risks(facts: Facts, given: list[str]) -> None:
     if facts.cluster and audit.is_known(facts.cluster):
         found = audit.audit(facts, facts.cluster).findings
         if worst := [one for one in found if one.severity > audit.Severity.HINT][:_WORST]:
-            click.echo("\n".join(findings.printable(findings.line(one)) for one in worst))
-            click.echo(f"all findings, with remedies: orchestrator audit {shlex.join(given)}")
+            echo(escaping.lines(map(findings.line, worst)))
+            echo(f"all findings, with remedies: orchestrator audit {shlex.join(given)}")
 
 
 def _write(folder: Path, files: Mapping[str, str]) -> None:

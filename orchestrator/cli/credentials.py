@@ -13,6 +13,7 @@ import click
 from orchestrator.cli.common import ending, options, passwords
 from orchestrator.cli.common.sources import Sources
 from orchestrator.console import credentials as printed
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from orchestrator.model.applications.access import Granting
@@ -88,7 +89,7 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     if target:
         _write(target, f"{text}\n")
     else:
-        click.echo(text)
+        echo(text)
     sys.exit(ending.CONVERGED)
 
 

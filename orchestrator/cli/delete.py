@@ -9,6 +9,8 @@ import click
 
 from orchestrator.cli.common import ending, options, passwords
 from orchestrator.cli.common.sources import Sources
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -68,18 +70,18 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
         ending.exit_if_no_facts(station, seen)
         what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
     if check or (objects and wanted.blocked):
-        click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
+        echo(plans.plan_text(cluster.key, wanted), err=output == "json")
         sys.exit(ending.BLOCKED if objects and wanted.blocked else ending.plan_exit_code(wanted))
     if wanted.steps:  # without steps, the reason is printed at the end
-        click.echo(plans.plan_text(cluster.key, wanted), err=output == "json")
-        click.echo(lost, err=output == "json")
+        echo(plans.plan_text(cluster.key, wanted), err=output == "json")
+        echo(lost, err=output == "json")
         _confirm_deletion(what, yes=yes)
     elif not yes:
         patience = 0  # after a wait, the plan could have steps that nobody has confirmed
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
-        click.echo(documents.dumps_line("result", documents.result_document(result)))
+        echo(documents.dumps_line("result", documents.result_document(result)))
     ending.finish(station, result)
 
 
@@ -93,7 +95,7 @@ def _confirm_deletion(what: str, *, yes: bool) -> None:
         return
     if not _has_terminal():
         raise click.UsageError("there is no terminal to ask at; use --yes to delete without asking")
-    answer = click.prompt(f"Type yes to delete {what}", default="", err=True)
+    answer = click.prompt(escaping.line(f"Type yes to delete {what}"), default="", err=True)
     if answer.strip() != "yes":
         ending.print_to_stderr("nothing was changed")
         sys.exit(ending.FAILED)

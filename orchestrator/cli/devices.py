@@ -7,6 +7,8 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 
 
 @click.command()
@@ -23,11 +25,9 @@ from orchestrator.cli.daily import daemons
 @ending.report_user_errors
 def devices(target: options.Target, output: str, locate: str | None, *, off: bool) -> None:
     """Show every disk of every host: its health, whether it is used, and why."""
-    from rich.console import Console
-
     from orchestrator.cli.common import reading, stations
     from orchestrator.console import devices as device_lists
-    from orchestrator.console import documents
+    from orchestrator.console import documents, styled
     from orchestrator.workstation.procedures import disks
 
     if not locate and (off or locate is not None):
@@ -43,12 +43,14 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
                     "HOST:DEVICE, or by its serial number"
                 )
             lit = disks.set_lights(shell, found, "off" if off else "on")
-            text = "\n".join("{host}:{device}: its light is {light}".format(**one) for one in lit)
-            click.echo(text if output == "table" else documents.dumps({"lights": lit}, output))
+            text = escaping.lines(
+                "{host}:{device}: its light is {light}".format(**one) for one in lit
+            )
+            echo(text if output == "table" else documents.dumps({"lights": lit}, output))
             return
         listing = replace(listing, smart=disks.health(shell, listing, daemons.look(station)))
     if output == "table":
-        console = Console() if sys.stdout.isatty() else Console(width=daemons.WIDE)
+        console = styled.console(width=None if sys.stdout.isatty() else daemons.WIDE)
         console.print(device_lists.devices_table(listing), crop=False)
     else:
-        click.echo(documents.dumps(device_lists.devices_document(listing), output))
+        echo(documents.dumps(device_lists.devices_document(listing), output))

@@ -11,6 +11,7 @@ import click
 
 from orchestrator.cli.common import ending, options, passwords
 from orchestrator.cli.common.folder import SCHEMA, schema
+from orchestrator.console.output import echo, echo_line
 from orchestrator.workstation.init import INVENTORY, MANIFESTS
 
 _HOST = re.compile(
@@ -79,7 +80,7 @@ def init(  # noqa: PLR0913 - one for each option
     given = passwords.prompt_for_passwords(asked)
     files, checks = survey.examine(name, logins, shared, reading.quiet_progress_view(), given)
     for check in checks:
-        click.echo(f"{check.verdict:<8} {check.topic:<9} {check.text}")
+        echo_line(f"{check.verdict:<8} {check.topic:<9} {check.text}")
     if not files:
         ending.print_to_stderr("nothing was written")
         sys.exit(ending.BLOCKED)
@@ -94,8 +95,8 @@ def init(  # noqa: PLR0913 - one for each option
         raise click.FileError(str(error.filename or folder), error.strerror) from error
     failed = any(check.verdict == "FAILED" for check in checks)
     there = "" if folder.samefile(".") else f"cd {shlex.quote(str(folder))} && "
-    click.echo(f"wrote {', '.join(str(folder / path) for path in files)}")
-    click.echo(
+    echo(f"wrote {', '.join(str(folder / path) for path in files)}")
+    echo(
         f"next: {'mend what has failed, ' if failed else ''}read them, and: {there}orchestrator run"
     )
     sys.exit(ending.BLOCKED if failed else ending.CONVERGED)

@@ -10,6 +10,7 @@ from orchestrator.cli import report, what_if
 from orchestrator.cli.audit import sources
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
+from orchestrator.console.output import echo
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -43,17 +44,15 @@ def plan(  # noqa: PLR0913 - one for each option
     ending.exit_if_no_facts(station, seen)
     rehearsed = station.rehearse() if diff else ()
     if output == "text":
-        click.echo(plans.plan_text(station.cluster.key, wanted))
+        echo(plans.plan_text(station.cluster.key, wanted))
         if rehearsed:
-            click.echo(differences.dry_run_text(rehearsed))
+            echo(differences.dry_run_text(rehearsed))
         if explain:
-            click.echo(placements.placements_text(station.placements(wanted)))
+            echo(placements.placements_text(station.placements(wanted)))
     else:
         placed = placements.placements_document(station.placements(wanted))
         written = {"differences": differences.dry_run_documents(rehearsed)} if diff else {}
-        click.echo(
-            documents.dumps({**documents.plan_document(wanted), **placed, **written}, output)
-        )
+        echo(documents.dumps({**documents.plan_document(wanted), **placed, **written}, output))
     if page:
         told = wanted.forecast
         facts = daemons.look(station)

@@ -9,6 +9,7 @@ import click
 
 from orchestrator.cli.common import ending, options, passwords
 from orchestrator.cli.common.sources import Sources
+from orchestrator.console.output import echo
 
 
 @click.command(epilog=ending.EXIT_CODES)
@@ -59,10 +60,10 @@ def release(  # noqa: PLR0913 - one for each option
         wanted, seen = station.plan()
         ending.exit_if_no_facts(station, seen)
         as_json = documents.dumps_line("check", documents.plan_document(wanted))
-        click.echo(as_json if output == "json" else plans.plan_text(found.cluster.key, wanted))
+        echo(as_json if output == "json" else plans.plan_text(found.cluster.key, wanted))
         sys.exit(ending.plan_exit_code(wanted))
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)
     if output == "json":
-        click.echo(documents.dumps_line("result", documents.result_document(result)))
+        echo(documents.dumps_line("result", documents.result_document(result)))
     ending.finish(station, result)

@@ -12,6 +12,7 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.common.sources import Sources
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from orchestrator.console.findings import Shown
@@ -81,7 +82,7 @@ def write_audit(output: Path, shown: "Shown") -> None:
 def write_whole(output: Path, page: str) -> None:
     """Write the text to a file or to stdout. If the disk is full, the old file is kept."""
     if str(output) == "-":
-        click.echo(page, nl=False)
+        echo(page, nl=False)
         return
     place = output.resolve()
     try:

@@ -9,6 +9,7 @@ import click
 
 from orchestrator import __version__
 from orchestrator.cli import cli
+from orchestrator.console.output import echo
 
 CEPH_SECONDS = 60
 
@@ -19,7 +20,7 @@ def rook() -> None: ...
 
 @rook.command(help="Print the operator's version.")
 def version() -> None:
-    click.echo(f"ceph-orchestrator: v{__version__}")
+    echo(f"ceph-orchestrator: v{__version__}")
 
 
 @rook.group(help="Commands for Ceph.")

@@ -10,6 +10,7 @@ import click
 
 from orchestrator.cli import report
 from orchestrator.cli.common import ending, options
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from orchestrator.console import progress
@@ -83,7 +84,7 @@ def run(  # noqa: PLR0913 - one for each option
             station.world.review = consent.hold_steps
         result = consent.run_and_ask(station.world, once) if asks and not watching else once()
         if output == "json":
-            click.echo(documents.dumps_line("result", documents.result_document(result)))
+            echo(documents.dumps_line("result", documents.result_document(result)))
         _write_metrics(metrics_file, station, result)
         return result
 
@@ -125,8 +126,8 @@ def _run_check_mode(
             **documents.plan_document(wanted),
             "differences": differences.dry_run_documents(rehearsed),
         }
-        click.echo(documents.dumps_line("check", document))
+        echo(documents.dumps_line("check", document))
     else:
-        click.echo(plans.plan_text(station.cluster.key, wanted))
-        click.echo(differences.dry_run_text(rehearsed))
+        echo(plans.plan_text(station.cluster.key, wanted))
+        echo(differences.dry_run_text(rehearsed))
     sys.exit(ending.plan_exit_code(wanted))

@@ -6,6 +6,7 @@ from typing import Any, NoReturn
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console.output import echo
 from orchestrator.model.names import ClusterKey
 from orchestrator.shared import polling
 
@@ -36,10 +37,8 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     With -f and -i, it reads the status from the hosts. Without -i, it shows the last saved status.
     With --kubeconfig, it reads the status from Kubernetes.
     """
-    from rich.console import Console
-
     from orchestrator.cli.common import kubernetes
-    from orchestrator.console import documents, statuses
+    from orchestrator.console import documents, statuses, styled
 
     seen = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
     key, found, healthy = seen(target, wait_seconds)
@@ -50,9 +49,9 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
         sys.exit(ending.FAILED)
     if output == "table":
         unready = kubernetes.resources_not_ready(target, key) if kubernetes.is_meant(target) else ""
-        Console().print(statuses.status_table(key, found, unready), crop=False)
+        styled.console().print(statuses.status_table(key, found, unready), crop=False)
     else:
-        click.echo(documents.dumps(_status_document(key, found), output))
+        echo(documents.dumps(_status_document(key, found), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)
 
 

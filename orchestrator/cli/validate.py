@@ -8,11 +8,12 @@ import click
 
 from orchestrator.cli.common import ending, folder, options, passwords
 from orchestrator.cli.common.sources import Sources
+from orchestrator.console.output import echo
 
 
 def _print_schema(context: click.Context, _option: click.Parameter, given: object) -> None:
     if given and not context.resilient_parsing:
-        click.echo(folder.schema(), nl=False)
+        echo(folder.schema(), nl=False)
         context.exit()
 
 
@@ -76,4 +77,4 @@ def validate(  # noqa: PLR0913 - one for each option
         ending.print_to_stderr(f"Warning: {manifest}: {warning}")
     if strict and (unmatched or found.warnings or any(manifest.warnings())):
         sys.exit(ending.USAGE)
-    click.echo(f"valid: {', '.join(checked)}")
+    echo(f"valid: {', '.join(checked)}")

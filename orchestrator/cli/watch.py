@@ -18,6 +18,7 @@ from orchestrator.cli.common import ending, passwords, reading, texts
 from orchestrator.cli.common.options import Target
 from orchestrator.cli.common.sources import Sources
 from orchestrator.console import documents
+from orchestrator.console.output import echo
 from orchestrator.console.progress import ProgressView
 from orchestrator.model import manifest
 from orchestrator.model.manifest import SpecError
@@ -143,4 +144,4 @@ def _summarize_run(station: on_hosts.Workstation, result: Result) -> Conclusion:
 def _message_printer(output: str) -> Callable[[str], None]:
     if output != "json":
         return ending.print_to_stderr
-    return lambda text: click.echo(documents.dumps_line("watch", {"message": text}))
+    return lambda text: echo(documents.dumps_line("watch", {"message": text}))

@@ -11,6 +11,8 @@ import click
 from orchestrator.cli import report
 from orchestrator.cli.audit import sources
 from orchestrator.cli.common import ending, options
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -107,15 +109,14 @@ def _exit_code(verdicts: Sequence[LossVerdict], *, must_heal: bool) -> int:
 def _show(
     found: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
 ) -> None:
-    from orchestrator.console import documents, findings, what_if_answers
+    from orchestrator.console import documents, what_if_answers
 
     if output == "text":
         heading = ["The worst single loss at each level:"] if is_chosen else []
-        text = "\n\n".join((*heading, *(what_if_answers.text(one, pace) for one in found)))
-        click.echo("\n".join(map(findings.printable, text.split("\n"))))
+        echo("\n\n".join((*heading, *(what_if_answers.text(one, pace) for one in found))))
     else:
         losses = list(map(what_if_answers.document, found))
-        click.echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
+        echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
 
 
 def _draw(
@@ -168,10 +169,10 @@ def _show_moves(
     tops = sorted({osd.place[0] for osd in told.osds} - known)
     harms = [*told.harms.values(), *(f"{top} would be outside all roots in use" for top in tops)]
     if output == "text":
-        click.echo("\n".join((*forecasts.lines(told), *(f"warning: {x}" for x in harms))).strip())
+        echo(escaping.lines((*forecasts.lines(told), *(f"warning: {x}" for x in harms))).strip())
     else:
         document = {"ok": not harms, "warnings": harms, "data": forecasts.document(told)}
-        click.echo(documents.dumps(document, output))
+        echo(documents.dumps(document, output))
     if page:
         title = f"{source.name} after rebalancing"
         report.write_picture(page, source.cluster, title, forecasts.summary(told), told)

@@ -5,13 +5,17 @@ from dataclasses import asdict
 from typing import Any
 
 from rich.table import Table
-from rich.text import Text
 
+from orchestrator.console import styled
 from orchestrator.model.daemons.roster import Process
 from orchestrator.model.facts import Facts
 from orchestrator.shared import wording
 
-_SERVES = {True: Text("yes", "green"), False: Text("no", "red"), None: Text("?", "yellow")}
+_SERVES = {
+    True: styled.text("yes", "green"),
+    False: styled.text("no", "red"),
+    None: styled.text("?", "yellow"),
+}
 _MOST_PORTS = 4
 
 
@@ -29,7 +33,7 @@ def table(rows: Sequence[Process]) -> Table:
             row.detail,
         )
         first = (row.name, row.host or "", row.state)
-        shown.add_row(*map(Text, first), _SERVES[row.serves], *map(Text, cells))
+        shown.add_row(*map(styled.text, first), _SERVES[row.serves], *map(styled.text, cells))
     return shown
 
 

@@ -9,9 +9,8 @@ from typing import Any
 from rich import box
 from rich.console import Group, RenderableType
 from rich.table import Table
-from rich.text import Text
 
-from orchestrator.console import links
+from orchestrator.console import escaping, links, styled
 from orchestrator.console.wrapping import Rows, has_command
 from orchestrator.model.disks.decisions import State
 from orchestrator.model.disks.device_report import Listing, device_entry
@@ -36,9 +35,9 @@ def devices_table(listing: Listing) -> RenderableType:
             one.disk.model,
             *(_smart_cells(listing.smart.get((one.host, one.disk.path))) if health else ()),
         )
-        state = Text(one.standing, style=STYLES[one.state])
+        state = styled.text(one.standing, style=STYLES[one.state])
         reason = "see below" if has_command(one.reason) else one.reason
-        table.add_row(*map(Text, cells), state, one.code, Text(reason))
+        table.add_row(*map(styled.text, cells), state, *map(styled.text, (one.code, reason)))
     others = (*listing.aside, *listing.unmatched)
     found = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
     # A cell is too narrow for a command, which must stay on one line.
@@ -47,9 +46,8 @@ def devices_table(listing: Listing) -> RenderableType:
         for one in listing.devices
         if has_command(one.reason)
     )
-    return Group(
-        table, Rows([("", line) for line in (*remedies, *map(_reason_line, others), *found)])
-    )
+    below = (*remedies, *map(_reason_line, others), *found)
+    return Group(table, Rows([("", escaping.line(line)) for line in below]))
 
 
 def devices_document(listing: Listing) -> dict[str, Any]:

@@ -4,6 +4,7 @@ import difflib
 from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
+from orchestrator.console import escaping
 from orchestrator.console.documents import playbook
 from orchestrator.model.outcome import Difference, Outcome
 from orchestrator.model.plan import Step
@@ -11,7 +12,7 @@ from orchestrator.model.plan import Step
 
 def dry_run_text(step_outcomes: Iterable[tuple[Step, Outcome]]) -> str:
     """Format the result of a dry run: the diffs of each step, in the order of the plan."""
-    return "\n".join(
+    return escaping.lines(
         line
         for number, one in enumerate(step_outcomes, 1)
         for line in _step_diff_lines(number, *one)

@@ -8,6 +8,7 @@ from typing import Any
 
 from orchestrator import audit
 from orchestrator.audit.findings import Finding
+from orchestrator.console import escaping
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.formats.raw import text_at
 from orchestrator.planning.upgrades import releases
@@ -66,7 +67,7 @@ def text(shown: Shown, *, whole: bool) -> str:
         [*map(line, rest), *(["With --all, each finding has its remedy."] if rest else [])],
         [f"not known: {one}" for one in shown.unknown],
     )
-    return "\n\n".join("\n".join(map(printable, lines)) for lines in paragraphs if lines)
+    return "\n\n".join(escaping.lines(lines) for lines in paragraphs if lines)
 
 
 def line(finding: Finding) -> str:
@@ -90,11 +91,6 @@ def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
 def _first(lines: Sequence[str], most: int | None) -> list[str]:
     left = len(lines[most:]) if most else 0
     return [*lines[:most], *([f"# --all shows {left} more"] if left else [])]
-
-
-def printable(line: str) -> str:
-    """A name from the cluster must not steer the terminal."""
-    return "".join(one if one.isprintable() else repr(one)[1:-1] for one in line)
 
 
 def document(shown: Shown) -> dict[str, Any]:

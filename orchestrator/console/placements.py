@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from orchestrator.console import escaping
 from orchestrator.model.daemons.placements import HostVerdict
 
 
@@ -13,7 +14,7 @@ def placements_text(verdicts: Sequence[HostVerdict]) -> str:
         f"  {one.daemon:<3}  {one.host:<{width}}  {one.standing:<8}  {one.reason}".rstrip()
         for one in verdicts
     ]
-    return "\n".join(["", "placement:", *lines])
+    return escaping.lines(["", "placement:", *lines])
 
 
 def placements_document(verdicts: Sequence[HostVerdict]) -> dict[str, Any]:

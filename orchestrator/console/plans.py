@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from orchestrator.console import forecasts, links, upgrades
+from orchestrator.console import escaping, forecasts, links, upgrades
 from orchestrator.console.documents import playbook
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.model.derived import grouped
@@ -18,7 +18,7 @@ def plan_text(key: ClusterKey, plan: Plan) -> str:
     first, second = [*_step_lines(plan), *forecasts.lines(plan.forecast)], [*_reason_lines(plan)]
     if any(change.takes_over for change in plan.changes):  # the old tool can still be kept
         first, second = second, first
-    return "\n".join([_headline(key, plan), *path, *first, *second])
+    return escaping.lines([_headline(key, plan), *path, *first, *second])
 
 
 def deletion_text(plan: Plan) -> str:
@@ -92,7 +92,7 @@ def _change_line(change: Change, plan: Plan, widths: tuple[int, int]) -> str:
 
 def warning_lines(changes: Iterable[Change]) -> list[str]:
     """Return a line for each change that lowers the safety of data."""
-    return [f"warning: {change.warning}" for change in changes if change.risk]
+    return [escaping.line(f"warning: {change.warning}") for change in changes if change.risk]
 
 
 def _reason_lines(plan: Plan) -> Iterator[str]:
@@ -118,7 +118,7 @@ def _merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
     """Equal reasons about several hosts share one line, with a list of them."""
     for (code, message), equal in grouped(reasons, lambda one: (one.code, one.message)).items():
         hosts = ", ".join(dict.fromkeys(one.host for one in equal if one.host))
-        yield ": ".join(filter(None, (word, code, hosts, message)))
+        yield escaping.line(": ".join(filter(None, (word, code, hosts, message))))
 
 
 def reason_text(reason: Reason) -> str:

@@ -6,6 +6,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Protocol
 
 from orchestrator.ansible.results.events import Progress
+from orchestrator.console import escaping
 from orchestrator.console.checklist import Checklist, label
 from orchestrator.console.documents import event_line, playbook
 from orchestrator.console.plans import reason_text, verb, warning_lines
@@ -60,7 +61,7 @@ class Plain:
 
     def _say(self, line: str, style: str = "") -> None:
         del style
-        self._echo(line)
+        self._echo(escaping.line(line))
 
     def on_step(self, plan: Plan, step: Step) -> None:
         self._waiting = None

@@ -1,6 +1,6 @@
 """Prints what is left of a cluster, and the steps of its recovery."""
 
-from orchestrator.console import links, plans
+from orchestrator.console import escaping, links, plans
 from orchestrator.model.mons.recovery import Recovery
 from orchestrator.model.names import ClusterKey
 
@@ -11,7 +11,9 @@ def plan_text(key: ClusterKey, plan: Recovery) -> str:
     lines = [f"{key}:", *(f"  {line}" for line in plan.findings)]
     if plan.blocked:
         lines += plans.blocked_lines(plan.blocked)
-        return "\n".join((*lines, *links.help_lines(plan.blocked)))
+        return escaping.lines((*lines, *links.help_lines(plan.blocked)))
     lines.append("the way back:")
     lines += (f"  {number}. {step.text}" for number, step in enumerate(plan.steps, 1))
-    return "\n".join((*lines, f"  then {RUN}", *(f"warning: {line}" for line in plan.warnings)))
+    return escaping.lines(
+        (*lines, f"  then {RUN}", *(f"warning: {line}" for line in plan.warnings))
+    )

@@ -7,8 +7,8 @@ from typing import Any
 from rich import box
 from rich.console import Group, RenderableType
 from rich.table import Table
-from rich.text import Text
 
+from orchestrator.console import escaping, styled
 from orchestrator.console.wrapping import Rows
 from orchestrator.model.daemons import overview
 from orchestrator.model.names import ClusterKey
@@ -31,15 +31,13 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     for name in ("NAMESPACE", "NAME", "PHASE", "HEALTH"):
         table.add_column(name, overflow="fold")
     table.add_row(
-        key.namespace,
-        key.name,
-        str(status.get("phase", "")),
-        Text(health + _as_of(ceph.get("lastChecked", "")), style=HEALTH_STYLES.get(health, "red")),
+        *map(styled.text, (key.namespace, key.name, str(status.get("phase", "")))),
+        styled.text(health + _as_of(ceph.get("lastChecked", "")), HEALTH_STYLES.get(health, "red")),
     )
     # Rook's message for a ready cluster is false after an adoption or a recovery.
     message = str(status.get("message", "")).replace(CREATED, "")
     details = [*_details(ceph, status), *([("not ready", not_ready)] if not_ready else [])]
-    return Group(table, Rows([("", message and f"\n{message}\n")]), Rows(details))
+    return Group(table, Rows([("", message and f"\n{escaping.quoted(message)}\n")]), Rows(details))
 
 
 def _is_silent(ceph: Mapping[str, Any]) -> bool:
@@ -128,7 +126,7 @@ def _operation_text(operation: Mapping[str, str]) -> str:
     state = ": ".join(filter(None, (operation["subject"], operation["progress"])))
     commands = (("go on", operation["resume"]), ("end it", operation["cancel"]))
     hints = (f"to {verb}: `{command}`" for verb, command in commands if command)
-    return "\n".join((f"{state}; asked by {operation['owner']}", *hints))
+    return escaping.lines((f"{state}; asked by {operation['owner']}", *hints))
 
 
 def _version_number(version: str) -> str:

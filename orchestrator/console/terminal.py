@@ -7,9 +7,9 @@ from contextlib import contextmanager
 from rich.console import Console
 from rich.live import Live
 from rich.spinner import Spinner
-from rich.text import Text
 
 from orchestrator.ansible.results.events import Progress
+from orchestrator.console import styled
 from orchestrator.console.plans import reason_text
 from orchestrator.console.progress import MOST_NAMES, Plain
 from orchestrator.console.upgrades import duration_text
@@ -22,13 +22,13 @@ class Terminal(Plain):
 
     def __init__(self, *, verbose: bool = False, console: Console | None = None) -> None:
         super().__init__(self._say, verbose=verbose)
-        self._console = console or Console(stderr=True)
+        self._console = console or styled.console(stderr=True)
         self._busy_hosts: dict[str, None] = {}
         self._began = self._clock()
         self._spinner = Spinner("dots")
 
     def _say(self, line: str, style: str = "") -> None:
-        self._console.print(Text(line, style=style), soft_wrap=True)
+        self._console.print(styled.text(line, style), soft_wrap=True)
 
     def on_wait(self, reason: Reason) -> None:
         self._waiting = reason
@@ -52,7 +52,7 @@ class Terminal(Plain):
         return "; ".join(filter(None, (f"{state}, {elapsed}", lines.time_left, awaited)))
 
     def _draw(self) -> Spinner:
-        self._spinner.update(text=Text(self.live_line()))
+        self._spinner.update(text=styled.text(self.live_line()))
         return self._spinner
 
     @contextmanager

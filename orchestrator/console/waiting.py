@@ -5,6 +5,7 @@ from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 
 from orchestrator.ansible.results.events import Progress
+from orchestrator.console import escaping
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
 from orchestrator.shared import wording
@@ -56,4 +57,5 @@ class Waiting:
     def _print_slow_hosts(self) -> None:
         names = list(self._awaited)
         if names:
-            self._echo(f"waiting for an answer from {wording.join_limited(names, MOST_NAMES)}")
+            slow = wording.join_limited(names, MOST_NAMES)
+            self._echo(escaping.line(f"waiting for an answer from {slow}"))

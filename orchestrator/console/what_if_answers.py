@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from orchestrator.console import escaping
 from orchestrator.model.disks.forecast import Healing, time_text
 from orchestrator.planning.moves.what_if import LossVerdict
 from orchestrator.shared.wording import format_bytes, join_limited, pluralize
@@ -21,7 +22,9 @@ def headline(verdict: LossVerdict) -> str:
 
 
 def text(verdict: LossVerdict, pace: float) -> str:
-    return "\n".join((headline(verdict), *(f"  {name:<12} {x}" for name, x in rows(verdict, pace))))
+    return escaping.lines(
+        (headline(verdict), *(f"  {name:<12} {x}" for name, x in rows(verdict, pace)))
+    )
 
 
 def rows(verdict: LossVerdict, pace: float) -> Iterator[tuple[str, str]]:

@@ -8,6 +8,8 @@ from rich.console import Console, ConsoleOptions
 from rich.segment import Segment
 from rich.style import Style
 
+from orchestrator.console import escaping
+
 _GLUE = "\N{NO-BREAK SPACE}"
 _NARROWEST = 30
 
@@ -19,7 +21,7 @@ def has_command(text: str) -> bool:
 def lines(text: str, width: int) -> Iterator[str]:
     """A command or a word that is longer than `width` sticks out."""
     for line in text.split("\n"):
-        parts = "".join(filter(str.isprintable, line.expandtabs())).split("`")
+        parts = escaping.line(line.expandtabs()).split("`")
         parts[1:-1:2] = [command.replace(" ", _GLUE) for command in parts[1:-1:2]]
         rows = textwrap.wrap("`".join(parts), width, break_long_words=False, break_on_hyphens=False)
         yield from (row.replace(_GLUE, " ") for row in rows or [""])
@@ -32,8 +34,9 @@ class Rows:
     rows: Sequence[tuple[str, str]]
 
     def __rich_console__(self, _console: Console, options: ConsoleOptions) -> Iterator[Segment]:
-        indent = max((len(name) + 2 for name, _ in self.rows if name), default=0)
-        for name, text in self.rows:
+        rows = [(escaping.line(name), text) for name, text in self.rows]
+        indent = max((len(name) + 2 for name, _ in rows if name), default=0)
+        for name, text in rows:
             for number, line in enumerate(lines(text, max(options.max_width - indent, _NARROWEST))):
                 yield Segment(("" if number else name).ljust(indent), Style(bold=True))
                 yield Segment(f"{line}\n")

@@ -12,6 +12,7 @@ import click
 from orchestrator.cli import report
 from orchestrator.cli.audit import sources
 from orchestrator.cli.common import options
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -74,11 +75,11 @@ def audit(  # noqa: PLR0913 - one for each option
         unknown=[*found.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
     )
     if output == "text":
-        click.echo(findings.text(shown, whole=whole))
+        echo(findings.text(shown, whole=whole))
     else:
         from orchestrator.console import documents
 
-        click.echo(documents.dumps(findings.document(shown), output))
+        echo(documents.dumps(findings.document(shown), output))
     if page:
         report.write_audit(page, shown)
     sys.exit(_BY_SEVERITY.get(shown.severity, 0))

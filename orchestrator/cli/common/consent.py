@@ -14,6 +14,7 @@ import click
 from orchestrator.cli.common import ending, texts
 from orchestrator.cli.common.options import Target
 from orchestrator.console import plans
+from orchestrator.console.output import echo
 from orchestrator.model.plan import Change, Plan, Reason
 from orchestrator.reconcile.one_round import Result, World
 
@@ -28,7 +29,7 @@ def require_name(target: Target, name: str) -> None:
     """Exit unless the admin types the name of the cluster that is to be recovered."""
     if not has_terminal(target):
         raise click.UsageError("there is no terminal to ask at; confirm this plan with --yes")
-    click.echo(f"Type {name} to recover this cluster: ", nl=False, err=True)
+    echo(f"Type {name} to recover this cluster: ", nl=False, err=True)
     if _read_answer().strip() != name:
         ending.print_to_stderr("nothing was changed")
         sys.exit(ending.BLOCKED)
@@ -73,7 +74,7 @@ class _Question:
     def ask(self) -> bool:
         for line in plans.warning_lines(self.open):
             ending.print_to_stderr(line)
-        click.echo("Type yes to keep only one replica: ", nl=False, err=True)
+        echo("Type yes to keep only one replica: ", nl=False, err=True)
         if _read_answer().strip() != "yes":
             return False
         self.confirmed.update(change.subject for change in self.open)

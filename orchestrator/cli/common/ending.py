@@ -11,6 +11,9 @@ from typing import TYPE_CHECKING, NoReturn, ParamSpec, TypeVar
 
 import click
 
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
+
 if TYPE_CHECKING:
     from orchestrator.model.outcome import Outcome
     from orchestrator.model.plan import Plan
@@ -60,7 +63,7 @@ def report_user_errors(command: Callable[P, R]) -> Callable[P, R]:
         except FailedError as error:
             _exit_after(error)
         except (StoreError, NoWayError) as error:
-            print_to_stderr(f"Error: {error}")
+            print_to_stderr(escaping.quoted(f"Error: {error}"))
             sys.exit(FAILED if isinstance(error, SilentError) else BLOCKED)
         except OSError as error:
             if error.errno not in FULL:
@@ -162,7 +165,7 @@ def exit_code_and_messages(
     answered = result.facts and result.facts.cluster
     checks = station.health_checks() if answered and not deleting else {}
     words = (
-        *(f"health: {code}: {message}" for code, message in checks.items()),
+        *(escaping.line(f"health: {code}: {message}") for code, message in checks.items()),
         *plans.note_lines(result.plan.notices),
         *plans.blocked_lines(result.plan.blocked),
         *links.help_lines((*result.plan.notices, *result.plan.blocked)),
@@ -187,13 +190,13 @@ def _success_lines(station: on_hosts.Workstation) -> list[str]:
 
 
 def failure_text(outcome: Outcome) -> str:
-    """Return one line for each failure."""
-    return "\n".join(f"failed: {failure}" for failure in outcome.failures)
+    """Return each failure, with a margin before further lines such as a daemon's log."""
+    return "\n".join(escaping.quoted(f"failed: {failure}") for failure in outcome.failures)
 
 
 def print_to_stderr(text: str) -> None:
     """Print to standard error, so that JSON on standard output stays valid."""
-    click.echo(text, err=True)
+    echo(text, err=True)
 
 
 def refuse(why: str) -> NoReturn:

@@ -13,6 +13,7 @@ import click
 
 from orchestrator.cli.common import reading
 from orchestrator.cli.common.options import Target
+from orchestrator.console.output import echo
 from orchestrator.console.progress import ProgressView
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import Manifest, Platform
@@ -69,7 +70,7 @@ def import_operator() -> ModuleType:
 
 
 def _announce_job(name: str) -> None:
-    click.echo(f"note: the Job {name} looks at the cluster, and is removed afterwards", err=True)
+    echo(f"note: the Job {name} looks at the cluster, and is removed afterwards", err=True)
 
 
 def build_workstation(

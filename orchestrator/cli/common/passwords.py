@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import click
 
 from orchestrator.ansible.passwords import Passwords
+from orchestrator.console import escaping
 
 if TYPE_CHECKING:
     from orchestrator.ansible.config_file import Config
@@ -163,7 +164,11 @@ def prompt_for_passwords(options: Asked) -> Passwords:
 
 
 def _prompt_password(prompt: str) -> str:
-    return str(click.prompt(prompt, default="", show_default=False, hide_input=True, err=True))
+    return str(
+        click.prompt(
+            escaping.line(prompt), default="", show_default=False, hide_input=True, err=True
+        )
+    )
 
 
 def _prompting_setting(kind: _Kind, options: Asked, config: Config) -> str:

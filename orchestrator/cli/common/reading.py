@@ -12,6 +12,7 @@ import click
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.common.sources import Sources
 from orchestrator.console import progress
+from orchestrator.console.output import echo
 from orchestrator.console.waiting import Waiting
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest import Manifest, Platform, parse_files
@@ -79,13 +80,13 @@ def manifest(
 def progress_view(output: str) -> progress.ProgressView:
     """Choose how progress is shown: as JSON, as a live view on a terminal, or as plain lines."""
     if output == "json":
-        return progress.Json(click.echo)
+        return progress.Json(echo)
     verbose = click.get_current_context().meta.get(options.VERBOSE, False)
     if output == "auto" and sys.stderr.isatty():
         from orchestrator.console.terminal import Terminal
 
         return Terminal(verbose=verbose)
-    return progress.Plain(click.echo, verbose=verbose)
+    return progress.Plain(echo, verbose=verbose)
 
 
 def quiet_progress_view() -> progress.ProgressView:

@@ -8,6 +8,8 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons, logs
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 
 
 @click.command()
@@ -46,9 +48,9 @@ def bundle(target: options.Target, file: Path | None, since: int, tail: int, out
         texts, missing = contents.gather(station, shell, facts, since=since, tail=tail)
     contents.write(file, {**texts, "missing.json": documents.dumps(missing, "json")})
     for name, why in missing.items():
-        ending.print_to_stderr(f"Warning: without {name}: {why}")
+        ending.print_to_stderr(escaping.quoted(f"Warning: without {name}: {why}"))
     summary = {"file": str(file), "files": sorted(texts), "missing": missing}
     text = (
         f"{file}: {len(texts)} files. They have names and addresses; read them before you publish"
     )
-    click.echo(text if output == "text" else documents.dumps(summary, output))
+    echo(text if output == "text" else documents.dumps(summary, output))

@@ -12,6 +12,8 @@ from typing import TYPE_CHECKING, TypeVar
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 from orchestrator.shared.daemon_types import TYPES
 
 if TYPE_CHECKING:
@@ -40,10 +42,8 @@ type_option = click.option(
 @ending.report_user_errors
 def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None:
     """Show each daemon with its host, its state, and whether it serves."""
-    from rich.console import Console
-
     from orchestrator.console import daemons as lists
-    from orchestrator.console import documents
+    from orchestrator.console import documents, styled
     from orchestrator.model.daemons import roster
 
     facts = look(station := quiet_station(target))
@@ -51,13 +51,15 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
         own = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
     rows = [*own, *(() if types else roster.beside_daemons(facts))]
     if output == "table":
-        Console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
+        styled.console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
     else:
-        click.echo(documents.dumps(lists.document(rows, facts), output))
+        echo(documents.dumps(lists.document(rows, facts), output))
     if not roster.rows(facts) and all(host.reachable for host in facts.hosts.values()):
         ending.print_to_stderr("there is no cluster yet; `orchestrator run` makes it")
     for host in (host for host in facts.hosts.values() if not host.reachable):
-        ending.print_to_stderr(f"Warning: the daemons of {host.name} are unknown: {host.error}")
+        ending.print_to_stderr(
+            f"Warning: the daemons of {host.name} are unknown: {escaping.quoted(host.error)}"
+        )
 
 
 def quiet_station(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:

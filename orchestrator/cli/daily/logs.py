@@ -12,6 +12,7 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
+from orchestrator.console.output import echo
 
 _UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 _USUAL_LINES = 200
@@ -69,7 +70,7 @@ def logs(  # noqa: PLR0913 - one for each option
 ) -> NoReturn:
     """Show the log of a daemon, such as osd.3. It needs no quorum."""
     from orchestrator.model.daemons import roster
-    from orchestrator.report import cleaning
+    from orchestrator.shared.redact import redact
 
     station = daemons.quiet_station(target)
     facts = daemons.look(station)
@@ -86,7 +87,7 @@ def logs(  # noqa: PLR0913 - one for each option
         pipe = subprocess.PIPE
         with subprocess.Popen(command, stdin=pipe, stdout=pipe, errors="replace") as reader:
             for line in reader.stdout or ():
-                text = cleaning.clean(line.rstrip("\n"))
+                text = redact(line.rstrip("\n"))
                 entry = {"daemon": row.name, "host": row.host, "line": text}
-                click.echo(json.dumps(entry) if output == "json" else text)
+                echo(json.dumps(entry) if output == "json" else text)
     sys.exit(ending.FAILED if reader.returncode else ending.CONVERGED)

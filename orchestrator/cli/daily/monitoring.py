@@ -4,6 +4,7 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
+from orchestrator.console.output import echo
 
 
 @click.command()
@@ -27,7 +28,7 @@ def monitoring(target: options.Target, file: str) -> None:
         if silent or facts.cluster is None:
             why = f"unreachable: {', '.join(silent)}" if silent else "no answer from the mons"
             raise NoWayError(f"{why}; keep your file")
-        click.echo(documents.dumps(addons.targets(cluster, facts), "json"))
+        echo(documents.dumps(addons.targets(cluster, facts), "json"))
         return
     url = cluster.spec.dashboard.prometheus_endpoint or addons.url(
         addons.PROMETHEUS, cluster, facts
@@ -36,4 +37,4 @@ def monitoring(target: options.Target, file: str) -> None:
         raise click.UsageError(f"set {PROMETHEUS_HOSTS}, or spec.dashboard.prometheusEndpoint")
     # Ceph's dashboard asks Grafana for a source of this name.
     source = {"name": "Dashboard1", "type": "prometheus", "access": "proxy", "url": url}
-    click.echo(documents.dumps({"apiVersion": 1, "datasources": [source]}, "yaml"))
+    echo(documents.dumps({"apiVersion": 1, "datasources": [source]}, "yaml"))

@@ -3,6 +3,7 @@
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console.output import echo
 
 
 @click.command()
@@ -19,4 +20,4 @@ def dismiss(target: options.Target, record: str) -> None:
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
     removed = dismissal.dismiss(station, record)
-    click.echo(f"{record}: {'dismissed' if removed else 'there is no such note'}")
+    echo(f"{record}: {'dismissed' if removed else 'there is no such note'}")

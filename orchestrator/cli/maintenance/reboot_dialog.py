@@ -12,6 +12,7 @@ from orchestrator.cli.common import ending, options, reading, stations
 from orchestrator.cli.daily import daemons
 from orchestrator.cli.maintenance import retirement
 from orchestrator.console import signals
+from orchestrator.console.output import echo
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError
 from orchestrator.reconcile.converge import Patience
 from orchestrator.workstation.procedures.reboot import GO_ON, Reboot, RebootOptions
@@ -23,7 +24,7 @@ def build(target: options.Target, arguments: RebootOptions, timeout: float) -> R
     station = stations.build_workstation(target, reading.quiet_progress_view())
     if daemons.look(station).platform.places_daemons:
         raise click.UsageError("use `kubectl drain` for nodes; the disruption budgets guard it")
-    return Reboot(station, arguments, Patience(seconds=timeout, sleep=time.sleep), click.echo)
+    return Reboot(station, arguments, Patience(seconds=timeout, sleep=time.sleep), echo)
 
 
 def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
@@ -41,7 +42,7 @@ def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
     ending.if_interrupted(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
         reboot.carry_out(order)
-    click.echo("done")
+    echo("done")
 
 
 def _require_playbook(path: Path) -> None:

@@ -8,6 +8,7 @@ from typing import Any
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console.output import echo
 
 EXIT_CODES = """
 \b
@@ -52,7 +53,7 @@ class Invocation:
     lock_seconds: float
 
     def say(self, text: str) -> None:
-        click.echo(text, err=self.output == "json")
+        echo(text, err=self.output == "json")
 
 
 def shared_options(command: Callable[..., None]) -> Callable[..., None]:

@@ -10,6 +10,7 @@ import click
 
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.daily import daemons
+from orchestrator.console.output import echo
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -67,7 +68,7 @@ def restart(  # noqa: PLR0913 - one for each option
     )
     told = {"cancel" if cancel else "restart": chosen}
     text = f"{next(iter(told))}: {', '.join(chosen) or 'nothing is requested'}"
-    click.echo(documents.dumps_line("request", told) if output == "json" else text)
+    echo(documents.dumps_line("request", told) if output == "json" else text)
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
@@ -85,7 +86,7 @@ def restart(  # noqa: PLR0913 - one for each option
         own_lock = lock_seconds if target.inventories else None
         result = restarting.follow(station, chosen, waiting, own_lock)
     if output == "json":
-        click.echo(documents.dumps_line("result", documents.result_document(result)))
+        echo(documents.dumps_line("result", documents.result_document(result)))
     if result.failed or result.plan.blocked:
         ending.print_to_stderr(
             "open requests stay for a day, or until `orchestrator restart --cancel`"

@@ -16,7 +16,8 @@ import click
 
 from orchestrator.cli.common import consent, ending, reading, stations
 from orchestrator.cli.maintenance.request_options import Invocation
-from orchestrator.console import documents, forecasts, plans
+from orchestrator.console import documents, escaping, forecasts, plans
+from orchestrator.console.output import echo
 from orchestrator.model.facts import Facts
 from orchestrator.model.outcome import REFUSED, causes_of
 from orchestrator.model.plan import Plan, Reason, RetirementStep
@@ -105,7 +106,7 @@ class _Session:
         self.step = self._proposal.step(self.plan, facts)
         warnings = (f"note: {x.message}" for x in self.plan.notices if x.code == "DataHasNoRoom")
         call.say(
-            "\n".join((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
+            escaping.lines((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
         )
 
     def _look(self) -> tuple[Plan, Facts]:
@@ -167,7 +168,7 @@ class _Session:
 
     def print_result(self, result: Result) -> None:
         if self._call.output == "json":
-            click.echo(documents.dumps_line("result", documents.result_document(result)))
+            echo(documents.dumps_line("result", documents.result_document(result)))
 
     def finish(self, result: Result) -> NoReturn:
         self.print_result(result)

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from orchestrator.cli.common import ending, options
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION
 
 if TYPE_CHECKING:
@@ -52,10 +54,10 @@ def status(target: options.Target, output: str) -> NoReturn:
                 for before, remedy in ahead
             ]
         lines += plans.blocked_lines(plan.blocked)
-        click.echo("\n".join(lines))
+        echo(escaping.lines(lines))
     else:
         whole = documents.plan_document(plan)
-        click.echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))
+        echo(documents.dumps({key: whole.get(key) for key in ("upgrade", "blocked")}, output))
     sys.exit(ending.BLOCKED if plan.blocked else ending.CONVERGED)
 
 
@@ -78,7 +80,7 @@ def pause(target: options.Target, before: str | None) -> None:
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, before or "true")
     else:
         key = _store_pause(target, paused=True, before=before or "").key
-    click.echo(f"{key}: upgrades pause before the next {before or 'daemon'}")
+    echo(f"{key}: upgrades pause before the next {before or 'daemon'}")
 
 
 @upgrade.command()
@@ -90,7 +92,7 @@ def resume(target: options.Target) -> None:
 
     if kubernetes.is_meant(target):
         key = kubernetes.annotate(target, PAUSE_ANNOTATION, None)
-        click.echo(f"{key}: upgrades are not paused")
+        echo(f"{key}: upgrades are not paused")
         return
     cluster = _store_pause(target, paused=False)
     if cluster.annotations.get(PAUSE_ANNOTATION, "false") != "false":
@@ -98,7 +100,7 @@ def resume(target: options.Target) -> None:
             f"Error: the annotation {PAUSE_ANNOTATION} still pauses it; remove that"
         )
         sys.exit(ending.BLOCKED)
-    click.echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
+    echo(f"{cluster.key}: upgrades are not paused; the next run goes on")
 
 
 def _store_pause(target: options.Target, *, paused: bool, before: str = "") -> CephCluster:

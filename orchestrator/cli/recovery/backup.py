@@ -14,6 +14,7 @@ import click
 from orchestrator.backups import BackupError, age
 from orchestrator.cli.common import ending, options
 from orchestrator.cli.common.folder import is_overruled
+from orchestrator.console.output import echo, echo_line
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -57,7 +58,7 @@ def backup(target: options.Target, file: Path | None, recipients: tuple[str, ...
         raise click.UsageError(f"-o {file}: {file.parent} is not a folder that you may write to")
     keys = [key for given in recipients for key in _public_keys(given)]
     cluster = _saver(target)(file, keys, recorded=True)
-    click.echo(f"{cluster}: saved in {file}; keep it outside the cluster")
+    echo_line(f"{cluster}: saved in {file}; keep it outside the cluster")
 
 
 @backup.command()
@@ -83,10 +84,10 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
     try:
         saved = contents.read(age.decrypt(file, identity))
         counts = sorted(Counter(item.kind for item in saved.items).items())
-        click.echo(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
-        click.echo(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
+        echo_line(f"{file} opens and is whole: cluster {saved.fsid}, made {saved.made}")
+        echo_line(f"it has {', '.join(pluralize(count, kind) for kind, count in counts)}")
         if save is None:
-            click.echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
+            echo("to compare it with the cluster, add -f and -i, or --kubeconfig")
             sys.exit(ending.CONVERGED)
         present = read_cluster(save)
     except BackupError as error:
@@ -95,8 +96,8 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
         _refuse(file, f"it is of another cluster; this one is {present.fsid}")
     since = contents.differences(saved, present)
     for item, how in since.items():
-        click.echo(f"  {how:<7}  {item.kind} {item.name}")
-    click.echo("the cluster has changed since; make a new backup" if since else "it is up to date")
+        echo_line(f"  {how:<7}  {item.kind} {item.name}")
+    echo("the cluster has changed since; make a new backup" if since else "it is up to date")
     sys.exit(ending.PENDING if since else ending.CONVERGED)
 
 
@@ -109,11 +110,11 @@ def list_what_is_newer(saved: Backup, target: options.Target) -> None:
     try:
         since = contents.differences(saved, read_cluster(_saver(target)))
     except (click.ClickException, BackupError, StoreError) as error:
-        click.echo(f"note: the cluster could not be compared with the backup: {error}")
+        echo_line(f"note: the cluster could not be compared with the backup: {error}")
         return
     for item, how in since.items():
         if how != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
-            click.echo(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
+            echo_line(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
 
 
 def _refuse(file: Path, why: str) -> NoReturn:

@@ -12,6 +12,7 @@ import click
 from orchestrator.backups.contents import Backup
 from orchestrator.cli.common import consent, ending, options, reading, stations
 from orchestrator.console import recoveries
+from orchestrator.console.output import echo
 from orchestrator.model.mons.recovery import Recovery
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.stores import files
@@ -39,7 +40,7 @@ class Command:
             backup=self.backup,
             lost=self.lost,
             patience=self.patience,
-            say=click.echo,
+            say=echo,
         )
         try:
             plan = self._until_quorum(recover, check=check, yes=yes)
@@ -48,14 +49,14 @@ class Command:
                 result = station.run(patience_seconds=self.patience, lock_seconds=self.lock_seconds)
             ending.finish(station, recover.end(plan, result))
         except RefusedError as error:
-            click.echo(recoveries.plan_text(station.cluster.key, Recovery(blocked=(error.reason,))))
+            echo(recoveries.plan_text(station.cluster.key, Recovery(blocked=(error.reason,))))
             sys.exit(ending.BLOCKED)
 
     def _until_quorum(self, recover: Recover, *, check: bool, yes: bool) -> Recovery:
         home, key = recover.station.home, recover.station.cluster.key
         with nullcontext() if check else files.FileLock(home).hold(key):
             plan = recover.propose()
-            click.echo(recoveries.plan_text(key, plan))
+            echo(recoveries.plan_text(key, plan))
             if plan.blocked or check:
                 sys.exit(ending.BLOCKED if plan.blocked else ending.PENDING)
             if not yes:

@@ -15,6 +15,8 @@ from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.ansible.kubernetes.visits import Visit, VisitorApi
 from orchestrator.cli.common import consent, ending, kubernetes, reading
 from orchestrator.cli.recovery import backup as backups
+from orchestrator.console import escaping
+from orchestrator.console.output import echo
 from orchestrator.model import operator_settings
 from orchestrator.planning.recovery.choice import RefusedError
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
@@ -49,7 +51,7 @@ def recover(  # noqa: PLR0913 - one for each option
             backup=backup,
             lost=lost,
             operator_namespace=target.operator_namespace,
-            say=click.echo,
+            say=echo,
             warn=ending.print_to_stderr,
         ).run(
             partial(_build_runner, target, backup),
@@ -67,7 +69,7 @@ def recover(  # noqa: PLR0913 - one for each option
         sys.exit(ending.PENDING)
     if not uid_of(cluster):
         then = "the operator starts all daemons, and `orchestrator plan` says what is left"
-        click.echo(f"the mons are ready to start. Apply your manifests now; {then}")
+        echo(f"the mons are ready to start. Apply your manifests now; {then}")
         sys.exit(ending.CONVERGED)
     key = key_of(cluster)
     _await_operator(
@@ -76,14 +78,12 @@ def recover(  # noqa: PLR0913 - one for each option
 
 
 def _await_operator(target: options.Target, backup: Backup | None, patience: float) -> NoReturn:
-    click.echo(
-        "the mons are ready to start. The operator does the rest, also if you interrupt this"
-    )
+    echo("the mons are ready to start. The operator does the rest, also if you interrupt this")
     looker = kubernetes.build_workstation(
         target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
     )
-    if missing := recovery_waiting.until_served(looker, patience, click.echo):
-        lines = "".join(f"blocked: {text}\n" for text in missing)
+    if missing := recovery_waiting.until_served(looker, patience, echo):
+        lines = "".join(f"blocked: {escaping.line(text)}\n" for text in missing)
         lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
         later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""
         ending.stop(ending.BLOCKED, f"{lines}{later}")

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator.ansible.arguments.variables import Variables
+from orchestrator.console import escaping
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
@@ -87,7 +88,7 @@ class Reboot:
         if not (order := reboots.groups(facts, names)):
             self._say("no host asks for a reboot")
             return order
-        self._say("\n".join(reboots.lines(facts, order)))
+        self._say(escaping.lines(reboots.lines(facts, order)))
         refusals = () if reboots.has_begun(facts, order[0][0]) else self._refusals(order[0])
         if why := next(filter(None, refusals), ""):
             self._say(f"the first round must wait: {why}")

@@ -12,6 +12,7 @@ from orchestrator.ansible.kubernetes.mon_search import recorded_fsid
 from orchestrator.ansible.kubernetes.recovery import NodeRecoveryRunner
 from orchestrator.backups.contents import Backup
 from orchestrator.backups.inputs import gather
+from orchestrator.console import escaping
 from orchestrator.model.formats.raw import Raw, value_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.mons.recovery import RecoveryInputs
@@ -97,16 +98,16 @@ class Recover:
         fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
         if len(fsids) == 1 and not any(one.answers and not one.is_blank for one in runner.stores):
             runner.look_at_osds(fsids.pop())
-        self.say("\n".join(sorted(_findings(runner))))
+        self.say(escaping.lines(sorted(_findings(runner))))
         inputs = RecoveryInputs(
             lost=self.lost, backup_epochs=self.backup.epochs if self.backup else (0, 0)
         )
         plan = on_nodes.plan(_seen(runner, fsid), inputs)
         if isinstance(plan, Recovery):
-            text = "\n".join(_lines(runner, plan, self.copy))
+            text = escaping.lines(_lines(runner, plan, self.copy))
             return text, lambda: self._restore(runner, plan, self.copy)
         inputs = gather(_objects(runner), self.backup, self.lost)
-        text = "\n".join(_rebuild_lines(runner, plan, fsid, inputs, self.copy))
+        text = escaping.lines(_rebuild_lines(runner, plan, fsid, inputs, self.copy))
         return text, lambda: self._rebuild(runner, plan, fsid, inputs)
 
     def _rebuild(

@@ -4,6 +4,8 @@ import socket
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from orchestrator.console import escaping
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Notifier:
@@ -20,7 +22,7 @@ class Notifier:
 
     def status(self, text: str) -> None:
         """Set the line that `systemctl status` shows."""
-        self._send(f"STATUS={' '.join(text.split())}")
+        self._send(f"STATUS={escaping.line(' '.join(text.split()))}")
 
     def alive(self) -> None:
         self._send("WATCHDOG=1")
