@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from orchestrator.ansible import config_file
+from orchestrator.ansible import config_file, logins
 from orchestrator.ansible.config_file import Config
 
 LARGEST_RESULT = 50_000_000
@@ -30,7 +30,6 @@ MOST_SECONDS = 30
 A longer wait would not help. If a host is off, it does not come back within seconds.
 """
 
-HOST_KEYS = "ANSIBLE_HOST_KEY_CHECKING"
 _SSH = "ssh_connection"
 SSH_ARGS = "-o ControlMaster=auto -o ControlPersist=60s"
 """Ansible's default arguments for ssh, without `-C` (compression).
@@ -118,14 +117,12 @@ class AnsibleEnvironment:
         path = self.config.environment.get("PATH", os.defpath)
         chosen = {"ANSIBLE_CONFIG": str(self.config.path)} if self.config.path else {}
         plugins = self.config.get("ANSIBLE_INVENTORY_ENABLED", ("inventory", "enable_plugins"))
-        # If this environment variable is missing, ansible-runner sets it to False. The value in
-        # ansible.cfg would then be ignored.
-        checked = self.config.get(HOST_KEYS, ("defaults", "host_key_checking"))
         extra = self.config.get("ANSIBLE_SSH_EXTRA_ARGS", (_SSH, "ssh_extra_args"))
         return {
             **chosen,
             **({} if self._has_ssh_args() else {"ANSIBLE_SSH_ARGS": SSH_ARGS}),
-            **({HOST_KEYS: checked} if checked else {}),
+            # If this variable is missing, ansible-runner sets it to False.
+            logins.HOST_KEY_CHECKING: str(logins.host_key_checking(self.config) is not False),
             # We generate a YAML inventory for each step, so the yaml plugin must be enabled.
             **({"ANSIBLE_INVENTORY_ENABLED": f"{plugins},yaml"} if plugins else {}),
             **_locale_override(tuple(os.environ.get(name) for name in _LOCALE_VARIABLES)),

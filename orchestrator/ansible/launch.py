@@ -22,7 +22,7 @@ from typing import Any, Self
 
 import ansible_runner
 
-from orchestrator.ansible import ansible_environment, content, private, processes
+from orchestrator.ansible import ansible_environment, content, logins, private, processes
 from orchestrator.ansible.ansible_environment import AnsibleEnvironment
 from orchestrator.ansible.arguments import unsafe, variable_files
 from orchestrator.ansible.inventories.ssh_keys import write_key_files
@@ -171,14 +171,16 @@ class Launch:
             *variable_files.playbook_options(order.limit, limit, check=order.check),
             *setup.passwords.for_playbook(folder),
         ]
-        usual = variable_files.write_default_inventory(folder)
+        environment = self._environment()
+        ssh = logins.install(folder, setup.around.config, environment["PATH"])
+        usual = variable_files.write_default_inventory(folder, ssh.variables)
         return {
             "private_data_dir": str(folder),
             "playbook": str(content.playbook(order.playbook)),
             "inventory": [usual, *setup.inventories, *written],
             "artifact_dir": str(folder / "artifacts"),
             "cmdline": shlex.join(words) or None,
-            "envvars": self._environment(),
+            "envvars": {**environment, **ssh.environment},
             "settings": {"pexpect_timeout": CANCEL_SECONDS, "suppress_output_file": True},
         }
 

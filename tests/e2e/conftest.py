@@ -14,6 +14,7 @@ LONG_ON_16 = (
     "test_pool_safety.py",
     "test_applications.py",
     "test_clients.py",
+    "test_host_keys.py",
     "test_passwords.py",
     "test_without_quorum.py",
     "test_an_empty_workstation_picks_the_cluster_up",

@@ -6,31 +6,23 @@ from pathlib import Path
 
 import pexpect
 import pytest
-import yaml
 
+from tests.e2e import logins
+from tests.e2e.logins import HOST, PASSWORD, USER
 from tests.e2e.site import BIN, Site
-
-HOST = "ceph-3"
-PASSWORD = "synthetic-password-of-ops"  # noqa: S105 - of a throw-away host
-DROP_IN = "/etc/ssh/sshd_config.d/passwords.conf"
-# The code below restarts ssh instead of reloading it. Only a restart waits until sshd listens
-# again.
 
 
 @pytest.fixture
 def inventory(site: Site, tmp_path: Path) -> Iterator[Path]:
     """Yield an inventory with one host and a user who can log in only with a password."""
-    site.ssh(HOST, f"useradd ops && echo ops:{PASSWORD} | chpasswd")
-    site.ssh(HOST, "echo 'ops ALL=(ALL) ALL' > /etc/sudoers.d/ops")
-    site.ssh(HOST, f"echo 'PasswordAuthentication yes' > {DROP_IN} && systemctl restart ssh")
-    known = yaml.safe_load(site.inventory.read_text())["all"]
     options = f"-o UserKnownHostsFile={site.folder}/ssh/known_hosts -o PubkeyAuthentication=no"
-    variables = {**known["hosts"][HOST], "ansible_user": "ops", "ansible_ssh_common_args": options}
-    path = tmp_path / "hosts.yml"
-    path.write_text(yaml.safe_dump({"all": {"hosts": {HOST: variables}}}))
-    yield path
-    site.ssh(HOST, f"rm /etc/sudoers.d/ops {DROP_IN} && systemctl restart ssh")
-    site.ssh(HOST, "userdel --force ops")  # a connection of the orchestrator stays for a while
+    with logins.user_with_password(site):
+        yield logins.write_inventory(
+            tmp_path,
+            {HOST: {"ansible_host": logins.address(site)}},
+            ansible_user=USER,
+            ansible_ssh_common_args=options,
+        )
 
 
 def test_passwords_of_ssh_and_sudo_are_asked_for_once(

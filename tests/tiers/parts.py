@@ -28,7 +28,7 @@ def _in(folder: str, **parts: str) -> dict[str, Part]:
 def _on_three_hosts(major: int) -> dict[str, Part]:
     parts = {
         "applications": "applications",
-        "cluster": "cluster passwords pool_safety",
+        "cluster": "cluster host_keys passwords pool_safety",
         "settings": "config osd_updates services spare_osds",
         "quorum": "without_quorum",  # the mons get new names
     }

@@ -68,7 +68,8 @@ def more() -> list[Job]:
     twenty = "image-20"
     nodes = files("kubernetes", "backups beside cluster leadership mending resources teardown")
     plane = files("kubernetes", "control_plane deploy objects rights services_play spare_osds")
-    hosts = [*files("e2e", "applications passwords pool_safety without_quorum"), "-k", "ceph20"]
+    shared = files("e2e", "applications host_keys passwords pool_safety without_quorum")
+    hosts = [*shared, "-k", "ceph20"]
     integration = ["tests/integration", "--ignore", API_SERVER]
     return [
         make(VENV),

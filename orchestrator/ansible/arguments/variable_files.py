@@ -45,14 +45,14 @@ def write_variables(
     return [str(path)]
 
 
-def write_default_inventory(folder: Path) -> str:
+def write_default_inventory(folder: Path, ssh_variables: Mapping[str, str]) -> str:
     """Write an inventory with default values. Returns its path.
 
     Ansible must read it first, so that the user's inventories can override these values.
     """
     path = folder / "usual.yml"
     variables = {"ansible_interpreter_python_fallback": list(PYTHONS), "ansible_shell_type": SHELL}
-    path.write_text(yaml.safe_dump({"all": {"vars": variables}}))
+    path.write_text(yaml.safe_dump({"all": {"vars": {**variables, **ssh_variables}}}))
     return str(path)
 
 

@@ -9,6 +9,7 @@ This module does no I/O.
 import re
 from collections.abc import Callable, Iterator
 
+from orchestrator.ansible.logins import failures
 from orchestrator.model.manifest.text import traces
 
 _FAILED = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
@@ -48,6 +49,8 @@ def with_remedy(text: str) -> str:
     if "Finalization of task args" in text and (lookup := text.partition("The lookup plugin ")[2]):
         cause = lookup.partition(". Use -v")[0]
         return f"the lookup {cause}; remedy: correct it in the inventory, such as in ceph_secrets"
+    if login := failures.explained(text):
+        return login
     text = text.removeprefix("Task failed: ")
     found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
     return f"{text.rstrip('.')}; remedy: {found}" if found else _PADDING.sub("", text)

@@ -1,12 +1,15 @@
 """Asks Ceph through one host or one pod. Nothing is installed there, and nothing is changed."""
 
+import os
 import shlex
 import shutil
 import subprocess
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from orchestrator.ansible import config_file, logins, private
+from orchestrator.ansible.logins import failures
 from orchestrator.workstation.shells import NoWayError
 
 _HERE = Path(__file__).parent
@@ -19,15 +22,29 @@ def from_host(login: dict[str, Any], more: Sequence[str]) -> str:
     """`login` has Ansible's names, and `more` further arguments for ssh."""
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
-    ssh = ["ssh", "-T", "-oConnectTimeout=10", *more, *(["-l", user] if user else [])]
-    ssh += [*(["-p", str(port)] if port else []), "--", host]
+    options = [*more, *(["-l", user] if user else []), *(["-p", str(port)] if port else [])]
     is_here = host == "localhost" and not (user or port)
-    done = _run([*(() if is_here else ssh), "sh", "-s"], script)
+    done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
-        raise NoWayError(f"{host} is no file, and SSH does not reach it: {_last(done)}")
+        silence = f"{host} is no file, and SSH does not reach it: {_last(done)}"
+        raise NoWayError(failures.explained(done.stderr) or silence)
     if done.returncode:
         raise NoWayError(f"on {host}, {_why_silent(done)}")
     return done.stdout
+
+
+def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.CompletedProcess[str]:
+    """Run a script on a host, whose key is checked as in a run of Ansible."""
+    try:
+        config = config_file.find(os.environ, Path.cwd())
+    except config_file.ConfigError as error:
+        raise NoWayError(str(error)) from None
+    if logins.host_key_checking(config) is False:
+        options = [*options, "-oStrictHostKeyChecking=no"]
+    with private.directory() as folder:
+        ssh = logins.install(folder, config, os.environ.get("PATH", os.defpath))
+        command = [ssh.command, "-T", "-oConnectTimeout=10", *options, "--", host, "sh", "-s"]
+        return _run(command, script, {**os.environ, **ssh.environment})
 
 
 def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
@@ -66,13 +83,16 @@ def _script(name: str) -> str:
     return (_HERE / f"{name}.sh").read_text("utf-8")
 
 
-def _run(command: Sequence[str], given: str) -> subprocess.CompletedProcess[str]:
-    if not shutil.which(command[0]):
+def _run(
+    command: Sequence[str], given: str, environment: Mapping[str, str] = os.environ
+) -> subprocess.CompletedProcess[str]:
+    if not shutil.which(command[0], path=environment.get("PATH")):
         raise NoWayError(f"this needs the program {command[0]}; install it")
     try:
         return subprocess.run(
             command,
             input=given,
+            env=environment,
             capture_output=True,
             errors="replace",
             timeout=_SECONDS,

@@ -98,13 +98,20 @@ def test_an_inventory_of_ours_is_read_whatever_plugins_are_chosen(around):
     assert "ANSIBLE_INVENTORY_ENABLED" not in around().environment(1)
 
 
-@pytest.mark.parametrize("said", ["True", "False"])
-def test_keys_of_hosts_are_checked_where_that_is_asked_for(around, said):
-    name = "ANSIBLE_HOST_KEY_CHECKING"
-
-    assert around(f"[defaults]\nhost_key_checking = {said}\n").environment(1)[name] == said
-    assert around(ANSIBLE_HOST_KEY_CHECKING=said).environment(1)[name] == said
-    assert name not in around().environment(1)
+@pytest.mark.parametrize(
+    ("text", "environment", "expected"),
+    [
+        ("", {}, "True"),
+        ("[defaults]\nhost_key_checking = False\n", {}, "False"),
+        ("[defaults]\nhost_key_checking = 'yes'\n", {}, "True"),
+        ("[ssh_connection]\nhost_key_checking = no\n", {}, "False"),
+        ("[defaults]\nhost_key_checking = False\n", {"ANSIBLE_HOST_KEY_CHECKING": "1"}, "True"),
+        ("", {"ANSIBLE_HOST_KEY_CHECKING": "False"}, "False"),
+        ("", {"ANSIBLE_SSH_HOST_KEY_CHECKING": "False"}, "False"),
+    ],
+)
+def test_host_keys_are_checked_unless_the_user_says_no(around, text, environment, expected):
+    assert around(text, **environment).environment(1)["ANSIBLE_HOST_KEY_CHECKING"] == expected
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,58 @@
+"""Puts ssh.sh in the place of ssh. That script decides how a login treats a host's key."""
+
+import os
+import shutil
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from orchestrator.ansible.config_file import Config
+
+HOST_KEY_CHECKING = "ANSIBLE_HOST_KEY_CHECKING"
+_SCRIPT = Path(__file__).with_name("ssh.sh")
+_TO_KNOWN_HOSTS = "ssh-to-known-hosts"
+_CHECKING_IN_INVENTORY = "ansible_ssh_host_key_checking | default(ansible_host_key_checking)"
+
+
+@dataclass(frozen=True, slots=True)
+class Wrapper:
+    """The command for ssh, the environment that it needs, and defaults for the inventory."""
+
+    command: str = "ssh"
+    environment: Mapping[str, str] = field(default_factory=dict)
+    variables: Mapping[str, str] = field(default_factory=dict)
+
+
+def host_key_checking(config: Config) -> bool | None:
+    """Return Ansible's setting of this name, or None if the user has not set it."""
+    keys = [(section, "host_key_checking") for section in ("defaults", "ssh_connection")]
+    variable = "ANSIBLE_SSH_HOST_KEY_CHECKING"
+    if variable not in config.environment:
+        variable = HOST_KEY_CHECKING
+    return config.wants(variable, *keys) if config.get(variable, *keys) else None
+
+
+def install(private_dir: Path, config: Config, path: str) -> Wrapper:
+    """Link the script into a private folder. `path` is the search path for programs.
+
+    Where the script cannot run, plain ssh refuses both changed and unknown keys.
+    """
+    ssh = shutil.which("ssh", path=path)
+    if not (ssh and shutil.which("bash", path=path) and os.access(_SCRIPT, os.X_OK)):
+        return Wrapper()
+    folder = private_dir / "ssh"
+    folder.mkdir()
+    for name in ("ssh", _TO_KNOWN_HOSTS):
+        (folder / name).symlink_to(_SCRIPT)
+    is_strict = bool(host_key_checking(config))
+    # Ansible passes nothing to ssh if a host's variable is true, so the script learns it by name.
+    choice = f"'{_TO_KNOWN_HOSTS}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
+    has_own = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
+    environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}
+    if has_own and is_strict:
+        environment["CEPH_ORCHESTRATOR_KNOWN_HOSTS_ONLY"] = "1"
+    return Wrapper(
+        command=_TO_KNOWN_HOSTS if is_strict else "ssh",
+        environment=environment,
+        variables={} if has_own else {"ansible_ssh_executable": f"{{{{ {choice} else 'ssh' }}}}"},
+    )
