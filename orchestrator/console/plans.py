@@ -107,14 +107,14 @@ def _reason_lines(plan: Plan) -> Iterator[str]:
 
 
 def note_lines(notices: Iterable[Reason]) -> Iterator[str]:
-    return _merged_lines("note", notices)
+    return merged_lines("note", notices)
 
 
 def blocked_lines(reasons: Iterable[Reason]) -> Iterator[str]:
-    return _merged_lines("blocked", reasons)
+    return merged_lines("blocked", reasons)
 
 
-def _merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
+def merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
     """Equal reasons about several hosts share one line, with a list of them."""
     for (code, message), equal in grouped(reasons, lambda one: (one.code, one.message)).items():
         hosts = ", ".join(dict.fromkeys(one.host for one in equal if one.host))

@@ -22,6 +22,7 @@ SECONDS = 900.0
 PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
+NO_IMAGE = "spec.cephVersion.image is empty; name an image of Ceph"
 
 _NOT_PULLED = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
 _VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
@@ -85,6 +86,15 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
             "name an older one in spec.cephVersion.image, or set spec.cephVersion.allowUnsupported"
         )
     return ""
+
+
+def tag_error(image: str, *, allow_unsupported: bool) -> str:
+    """Return the reason to reject an image that has the version of its tag, or ""."""
+    if not image:
+        return NO_IMAGE
+    tag = _TAG.search(image)
+    claimed = tag and f"ceph version {tag[1]}"
+    return image_error(claimed, image, allow_unsupported=allow_unsupported) if claimed else ""
 
 
 def detection_job(cluster: Raw) -> Object:
@@ -199,7 +209,7 @@ class Detector:
         version = mapping_at(cluster, "spec", "cephVersion")
         image = str(version.get("image") or "")
         if not image:
-            return "spec.cephVersion.image is empty; name an image of Ceph"
+            return NO_IMAGE
         known = self._cached_result(image)
         cached = str(known.get("stdout", "")) if "programs" in known else ""
         told = cached or self._run_detection_job(cluster)

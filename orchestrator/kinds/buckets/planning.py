@@ -108,7 +108,7 @@ def _plan_claim(
     before, asked = bindings.existing(claim, facts), claim.context.storage_class
     if before is None and asked is None:
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
-        return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
+        return _ClaimPlan(claim=claim, blocked=(replace(_impossible(claim, text), dangling=True),))
     binding = before or bindings.new(claim, asked, facts)
     texts = (*_refusals(claim, binding, before), *_bucket_refusals(claim, binding, facts))
     if refused := tuple(_impossible(claim, text) for text in texts):
@@ -254,7 +254,8 @@ def _store_obstacles(
     claim: Claim, name: str, store: Store | None, usable: Mapping[str, Usability], facts: Facts
 ) -> Iterator[Reason]:
     if store is None:
-        yield _impossible(claim, f"no valid CephObjectStore describes its object store {name}")
+        text = f"no valid CephObjectStore describes its object store {name}"
+        yield replace(_impossible(claim, text), dangling=True)
     elif found_gateways.is_realm_unknown(store, facts):
         text = f"no adopted RGW of the zone {name} is found: bring the RGW's host back"
         yield _impossible(claim, text)

@@ -183,7 +183,7 @@ def _pool_refusal(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Ite
             f"group {group_name(child)}: spec.dataPoolName is {pool}, which is no data pool of "
             f"filesystem {name}. Write one of {', '.join(sorted(pools))}"
         )
-        yield Reason(code="SubVolumeGroupWaits", message=text)
+        yield Reason(code="SubVolumeGroupWaits", message=text, dangling=True)
 
 
 def _unread_notices(children: Sequence[Child[GroupSpec]], facts: Facts) -> Iterator[Reason]:
@@ -212,7 +212,7 @@ def _wait_reason(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Reas
         return Reason(code="SubVolumeGroupWaits", message=text, transient=True)
     remedy = immutable.remedy_for_typo("filesystemName", facts.platform)
     text += f", which is not there. Add a CephFilesystem of that name, or {remedy}"
-    return Reason(code="SubVolumeGroupWaits", message=text)
+    return Reason(code="SubVolumeGroupWaits", message=text, dangling=True)
 
 
 def _ignored_field_notices(child: Child[GroupSpec]) -> Iterator[Reason]:

@@ -218,7 +218,7 @@ class _Judged:
         if self.found is None and not self.spec.data_pools:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
-            yield Reason(code="FilesystemImpossible", message=text)
+            yield Reason(code="FilesystemImpossible", message=text, dangling=True)
         elif placed < active:
             text = f"filesystem {self.name} needs {active} active MDS, and there are places for "
             text += f"{placed}: it could not be used"

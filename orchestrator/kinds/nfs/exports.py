@@ -104,7 +104,10 @@ def without_filesystem(
             if export.pseudo_path not in records(child.key.name, facts):
                 text += ". Until then, no export is removed"
             yield Reason(
-                code="NfsExportWaits", message=text, transient=facts.platform.objects_may_follow
+                code="NfsExportWaits",
+                message=text,
+                transient=facts.platform.objects_may_follow,
+                dangling=True,
             )
 
 

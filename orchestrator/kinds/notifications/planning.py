@@ -127,8 +127,11 @@ class _Notification:
     def additions(self) -> Iterator[NotificationChange | Reason]:
         name = self.child.spec.topic
         if self._topic is None:
-            yield self._impossible(f"its namespace has no valid topic {name}; correct spec.topic")
+            text = f"its namespace has no valid topic {name}; correct spec.topic"
+            yield replace(self._impossible(text), dangling=True)
         elif self._ready_topic is None:
+            store = self._topic.spec.object_store_name
+            yield from (why for claim in self._joined for why in self._misfits(claim, store))
             yield self._waits(f"its topic {name}")
         else:
             for claim in self._joined:
@@ -138,16 +141,26 @@ class _Notification:
         self, claim: Claim, topic: NotificationRecord
     ) -> Iterator[NotificationChange | Reason]:
         bound, name = bindings.bound(claim, self.facts), claim.key.name
-        if bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
+        if misfits := list(self._misfits(claim, topic.store)):
+            yield from misfits
+        elif bound is None or contents.is_gone(bound.bucket, self._buckets_in(bound.store)):
             yield self._waits(f"the bucket of OBC {name}")
-        elif bound.store != topic.store:
-            stores = f"is in object store {bound.store}, and the topic is in {topic.store}"
-            yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
-        elif bound.granted:
-            text = f"OBC {name} does not own bucket {bound.bucket}; remove its label {self._label}"
-            yield self._impossible(text)
         else:
             yield from self._plan_bucket(claim, bound, topic)
+
+    def _misfits(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
+        """Say why the claim's bucket cannot notify. Until it is bound, its class tells that."""
+        name, asked = claim.key.name, claim.context.storage_class
+        if bound := bindings.bound(claim, self.facts):
+            store, foreign_bucket = bound.store, bound.bucket if bound.granted else ""
+        else:
+            store, foreign_bucket = (asked.store, asked.bucket) if asked else (topic_store, "")
+        if store != topic_store:
+            stores = f"is in object store {store}, and the topic is in {topic_store}"
+            yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
+        elif foreign_bucket:
+            text = f"OBC {name} does not own bucket {foreign_bucket}"
+            yield self._impossible(f"{text}; remove its label {self._label}")
 
     def _plan_bucket(
         self, claim: Claim, bound: Binding, topic: NotificationRecord

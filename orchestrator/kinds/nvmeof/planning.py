@@ -6,6 +6,7 @@ from typing import Any
 from orchestrator.kinds import known, workloads
 from orchestrator.kinds.nvmeof import config
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
+from orchestrator.kinds.pools import planning as pools
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import daemon_letter
 from orchestrator.model.objects import Child, Objects
@@ -25,7 +26,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
 
 
 def _plan_gateways(child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Facts) -> ObjectPlan:
-    if blocked := tuple(_blocking_reasons(child, facts)):
+    if blocked := tuple(_blocking_reasons(child, wanted, facts)):
         return ObjectPlan(blocked=blocked)
     shared = _cluster_settings(child.spec, wanted, facts)
     entries = [
@@ -40,14 +41,17 @@ def _name(child: Child[NvmeofGatewaySpec], index: int) -> str:
     return f"rook-ceph-nvmeof-{child.key.name}-{daemon_letter(index)}"
 
 
-def _blocking_reasons(child: Child[NvmeofGatewaySpec], facts: Facts) -> Iterator[Reason]:
+def _blocking_reasons(
+    child: Child[NvmeofGatewaySpec], wanted: Objects, facts: Facts
+) -> Iterator[Reason]:
     label, service = workloads.label(child), _name(child, child.spec.instances - 1)
     if "." in service or len(service) > _LONGEST_SERVICE:
         text = f"{label}: {service} cannot be a Service; choose a short name without dots"
         yield Reason(code="WorkloadImpossible", message=text)
     if child.spec.pool not in known.pools(facts.cluster):
         text = f"{label} waits for the pool {child.spec.pool}; a CephBlockPool makes it"
-        yield Reason(code="WorkloadWaits", message=text, transient=True)
+        dangling = child.spec.pool not in map(pools.pool_name, wanted.of(pools.KIND))
+        yield Reason(code="WorkloadWaits", message=text, transient=True, dangling=dangling)
 
 
 def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) -> object:

@@ -101,7 +101,7 @@ def blocking_reasons(
     elif spec.store not in usable:
         remedy = immutable.remedy_for_typo("store", facts.platform)
         text = f"{subject}: no manifest describes its object store {spec.store}; {remedy}"
-        yield Reason(code="ObjectUserImpossible", message=text)
+        yield Reason(code="ObjectUserImpossible", message=text, dangling=True)
     elif usable[spec.store] is not Usability.USABLE:
         text = f"{subject} waits for its object store {spec.store}"
         yield Reason(

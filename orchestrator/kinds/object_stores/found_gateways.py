@@ -96,7 +96,8 @@ def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
 
     We read the realm from the options of a gateway. So the realm is unknown if we find no gateway.
     """
-    return bool(adoption.daemon_ids(store.annotations)) and not realm_input(store.key.name, facts)
+    is_adopted = facts.cluster is not None and bool(adoption.daemon_ids(store.annotations))
+    return is_adopted and not realm_input(store.key.name, facts)
 
 
 def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:

@@ -215,7 +215,11 @@ def _blocking_reasons(
     spec, user = child.spec, f"user {child.key.name}"
     if store is None:
         text = f"{user}: no manifest describes its object store {spec.store or '(none is named)'}"
-        yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.store")
+        yield Reason(
+            code="ObjectUserImpossible",
+            message=f"{text}; correct spec.store",
+            dangling=bool(spec.store),
+        )
     elif is_external(store.spec) and spec.keys:
         text = f"{user}: external RGWs would log its spec.keys; set them in their own cluster"
         yield Reason(code="ObjectUserNotBuilt", message=text)
@@ -258,7 +262,8 @@ def _account_obstacles(
         return
     if account is None or account.spec.store != spec.store:
         text = f"{user}: no manifest describes the account {spec.account_ref.name} of its store"
-        yield Reason(code="ObjectUserImpossible", message=f"{text}; correct spec.accountRef")
+        text += "; correct spec.accountRef"
+        yield Reason(code="ObjectUserImpossible", message=text, dangling=account is None)
     elif not re.fullmatch(IAM_NAME, spec.display_name or child.key.name, re.ASCII):
         text = f"{user}: in an account, displayName may only have letters, digits and _ + = , . @ -"
         yield Reason(code="ObjectUserImpossible", message=text)

@@ -184,7 +184,7 @@ def _blocking_reasons(
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
         text += f"name {pool}, or {immutable.remedy_for_typo('blockPoolName', facts.platform)}"
-        yield Reason(code="RadosNamespaceWaits", message=text)
+        yield Reason(code="RadosNamespaceWaits", message=text, dangling=True)
     elif parent.spec.name or parent.spec.is_erasure_coded or (found and found.erasure_coded):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"
         yield Reason(code="RadosNamespaceImpossible", message=text)

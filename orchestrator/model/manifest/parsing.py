@@ -71,6 +71,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     name: str = "",
     platform: Platform = Platform.HOSTS,
     kinds: Collection[Kind] = (),
+    settings: OperatorSettings = _UNRESTRICTED,
 ) -> Manifest:
     """Parse YAML or JSON into a CephCluster and its child resources, such as pools.
 
@@ -82,6 +83,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     - `name`: selects one of several clusters, by name or by namespace/name
     - `platform`: where the cluster will run
     - `kinds`: the kinds of child resources to read
+    - `settings`: those of the operator that will read the objects
     """
     written, broken = documents.read(files)
     found, replaced = choice.apply_overrides(written, overriding)
@@ -93,7 +95,7 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     reader = _Reader(place=chosen.place, platform=platform)
     manifest = reader.read(chosen.raw, earlier)
     index, own = documents.Index(found), chosen.key.namespace
-    around = Surroundings(get=index.get, platform=platform, settings=_UNRESTRICTED)
+    around = Surroundings(get=index.get, platform=platform, settings=settings)
     known = [
         (one, kind, children.cluster_namespace(one, kind, around) or own)
         for one in found

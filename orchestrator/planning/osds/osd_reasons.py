@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Device, Host, Osd
-from orchestrator.model.names import OsdId
+from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
 from orchestrator.planning.crush import crush_line, topology
@@ -38,13 +38,16 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
         yield from unused_disks.impossible_setting_reasons(decisions)
 
 
+def bucket_taken(host: HostName, why: str) -> Reason:
+    return Reason(code="CrushHostTaken", host=host, message=f"no OSD is made on this host: {why}")
+
+
 def _conflicts(context: Context) -> Iterator[Reason]:
     for name, why in context.survey.conflicts.items():
         text = f"{why}; no OSD is made on this host until its labels agree with the others'"
         yield Reason(code="TopologyConflict", host=name, message=text)
     for name, why in context.survey.unplaced.items():
-        text = f"no OSD is made on this host: {why}"
-        yield Reason(code="CrushHostTaken", host=name, message=text)
+        yield bucket_taken(name, why)
     for name, why in context.survey.unconnected.items():
         yield Reason(code="NoOsdAddress", host=name, message=f"no OSD is made on this host: {why}")
 
