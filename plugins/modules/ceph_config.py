@@ -81,7 +81,7 @@ failures:
   elements: dict
   sample: [{object: config osd/osd_max_scrubs, code: Failed, message: not a number}]
 set:
-  description: Settings that were made. A secret is shown as its digest.
+  description: Settings that were made. A secret is shown as "(new secret)".
   returned: always
   type: list
   elements: dict
@@ -118,7 +118,7 @@ class Wanted(NamedTuple):
     """The desired state of one Ceph option.
 
     - `value`: the desired value, or None to remove the option
-    - `secret`, `hidden`: if either is true, the output shows only a digest of the value
+    - `secret`, `hidden`: if either is true, the output does not show the value
     """
 
     value: str | None
@@ -127,9 +127,8 @@ class Wanted(NamedTuple):
     released: bool = False
     hidden: bool = False
 
-    def shown(self, value: str | None) -> str | None:
-        with_hidden = self.secret or self.hidden
-        return owned.digest(value) if with_hidden and value is not None else value
+    def shown(self, value: str | None, instead: str = "(new secret)") -> str | None:
+        return instead if (self.secret or self.hidden) and value is not None else value
 
 
 Changes = dict[Setting, Wanted]
@@ -299,7 +298,7 @@ def roll_back_refused(
 def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str, str | None]]:
     return {
         "before": {
-            " ".join(one): wish.shown(current[one])
+            " ".join(one): wish.shown(current[one], redact.UNSHOWN)
             for one, wish in changes.items()
             if one in current
         },

@@ -133,7 +133,7 @@ def test_wishes_of_the_manifest_are_planned_and_set(site: Site, words: tuple[str
     assert "config osd/osd_max_scrubs" in planned.out
     assert "mgr module prometheus" in planned.out
     assert re.search(r"nearfull ratio of OSDs .*0\.7 instead of 0\.85", planned.out)
-    assert re.search(r"config client/rgw_dns_name .*sha256:[0-9a-f]{12} instead", planned.out)
+    assert re.search(r"config client/rgw_dns_name .*\(secret\) instead", planned.out)
     started = processes(site)
     with watched(HIDDEN) as lines:
         done = site.orchestrator("run", "--timeout", "300", *words, manifest=manifest)

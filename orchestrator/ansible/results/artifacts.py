@@ -6,6 +6,7 @@ continues when the disk is full. The files of an active run are never removed.
 
 import json
 import os
+import re
 import shutil
 from collections import deque
 from collections.abc import Iterable, Mapping
@@ -13,12 +14,15 @@ from pathlib import Path
 from typing import Any
 
 from orchestrator.ansible import processes
+from orchestrator.shared import redact
 
 KEPT_RUNS = 20
 MOST_REPORTED = 200
 """The maximum number of playbook runs whose log files are kept for the HTML report."""
 
 _KEPT_LINES = 50
+_SHORT_HASH = re.compile(r"[0-9a-f]{6}")
+"""What the stored settings of a daemon have for a secret."""
 
 
 def write_error_message(path: Path, error: OSError) -> str:
@@ -49,6 +53,8 @@ class Artifacts:
         self._write("command", json.dumps({"command": list(command), "cwd": str(Path.cwd())}))
 
     def keep(self, event: Mapping[str, Any]) -> None:
+        """Write an event. The digests in facts and arguments are only for the planner."""
+        event = _without_digests(event)
         text = str(event.get("stdout") or "")
         if text:
             self._last.append(text)
@@ -74,6 +80,15 @@ class Artifacts:
                 file.write(text)
         except OSError as error:
             self.problem = write_error_message(path, error)
+
+
+def _without_digests(value: Any, name: str = "") -> Any:  # noqa: ANN401 - any JSON
+    if isinstance(value, str):
+        is_short_hash = _SHORT_HASH.fullmatch(value) and redact.is_secret(name)
+        return redact.UNSHOWN if is_short_hash else redact.without_digests(value)
+    if isinstance(value, Mapping):
+        return {key: _without_digests(inner, str(key)) for key, inner in value.items()}
+    return list(map(_without_digests, value)) if isinstance(value, list) else value
 
 
 def _open_private(path: str, flags: int) -> int:

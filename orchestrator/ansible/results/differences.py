@@ -12,6 +12,7 @@ from typing import Any
 
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference
+from orchestrator.shared.redact import without_digests
 from orchestrator.shared.wording import pluralize
 
 
@@ -46,7 +47,7 @@ def _changed_entries(entries: list[Any]) -> Iterator[tuple[str, str, str]]:
         before, after = _comparable_text(entry.get("before")), _comparable_text(entry.get("after"))
         if before != after:
             subject = str(entry.get("after_header") or entry.get("before_header") or "")
-            yield subject, before, after
+            yield subject, without_digests(before), without_digests(after)
 
 
 def _comparable_text(value: object) -> str:

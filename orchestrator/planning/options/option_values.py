@@ -7,24 +7,19 @@ Ceph stores values in its own form. For example, the size `4G` becomes 429496729
 import hashlib
 
 from orchestrator.shared import config_value
-from orchestrator.shared.redact import is_secret
+from orchestrator.shared.redact import UNSHOWN, is_secret
 from orchestrator.shared.stored import DIGEST_PREFIX
 
 TRUE, FALSE = config_value.TRUE, config_value.FALSE
 
-SHOWN = len(DIGEST_PREFIX) + 12
-
 
 def display_value(name: str, value: str) -> str:
-    """Return the value as a plan may show it.
-
-    For a secret, only the start of its digest is shown.
-    """
-    return short_digest(value) if is_secret(name) or value.startswith(DIGEST_PREFIX) else value
+    """Return the value as a plan may show it. Even a digest of a secret could confirm a guess."""
+    return UNSHOWN if is_secret(name) or value.startswith(DIGEST_PREFIX) else value
 
 
-def short_digest(value: str) -> str:
-    return _digest(value)[:SHOWN]
+def short_digest(_value: str) -> str:
+    return UNSHOWN
 
 
 def are_equivalent(current: str, wanted: str) -> bool:

@@ -67,7 +67,7 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     """Compare two results of `as_texts`. If nothing was stored, all that is wanted may be new."""
     wanted, was = _with_whole_probes(wanted, was), _with_whole_probes(was, wanted)
     return tuple(
-        Delta(name, "(secret)", None)
+        Delta(name, redact.UNSHOWN, None)
         if redact.is_secret(name)
         else Delta(name, wanted.get(name, ""), was.get(name, "") if was else None)
         for name in {**wanted, **was}

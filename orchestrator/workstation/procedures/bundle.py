@@ -15,6 +15,7 @@ from orchestrator.console import daemons as daemon_lists
 from orchestrator.console import devices, documents, plans
 from orchestrator.model.daemons import roster
 from orchestrator.model.facts import Facts
+from orchestrator.planning.options.option_values import display_value
 from orchestrator.reconcile import one_round
 from orchestrator.report import cleaning
 from orchestrator.workstation import on_hosts, shells
@@ -52,7 +53,10 @@ def gather(
             for words in _QUESTIONS
         }
         answers, unanswered = shells.outputs(commands, commands.__getitem__)
-        options = (f"{one.who} {one.name} {one.value}" for one in facts.cluster.config)
+        options = (
+            f"{one.who} {one.name} {display_value(one.name, one.value)}"
+            for one in facts.cluster.config
+        )
         texts |= answers | {"ceph/config.txt": "\n".join(options)}
         missing |= unanswered
     else:

@@ -13,11 +13,22 @@ _SECRET_LINE = re.compile(
     rf"^(?P<name>(?=[^=#;\n]*{_SUSPICIOUS})[^=\n]*=[^\S\n]*)\S.*$", re.IGNORECASE | re.MULTILINE
 )
 HIDDEN = "********"
+UNSHOWN = "(secret)"
+"""What plans and diffs show for a secret value."""
+
+# The digest of an image follows `@sha256:`, and the serial number of a disk `-` or `eui.`.
+_DIGEST = re.compile(r"(?:(?<!@)sha256:|(?<![\w:-])(?<!eui\.))[0-9a-f]{16,64}(?![\w-])")
+_SHORT_HASH = re.compile(r'((?:SECRETS|its Secret)"?(?:=|: | = )"?)[0-9a-f]{6}\b')
 
 
 def redact(text: str) -> str:
     """Replace everything that looks like a Ceph key."""
     return _ASSIGNED.sub(rf"\g<1>{HIDDEN}", _KEY.sub(HIDDEN, text))
+
+
+def without_digests(text: str) -> str:
+    """Replace each digest and each hash of settings, with which a reader could test guesses."""
+    return _SHORT_HASH.sub(rf"\g<1>{UNSHOWN}", _DIGEST.sub(UNSHOWN, text))
 
 
 def is_secret(name: str) -> bool:
@@ -30,4 +41,4 @@ def redact_file(text: str) -> str:
 
     The option's name decides whether its value counts as secret.
     """
-    return redact(_SECRET_LINE.sub(rf"\g<name>{HIDDEN}", text))
+    return without_digests(redact(_SECRET_LINE.sub(rf"\g<name>{HIDDEN}", text)))

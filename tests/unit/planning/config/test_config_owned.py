@@ -109,7 +109,7 @@ def test_a_mask_and_another_order_of_its_parts_are_the_same_option():
     ]
 
 
-def test_the_plan_names_a_secret_option_and_shows_only_its_digest():
+def test_the_plan_names_a_secret_option_and_hides_its_value():
     found = seen(secrets=SECRETS)
 
     (step,) = config.steps(facts.context(found, cephConfigFromSecret=FROM_SECRET))
@@ -117,7 +117,7 @@ def test_the_plan_names_a_secret_option_and_shows_only_its_digest():
     (one,) = step.settings
     assert one.secret == SecretKey(name="dns", key="password")
     assert "hunter2" not in repr(step)
-    assert step.changes[0].reason == f"{digest('hunter2')[:19]} instead of nothing"
+    assert step.changes[0].reason == "(secret) instead of nothing"
 
 
 @pytest.mark.parametrize(

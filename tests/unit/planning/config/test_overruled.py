@@ -74,7 +74,7 @@ def test_the_sections_of_a_client_are_compared_too():
     assert "in [client.rgw.x]" in text
 
 
-def test_secrets_are_shown_by_their_digest():
+def test_secrets_are_not_shown():
     digest = f"sha256:{'0' * 64}"
     wanted = {"client.rgw.x": {"rgw_keystone_admin_password": "marker"}}
     found = files({"client": {"rgw_keystone_admin_password": digest}}, "a")
@@ -82,4 +82,4 @@ def test_secrets_are_shown_by_their_digest():
     ((_, text),) = noted(found, wanted)
 
     assert "marker" not in text
-    assert "sets rgw_keystone_admin_password = sha256:000000000000 in [client]" in text
+    assert "sets rgw_keystone_admin_password = (secret) in [client]" in text

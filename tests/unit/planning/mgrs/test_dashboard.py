@@ -61,13 +61,13 @@ def test_without_ssl_no_certificate_is_created():
     assert lines(seen(replace(DONE, certificate=False)), ssl=False) == []
 
 
-def test_another_password_is_shown_by_its_digest():
+def test_another_password_is_planned_and_not_shown():
     assert lines(seen(DONE, secrets=given("x"))) == []
     assert lines(seen(DONE, secrets=given("y"))) == [
-        f"update dashboard password: {digest('y')[:19]} instead of {digest('x')[:19]}"
+        "update dashboard password: (secret) instead of (secret)"
     ]
     assert lines(seen(replace(DONE, password=""), secrets=given("y"))) == [
-        f"update dashboard password: {digest('y')[:19]} instead of one that others set"
+        "update dashboard password: (secret) instead of one that others set"
     ]
 
 

@@ -69,8 +69,8 @@ def test_another_meaning_is_a_different_value(current, wanted):
     ("name", "value", "expected"),
     [
         ("osd_memory_target", "4G", "4G"),
-        ("rgw_keystone_admin_password", "hunter2", "sha256:f52fbd32b2b3"),
-        ("anything", f"sha256:{'0' * 64}", "sha256:000000000000"),
+        ("rgw_keystone_admin_password", "hunter2", "(secret)"),
+        ("anything", f"sha256:{'0' * 64}", "(secret)"),
     ],
 )
 def test_a_plan_shows_no_secret(name, value, expected):

@@ -143,7 +143,8 @@ def test_a_former_secret_is_not_shown(run, ceph, check, case) -> None:
     result = run(ceph_config, record=True, settings=[setting], check=check)
     assert result["changed"]
     assert MARKER not in json.dumps(result)
-    assert result["diff"]["before"] == {f"osd {name}": owned.digest(MARKER)}
+    assert result["diff"]["before"] == {f"osd {name}": "(secret)"}
+    assert "sha256" not in json.dumps(result)
     assert check or store.values.get(("osd", name)) == wish.get("value")
 
 
