@@ -1,6 +1,6 @@
 """Exporters on all hosts, and Prometheus with Alertmanager on some."""
 
-import json
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -13,6 +13,7 @@ from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores import addresses
 from orchestrator.model import addon_requests, certificates
 from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.formats import prometheus
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.model.spec import CephCluster
@@ -170,7 +171,7 @@ def _server(name: str, host: Host, flags: Sequence[str]) -> Addon:
 def _exporter(host: Host, ends: dict[str, str]) -> Addon:
     folder = wanted.folder(EXPORTER)
     lines = (
-        f"{certificates.METRIC}{{secret={json.dumps(name, ensure_ascii=False)}}} "
+        f"{certificates.METRIC}{prometheus.labels({'secret': name})} "
         f"{datetime.fromisoformat(end).timestamp():.0f}\n"
         for name, end in ends.items()
     )
@@ -210,7 +211,7 @@ def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
         if wish.policy == "mute":
             yield {
                 "source_labels": ["__name__", "name"],
-                "regex": f"ceph_health_detail;{code}",
+                "regex": f"ceph_health_detail;{re.escape(code)}",
                 "action": "drop",
             }
 

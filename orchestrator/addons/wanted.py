@@ -11,6 +11,7 @@ from orchestrator.model.deltas import Description
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.planning.options import records
+from orchestrator.shared import arguments
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,7 +81,7 @@ def source(name: str) -> str:
 
 def render(template: str, **values: object) -> str:
     head = "# Written by ceph-orchestrator: what is changed here by hand is undone.\n"
-    return head + str(_template(template).render(values, endpoint=endpoint))
+    return head + str(_template(template).render(values, endpoint=endpoint, command_line=_command))
 
 
 @cache
@@ -89,10 +90,16 @@ def _template(name: str) -> Any:  # noqa: ANN401 - a class of Jinja, which most 
 
     return Template(
         source(f"{name}.j2"),
+        # An address or a name from another host's facts must not add a line.
+        finalize=lambda value: arguments.on_one_line(str(value)),
         undefined=StrictUndefined,
         trim_blocks=True,
         keep_trailing_newline=True,
     )
+
+
+def _command(words: Iterable[str]) -> str:
+    return " ".join(arguments.in_unit_command(word, always_quoted=False) for word in words)
 
 
 def endpoint(address: str, port: int) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 import yaml
 
 from orchestrator.adoption.cephadm import running
+from orchestrator.ansible.arguments import unsafe
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.planning.identity import other_clusters
 
@@ -43,7 +44,8 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
     usual = {"ceph_runtime": next(iter(engines.values()), "podman")}
     if not (facts.cluster and facts.cluster.cephadm and is_whole(facts)):
         return yaml.safe_dump({"all": {"vars": usual}})
-    hosts = running.hosts(facts, facts.cluster.cephadm)
+    # The given variables may be templates. What the cluster says is text.
+    hosts = unsafe.mark_strings(running.hosts(facts, facts.cluster.cephadm))
     first = next((given[name] for name in (*hosts, *given) if name in given), {})
     shared = _picked(first, _LOGIN, folder)
     for name, own in hosts.items():

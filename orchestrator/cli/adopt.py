@@ -97,7 +97,7 @@ def adopt(  # noqa: PLR0913 - one for each option
         _write(folder, {INVENTORY: inventory})
         echo(f"wrote {folder / INVENTORY}")
         inventories = (*(() if is_whole(facts) else inventories), folder / INVENTORY)
-    _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests})
+    _write(folder, {NOTES: escaping.paragraph(found.notes), MANIFESTS: found.manifests})
     given = [word for path in inventories for word in ("-i", str(path))]
     echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
     _show_risks(facts, given)
@@ -110,7 +110,14 @@ def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
 
     _refuse_to_overwrite(folder / INVENTORY)
     found = cephadm.translate(sources.Sources(specs).read(), name)
-    _write(folder, {NOTES: found.notes, MANIFESTS: found.manifests, INVENTORY: found.inventory})
+    _write(
+        folder,
+        {
+            NOTES: escaping.paragraph(found.notes),
+            MANIFESTS: found.manifests,
+            INVENTORY: found.inventory,
+        },
+    )
     echo(f"wrote {folder / MANIFESTS} and {folder / INVENTORY}, for a new cluster")
     echo(f"next: read {folder / NOTES}, which lists what they do not say")
     sys.exit(ending.CONVERGED)

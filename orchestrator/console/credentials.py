@@ -6,6 +6,7 @@ import json
 import shlex
 from typing import TYPE_CHECKING
 
+from orchestrator.console import escaping
 from orchestrator.shared import conf_syntax
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ def as_text(credentials: Credentials) -> str:
     """
     access = credentials.access
     if not access.user:
-        return f"# for example: {access.example}\n{as_environment(credentials)}"
+        return f"{_example(credentials)}\n{as_environment(credentials)}"
     if access.variables:
         return as_environment(credentials)
     if access.realm_secret:
@@ -32,10 +33,10 @@ def as_text(credentials: Credentials) -> str:
         return credentials.secrets["token"]
     if access.store:
         return _s3_config_file(credentials)
-    more = (f"# {name}: {value}" for name, value in access.values.items())
+    more = (escaping.line(f"# {name}: {value}") for name, value in access.values.items())
     return "\n".join(
         (
-            *(("# for example: " + access.example,) if access.example else ()),
+            *((_example(credentials),) if access.example else ()),
             *more,
             "[global]",
             conf_syntax.option("fsid", str(credentials.fsid)),
@@ -45,6 +46,11 @@ def as_text(credentials: Credentials) -> str:
             *(conf_syntax.option(name, value) for name, value in credentials.secrets.items()),
         )
     )
+
+
+def _example(credentials: Credentials) -> str:
+    """Return a comment. A line break would end it, and a shell would run the rest."""
+    return escaping.line(f"# for example: {credentials.access.example}")
 
 
 def _inventory_variables(credentials: Credentials) -> str:
@@ -64,7 +70,7 @@ def _s3_config_file(credentials: Credentials) -> str:
         f"{names.get(key, key.lower())} = {text}"
         for key, text in _aws_variables(credentials).items()
     )
-    return "\n".join((f"# for example: {credentials.access.example}", "[default]", *lines))
+    return "\n".join((_example(credentials), "[default]", *lines))
 
 
 def _aws_variables(credentials: Credentials) -> dict[str, str]:

@@ -1,6 +1,5 @@
 """Shows the findings of an audit: for people, as a document, and as metrics."""
 
-import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -10,6 +9,7 @@ from orchestrator import audit
 from orchestrator.audit.findings import Finding
 from orchestrator.console import escaping
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats import prometheus
 from orchestrator.model.formats.raw import text_at
 from orchestrator.planning.upgrades import releases
 from orchestrator.shared.wording import pluralize
@@ -129,7 +129,5 @@ def metrics(labels: Mapping[str, str], facts: Facts | None) -> str:
 
 def _gauge(name: str, about: str, samples: Sequence[tuple[Mapping[str, str], int]]) -> str:
     lines = [f"# HELP {name} {about}", f"# TYPE {name} gauge"]
-    for labels, value in samples:
-        own = ",".join(f"{key}={json.dumps(labels[key], ensure_ascii=False)}" for key in labels)
-        lines.append(f"{name}{{{own}}} {value}")
+    lines += (f"{name}{prometheus.labels(labels)} {value}" for labels, value in samples)
     return "\n".join(lines) + "\n"

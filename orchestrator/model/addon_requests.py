@@ -27,7 +27,8 @@ def address(annotations: Annotations) -> str:
     """A prefix length, as cephadm wants it, is allowed. That of the hosts counts."""
     with suppress(ValueError):
         found = ipaddress.ip_interface(annotations.get(ADDRESS, "").strip()).ip
-        return "" if found.is_multicast or found.is_link_local else str(found)
+        has_zone = "%" in annotations[ADDRESS]  # Python allows any text there
+        return "" if found.is_multicast or found.is_link_local or has_zone else str(found)
     return ""
 
 

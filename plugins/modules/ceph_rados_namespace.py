@@ -148,7 +148,7 @@ class Namespaces:
 
 
 def _rbd_command(verb: str, pool: str, name: str) -> list[str]:
-    return ["rbd", "namespace", verb, "--pool", pool, "--namespace", name]
+    return ["rbd", "namespace", verb, *pool_removal.place_options(pool, name)]
 
 
 def _format_command(verb: str, pool: str, name: str) -> str:
@@ -156,7 +156,7 @@ def _format_command(verb: str, pool: str, name: str) -> str:
 
 
 def _namespace_names(pool: str) -> set[str]:
-    words = ["rbd", "namespace", "ls", "--pool", pool, "--format", "json"]
+    words = ["rbd", "namespace", "ls", *pool_removal.place_options(pool), "--format", "json"]
     return {str(one["name"]) for one in json.loads(program.run(words, _SECONDS) or "[]")}
 
 

@@ -9,6 +9,7 @@ from orchestrator.adoption import documents
 from orchestrator.adoption.cephadm import drive_groups, specs
 from orchestrator.adoption.cephadm.specs import Host, Service
 from orchestrator.adoption.documents import Document, Fields, without_empty
+from orchestrator.ansible.arguments import unsafe
 from orchestrator.model import addon_requests
 from orchestrator.model.manifest import SpecError
 
@@ -52,7 +53,7 @@ def translate(files: Mapping[str, str], name: str) -> Translation:
     inventory = {"all": {"hosts": {host.hostname: draft.variables(host) for host in hosts}}}
     notes = "".join(f"- {note}\n" for note in (*_mistakes(every), *refused, *draft.notes, *_ALWAYS))
     return Translation(
-        inventory=yaml.safe_dump(inventory, sort_keys=False),
+        inventory=yaml.safe_dump(unsafe.mark_strings(inventory), sort_keys=False),
         manifests=documents.as_yaml(*every),
         notes=f"# What the manifests do not say\n\n{notes}",
     )

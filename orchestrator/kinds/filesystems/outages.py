@@ -1,6 +1,7 @@
 """Names what an admin has done to a filesystem, and what only an admin can safely undo."""
 
 from collections.abc import Iterator, Sequence
+from shlex import quote
 
 from orchestrator.kinds import known
 from orchestrator.model.facts import Cluster, Filesystem
@@ -12,8 +13,8 @@ def closed(filesystem: Filesystem) -> Iterator[Reason]:
     for setting in filesystem.reopened_by:
         text = (
             f"filesystem {filesystem.name} was closed by hand, so it does not serve, or will not "
-            f"after a restart. When nobody repairs it any more, run `ceph fs set {filesystem.name} "
-            f"{setting}`"
+            f"after a restart. When nobody repairs it any more, run `ceph fs set "
+            f"{quote(filesystem.name)} {setting}`"
         )
         yield Reason(code="FilesystemClosed", message=text)
 
@@ -28,7 +29,8 @@ def removed(name: str, pools: Sequence[str], cluster: Cluster | None) -> Iterato
     if metadata and metadata.stored and metadata.name not in in_use:
         text = (
             f"Ceph has no filesystem {name}, but the pool {metadata.name} still has metadata. If "
-            f"it had one active MDS, `ceph fs new {name} {pools[0]} {pools[1]} --force --recover` "
+            f"it had one active MDS, `ceph fs new {name} {quote(pools[0])} {quote(pools[1])} "
+            "--force --recover` "
             f"and `ceph fs set {name} joinable true` bring its files back; then restart its "
             "NFS servers. Without --recover they "
             "are lost. For a new and empty filesystem, delete its pools"

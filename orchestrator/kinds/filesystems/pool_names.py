@@ -6,6 +6,7 @@ the old pool.
 
 import re
 from collections.abc import Iterator, Sequence
+from shlex import quote
 
 from orchestrator.kinds import known
 from orchestrator.kinds.filesystems.spec import NamedPool
@@ -63,7 +64,8 @@ class Renamed:
                 "Ceph can never detach the first data pool, so name it in dataPools again"
                 if pool == self._first
                 else "To remove it, first move all files out of it, or they are lost. Then run "
-                f"`ceph fs rm_data_pool {self._name} {pool}`, and delete it with `ceph osd pool rm`"
+                f"`ceph fs rm_data_pool {self._name} {quote(pool)}`, and delete it with "
+                "`ceph osd pool rm`"
             )
             text = (
                 f"pool {pool} is no longer in the dataPools of filesystem {self._name}. It stays "
@@ -79,8 +81,8 @@ class Renamed:
         text = (
             f"filesystem {self._name} has the pool {old}, which the manifest no longer names, and "
             f"{new} is not there: it would be new and empty. If it is the same pool, give it its "
-            f"old name again, or run `ceph osd pool rename {old} {new}`. If you want both, name "
-            "both in dataPools"
+            f"old name again, or run `ceph osd pool rename {quote(old)} {quote(new)}`. If you "
+            "want both, name both in dataPools"
         )
         return (Reason(code="FilesystemPoolRenamed", message=text),)
 

@@ -37,6 +37,11 @@ _FIXED: Sections = {
 }
 
 
+def _line(name: str, value: object) -> str:
+    """Return an option for Python's configparser, in which a single `%` begins a reference."""
+    return f"{name} = {str(value).replace('%', '%%')}\n"
+
+
 def text(gateway: str, spec: NvmeofGatewaySpec) -> str:
     own: Sections = {
         "gateway": {"name": gateway, "group": spec.group, "port": spec.ports.gateway_port},
@@ -50,6 +55,6 @@ def text(gateway: str, spec: NvmeofGatewaySpec) -> str:
             # The gateway treats option names as case-insensitive, and refuses duplicate names.
             merged.setdefault(section, {}).update({key.lower(): options[key] for key in options})
     return "\n".join(
-        f"[{section}]\n" + "".join(f"{key} = {options[key]}\n" for key in sorted(options))
+        f"[{section}]\n" + "".join(_line(key, options[key]) for key in sorted(options))
         for section, options in sorted(merged.items())
     )

@@ -1,5 +1,7 @@
 """Builds the connection details for an object store, with the keys of one of its users."""
 
+from shlex import quote
+
 from orchestrator.kinds.object_stores import (
     accounts,
     addresses,
@@ -40,7 +42,7 @@ def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
     if not endpoint:
         text = f"no RGW of object store {store} runs; `orchestrator run` starts them"
         return Access(problem=text)
-    example = f"aws --endpoint-url {endpoint} s3 ls"
+    example = f"aws --endpoint-url {quote(endpoint)} s3 ls"
     realm = found_gateways.realm_input(store, facts)
     return Access(
         user=name, store=store, realm=realm, values={"endpoint": endpoint}, example=example

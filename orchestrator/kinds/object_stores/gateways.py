@@ -141,7 +141,7 @@ class Gateways:
         return [
             name
             for name in names
-            if not option_values.are_equivalent(old.get(name, ""), new.get(name, ""))
+            if not option_values.are_equivalent(old.get(name, ""), new.get(name, "").rstrip("\n"))
         ]
 
     @cached_property

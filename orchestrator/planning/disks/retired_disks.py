@@ -6,6 +6,7 @@ gets the old id.
 
 from collections.abc import Sequence
 from dataclasses import replace
+from shlex import quote
 
 from orchestrator.model.disks import logical_volumes
 from orchestrator.model.disks.decisions import Decision, State
@@ -97,7 +98,7 @@ def partition_warnings(host: Host, uuid: str) -> list[str]:
             warnings.append(
                 f"{disk.path} is encrypted and closed, so it is left alone unless its LUKS header "
                 "names the old OSD. If it stays and holds nothing else, clear it with "
-                f"`ceph-volume lvm zap {disk.path}`"
+                f"`ceph-volume lvm zap {quote(disk.path)}`"
             )
         else:
             warnings.append(f"{disk.path} holds something else now, so it is left alone")

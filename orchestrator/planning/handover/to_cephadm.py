@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from shlex import quote
 from typing import Any
 
 from orchestrator.model.daemons.containers import Runtime
@@ -139,7 +140,8 @@ def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterato
     present = {service for own in daemons.values() for service in own.values()}
     for name in sorted({*changed, *(one for one in present if one.startswith("osd"))}):
         why = (
-            f"unmanaged until `ceph orch set-managed {name}`, so that its daemons stay as they are"
+            f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "
+            "as they are"
         )
         action, why = (Action.SET, why) if name in present else (Action.REMOVE, "it has no daemon")
         yield Change(action=action, subject=Subject(Noun.PART, f"spec {name}"), reason=why)

@@ -5,6 +5,7 @@ inventory may still use them.
 """
 
 from collections.abc import Iterator
+from shlex import quote
 
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
@@ -26,6 +27,6 @@ def notices(facts: Facts) -> Iterator[Reason]:
         if family in families and named_by_us and user.entity not in in_use:
             text = (
                 f"the key {user.entity} is still valid, but no host of the inventory has its "
-                f"daemon. If that is gone for good, run `ceph auth rm {user.entity}`"
+                f"daemon. If that is gone for good, run `ceph auth rm {quote(user.entity)}`"
             )
             yield Reason(code="LeftoverKey", message=text)

@@ -1,5 +1,6 @@
 """Says whether hosts have what Ceph needs. The plan knows most of that; the rest is asked here."""
 
+import re
 import subprocess
 import time
 from collections import Counter
@@ -18,6 +19,7 @@ from orchestrator.shared.wording import join_limited, pluralize
 from orchestrator.workstation import shells
 from orchestrator.workstation.shells.ssh_shell import SshShell
 
+_HOST_NAME = re.compile(r"\w[\w-]*")
 COPIES = 3
 _QUESTIONS = 4
 _DRIFT_SECONDS = 0.05  # mon_clock_drift_allowed
@@ -53,6 +55,9 @@ def hopeless(hosts: Sequence[Host]) -> Iterator[Check]:
                 "names",
                 f"{text}; name each machine once, and give it a name of its own with hostnamectl",
             )
+        elif not _HOST_NAME.fullmatch(name):  # an inventory has ranges, ports and templates
+            text = f"{same[0].name} calls itself {name!r}; give it a plain name with hostnamectl"
+            yield Check("FAILED", "names", text)
 
 
 def shared_networks(hosts: Sequence[Host]) -> list[str]:

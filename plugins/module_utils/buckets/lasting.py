@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
+from xml.sax.saxutils import escape
 
 from ..common.managed_file import HostError
 from ..s3.client import S3Error
@@ -25,7 +26,7 @@ _PLACE = {"bucketPlacement": "placement", "bucketStorageClass": "storage_class"}
 def create(store: Store, user: User, bucket: str, config: Config) -> None:
     """Before the colon a constraint names a zone group. Without one, the gateway takes its own."""
     placement = config.get("bucketPlacement")
-    constraint = f"<LocationConstraint>:{placement}</LocationConstraint>"
+    constraint = f"<LocationConstraint>:{escape(placement or '')}</LocationConstraint>"
     body = _document("CreateBucketConfiguration", constraint) if placement else b""
     headers = {
         "x-amz-storage-class": config.get("bucketStorageClass"),

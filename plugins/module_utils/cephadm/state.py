@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from contextlib import suppress
+from shlex import quote
 from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
@@ -87,7 +88,7 @@ def obstacles(keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]) -> 
             yield "mgmt-gateway needs the module; run `ceph orch rm mgmt-gateway`"
     for name, host in document(keys, "inventory").items():
         if host.get("status") == "maintenance":
-            yield f"{name} is in maintenance; run `ceph orch host maintenance exit {name}`"
+            yield f"{name} is in maintenance; run `ceph orch host maintenance exit {quote(name)}`"
         due = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
         for daemon, action in due.items():
             yield f"{daemon} waits for its {action}; wait, after `ceph orch resume` if it is paused"

@@ -13,7 +13,7 @@ from ..common import host_image, layout
 from ..common.managed_file import ManagedFile
 from ..host import container_confs
 from ..nfs import host_server
-from ..shared import daemon_types
+from ..shared import arguments, daemon_types
 from ..shared.well_known import RGW_MOUNTS
 from ..systemd import systemctl
 from . import container_unit, given_files
@@ -175,14 +175,14 @@ class Daemon:
 
     def _packaged_settings(self) -> list[str]:
         lines = [
-            f'Environment="{escape_for_systemd(f"{name}={value}")}"'
+            "Environment=" + arguments.in_unit(f"{name}={value}")
             for name, value in self.environment
         ]
         lines += limits(dict(self.resources))
         if self.mounts:
             lines.append(f"TemporaryFileSystem={RGW_MOUNTS}")
             lines += [
-                f'BindPaths="{escape_for_systemd(source)}":"{escape_for_systemd(seen)}"'
+                f"BindPaths={arguments.in_unit(source)}:{arguments.in_unit(seen)}"
                 for seen, source in self.mounts
             ]
         if self.before_start:
@@ -286,13 +286,4 @@ def sorted_pairs(values: Any) -> tuple[tuple[str, str], ...]:  # noqa: ANN401 - 
 
 
 def _exec_start_pre_line(argv: tuple[str, ...]) -> str:
-    # systemd expands `$` in commands but not in Environment= values, so only commands escape it.
-    return "ExecStartPre=" + " ".join(
-        '"' + escape_for_systemd(word).replace("$", "$$") + '"' for word in argv
-    )
-
-
-def escape_for_systemd(word: str) -> str:
-    for special, plain in (("\\", "\\\\"), ('"', '\\"'), ("%", "%%")):
-        word = word.replace(special, plain)
-    return word
+    return "ExecStartPre=" + " ".join(map(arguments.in_unit_command, argv))

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..common import keyring_record, managed_file, records
 from ..common.managed_file import HostError, ManagedFile
+from ..shared import arguments
 from ..systemd import systemctl
 from . import daemon_description
 
@@ -75,10 +76,7 @@ class Service:
         if self.unit:
             text = f"{_HEAD}[Service]\n{limits}"
             return (ManagedFile(self.drop_in, text),) if limits else ()
-        command = " ".join(
-            f'"{daemon_description.escape_for_systemd(word).replace("$", "$$")}"'
-            for word in self.command
-        )
+        command = " ".join(map(arguments.in_unit_command, self.command))
         return (
             ManagedFile(
                 f"{UNITS}/{self.own}.service",

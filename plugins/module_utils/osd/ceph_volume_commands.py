@@ -18,7 +18,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from ..shared import lvm_layout
+from ..shared import arguments, lvm_layout
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -86,7 +86,8 @@ def _id_arguments(order: Order, number: int) -> list[str]:
 
 
 def _device_class_arguments(order: Order) -> list[str]:
-    return ["--crush-device-class", order.device_class] if order.device_class else []
+    name = order.device_class
+    return [*arguments.option("--crush-device-class", name)] if name else []
 
 
 def database_bytes(megabytes: int) -> int:

@@ -6,6 +6,7 @@ partition keeps that id when an admin uses it for something else. Only its conte
 
 from __future__ import annotations
 
+from shlex import quote
 from typing import TYPE_CHECKING
 
 from ..disk import probe
@@ -49,7 +50,7 @@ def refusals(links: Collection[str], devices: Sequence[Device], uuid: str) -> di
     return {
         link: (
             f"nothing proves that its content ({content}) still belongs to the OSD {uuid}. "
-            f"If it does, clear it with `ceph-volume lvm zap {device.path}`"
+            f"If it does, clear it with `ceph-volume lvm zap {quote(device.path)}`"
         )
         for device in devices
         for link in set(links) & set(device.links)

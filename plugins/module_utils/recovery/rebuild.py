@@ -8,6 +8,7 @@ from __future__ import annotations
 import base64
 import json
 from dataclasses import dataclass, field
+from shlex import quote
 from typing import TYPE_CHECKING, Any
 
 from ..ceph import cephx_keys
@@ -176,7 +177,7 @@ def _made_since(
 ) -> Iterator[str]:
     """Yield notes on users that are left out, and on what is newer than the backup."""
     for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
-        remedy = f"`ceph auth add {entity} -i KEYRING mon CAPS osd CAPS` brings it back"
+        remedy = f"`ceph auth add {quote(entity)} -i KEYRING mon CAPS osd CAPS` brings it back"
         yield f"user {entity} is left out, as nothing says what it may do. {remedy}"
     if not sources.backup:
         return

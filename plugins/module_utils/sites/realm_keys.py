@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph import config_keys
 from ..ceph.ceph_client import CephError
+from ..cluster.pool import pool_removal
 from ..common import program
 from ..common.managed_file import HostError
 from ..s3.signing import Keys
@@ -109,5 +110,6 @@ def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:
     For example, another tool may have created the realm's system user under a different name.
     """
     pool, __, namespace = zone["user_keys_pool"].partition(":")
-    listed = program.run(["rados", "--pool", pool, "--namespace", namespace, "ls"], admin.seconds)
+    place = pool_removal.place_options(pool, namespace)
+    listed = program.run(["rados", *place, "ls"], admin.seconds)
     return keys.access in listed.splitlines()

@@ -10,12 +10,14 @@ import json
 import re
 import subprocess
 from functools import partial
+from shlex import quote
 from typing import TYPE_CHECKING, Any
 
 from ...ceph import config_keys
 from ...ceph.ceph_client import CephError
 from ...common import program
 from ...common.managed_file import HostError
+from ...shared import arguments
 from ...shared.wording import pluralize
 from .. import cluster
 from ..pool import pool_removal
@@ -144,7 +146,8 @@ class Mirroring:
         if stop_first and mode != INIT_ONLY:  # a remote namespace cannot change while it is used
             words = ("enable", place, INIT_ONLY) if self._is_pool else ("disable", place)
             _run(self._session, *words)
-        other = ("--remote-namespace", remote) if remote != place.partition("/")[2] else ()
+        differs = remote != place.partition("/")[2]
+        other = arguments.option("--remote-namespace", remote) if differs else ()
         _run(self._session, "enable", place, mode, *other)
 
     def _refuse_if_images_are_mirrored(self) -> None:
@@ -280,7 +283,7 @@ def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None
     if token["direction"] == "rx-tx" and first and first["site_name"] not in own_sites:
         raise HostError(
             f"the peer's pool has another peer, {first['site_name']}. If that one is gone, run "
-            f"`rbd mirror pool peer remove {name} {first['uuid']}` there"
+            f"`rbd mirror pool peer remove {quote(name)} {quote(first['uuid'])}` there"
         )
 
 

@@ -10,6 +10,7 @@ import shlex
 from typing import TYPE_CHECKING, Any
 
 from ...common import program
+from ...shared import arguments
 from ...shared.stored import DEFAULT_RULE
 from ...shared.wording import pluralize
 from ..commands import Command
@@ -48,23 +49,29 @@ def commands(
         yield Command("osd crush rule rm", {"name": name})
 
 
+def place_options(pool: str, namespace: str | None = None) -> tuple[str, ...]:
+    """Return the options with which `rbd` and `rados` select a pool, or a namespace in it."""
+    inner = () if namespace is None else arguments.option("--namespace", namespace)
+    return (*arguments.option("--pool", pool), *inner)
+
+
 def describe_images(pool: str) -> str:
     """Describe the images, snapshots and trash in a pool and its namespaces.
 
     Return "" if there are none.
     """
-    inner = (("--pool", pool, "--namespace", one) for one in namespaces(pool))
-    places = [("--pool", pool), *inner]
+    inner = (place_options(pool, name) for name in namespaces(pool))
+    places = [place_options(pool), *inner]
     return ", ".join(text for place in places for text in _describe_rbd_contents(place))
 
 
 def namespace_contents(pool: str, name: str) -> str:
     """Describe the images, snapshots and trash in a RADOS namespace. Return "" if it is empty."""
-    return ", ".join(_describe_rbd_contents(("--pool", pool, "--namespace", name)))
+    return ", ".join(_describe_rbd_contents(place_options(pool, name)))
 
 
 def namespaces(pool: str) -> list[str]:
-    return [str(one["name"]) for one in rbd("namespace", "ls", "--pool", pool)]
+    return [str(one["name"]) for one in rbd("namespace", "ls", *place_options(pool))]
 
 
 def describe_remaining_objects(pool: str) -> str:
@@ -73,7 +80,7 @@ def describe_remaining_objects(pool: str) -> str:
     These objects may belong to another application. Or an RBD image in another pool may use this
     pool as its data pool. Return "" if no data is left.
     """
-    lines = program.run(["rados", "--pool", pool, "ls", "--all"], _SECONDS).splitlines()
+    lines = program.run(["rados", *place_options(pool), "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
     if count := sum(one.startswith(_DATA) for one in listed):  # a purge would take these too
         return f"{pluralize(count, 'object')} of images that are listed in other pools"

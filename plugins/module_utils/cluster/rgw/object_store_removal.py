@@ -53,7 +53,7 @@ def buckets_from_rados(pool: str, namespace: str) -> list[str]:
 
     `radosgw-admin` cannot list buckets if the zone is missing, as after an interrupted removal.
     """
-    place = ("--pool", pool, "--namespace", namespace)
+    place = pool_removal.place_options(pool, namespace)
     listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
     return [one for one in listed if not one.startswith(".bucket.meta.")]
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
-from ...shared import kube_names
+from ...shared import arguments, kube_names
 from ...shared.well_known import CONFIG_OVERRIDE, OSD_ENVIRONMENT
 from .. import cluster as kubernetes_cluster
 from .. import identity as kubernetes_identity
@@ -269,7 +269,7 @@ def _container(
             f"--fsid={fsid}",
             "--setuser=ceph",
             "--setgroup=ceph",
-            f"--crush-location={daemon.get('crush_location') or ''}",
+            arguments.in_pod(f"--crush-location={daemon.get('crush_location') or ''}"),
             *kubernetes_pod.arguments(cluster),
             "--ms-learn-addr-from-peer=false",
         ],
@@ -307,12 +307,15 @@ def _rook_env(daemon: Mapping[str, Any], node: str) -> list[Object]:
         "ROOK_TOPOLOGY_AFFINITY": "",
         "ROOK_OSD_CRUSH_DEVICE_CLASS": _device_class(daemon),
     }
-    return [{"name": name, "value": str(value)} for name, value in values.items()]
+    return [{"name": name, "value": arguments.in_pod(str(value))} for name, value in values.items()]
 
 
 def _custom_env(daemon: Mapping[str, Any]) -> list[Object]:
     found = daemon.get("environment") or {}
-    return [{"name": str(name), "value": str(value)} for name, value in sorted(found.items())]
+    return [
+        {"name": str(name), "value": arguments.in_pod(str(value))}
+        for name, value in sorted(found.items())
+    ]
 
 
 def status_map(

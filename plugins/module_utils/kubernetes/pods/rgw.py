@@ -12,7 +12,7 @@ import mimetypes
 from typing import TYPE_CHECKING, Any
 
 from ...common.managed_file import HostError
-from ...shared import daemon_types, rgw_frontends
+from ...shared import arguments, daemon_types, rgw_frontends
 from .. import cluster as kubernetes_cluster
 from . import pod as kubernetes_pod
 from . import rgw_additions
@@ -136,7 +136,10 @@ def _container(
             "--foreground",
             "--rgw-mime-types-file=/etc/ceph/rgw/mime.types",
             "--host=$(POD_NAME)",
-            *(f"--{name.replace('_', '-')}={value}" for name, value in settings.items()),
+            *(
+                arguments.in_pod(f"--{name.replace('_', '-')}={value}")
+                for name, value in settings.items()
+            ),
         ],
         **_host_ports(cluster, gateway, ports),
         "resources": kubernetes_pod.resources(cluster, "rgw"),
@@ -218,7 +221,7 @@ def _probes(cluster: Cluster, gateway: Mapping[str, Any], ports: Mapping[str, in
     if not path or not ports:
         return {}
     way = next(iter(ports))
-    asked = ["python3", "-S", "-c", _ASK, str(ports[way]), path, way, _BUSY]
+    asked = ["python3", "-S", "-c", _ASK, str(ports[way]), arguments.in_pod(path), way, _BUSY]
     kinds = {
         "startupProbe": ([], {"periodSeconds": 5, "failureThreshold": 66}),
         "readinessProbe": ([_BROKEN], {"periodSeconds": 10, "failureThreshold": 3}),

@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any
 
+from ...shared import arguments
 from ...shared.well_known import CONFIG_OVERRIDE
 from .. import cluster as kubernetes_cluster
 from ..pods import osd as kubernetes_osd
@@ -148,5 +149,8 @@ def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
     return {
         **container,
         "env": [*kept, *({"name": name, "value": value} for name, value in own.items())],
-        "args": [*container["args"], *claim["settings"].get("arguments", ())],
+        "args": [
+            *container["args"],
+            *map(arguments.in_pod, claim["settings"].get("arguments", ())),
+        ],
     }

@@ -1,5 +1,7 @@
 """Test the gateways of an object store in Kubernetes, and their related objects."""
 
+import re
+
 import pytest
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
@@ -13,6 +15,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes 
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.kubernetes.pods import (
     rgw as kubernetes_rgw,
 )
+
+from tests import awkward
 
 CLUSTER = kubernetes_cluster.Cluster(
     name="my-cluster",
@@ -73,6 +77,19 @@ def test_only_the_service_has_the_port_of_the_manifest():
     assert (frontends(on_host), service(on_host)) == (["beast port=80"], {"http": (80, 80)})
     apart = pod(on_host)["affinity"]["podAntiAffinity"]
     assert list(apart) == ["requiredDuringSchedulingIgnoredDuringExecution"]
+
+
+def as_the_kubelet_expands(word):
+    return re.sub(r"\$\$|\$\(\w+\)", lambda match: "$" if match[0] == "$$" else "expanded", word)
+
+
+def test_the_kubelet_expands_nothing_in_an_option():
+    for value in (*awkward.PRINTABLE, "$$(HOME)", "$$$", "a$"):
+        (container,) = pod(gateways({"rgw_odd": value}, path=f"/{value}"))["containers"]
+        assert f"--rgw-odd={value}" in map(as_the_kubelet_expands, container["args"])
+        probe = container["readinessProbe"]["exec"]["command"]
+        assert f"/{value}" in map(as_the_kubelet_expands, probe)
+    assert "--rgw-odd=/$id" in pod(gateways({"rgw_odd": "/$id"}))["containers"][0]["args"]
 
 
 def test_options_of_the_manifest_replace_ours():
