@@ -71,6 +71,7 @@ nav:
       - External cluster: external-cluster.md
       - Validate manifests: validating.md
       - Argo CD and Flux: gitops.md
+      - Accidental deletions: accidental-deletion.md
   - Provide storage:
       - Pools and RBD: block-pools.md
       - CephFS: filesystems.md

@@ -12,6 +12,7 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
 from orchestrator.controller.affected_claims import Claims
 from orchestrator.controller.announcements import Tell, announce
+from orchestrator.controller.indirect_deletions import IndirectDeletions
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
@@ -162,6 +163,8 @@ class ObjectPasses:
             if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
                 continue
             if one.deleting:
+                if not self._indirect.aimed([one]):
+                    continue
                 if one.held and one.kind.name in external.SERVED:
                     self.tell(one.raw, WARNING, "LeftInCeph", UNREMOVED)
                 self._release(one)
@@ -189,7 +192,14 @@ class ObjectPasses:
         found = [one for one in every if not cluster_view(one.raw).skipped]
         staying = [one for one in found if not one.deleting and not cluster.deleting]
         leaving = [one for one in found if one.deleting and one.held and one.kind.remove]
-        leaving = [one for one in leaving if not self._release_if_shared(one, every)]
+        leaving = self._indirect.aimed(leaving)
+        if self._indirect.adopt(staying):
+            return NEXT_PART_SECONDS  # what they own now was read as a stranger's
+        going = {one.child.key for one in leaving}
+        keepers = [
+            one for one in every if one.child.key not in going and (one.held or not one.deleting)
+        ]
+        leaving = [one for one in leaving if not self._release_if_shared(one, keepers)]
         if not (staying and usable):
             _write_replication(managed, None if staying else ())
         if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
@@ -233,6 +243,7 @@ class ObjectPasses:
         seen = managed.child_runner.facts(self.look)
         facts = upgrading.mark_daemons(wanted, seen)
         _write_replication(managed, replicated.collect(wanted, facts))
+        free = self._indirect.aimed(free)  # the look has taken a while
         plan, free = self._plan_what_may_go(managed, wanted, free, seen)
         if plan.admin_host is None:
             return WAITING_SECONDS
@@ -403,7 +414,16 @@ class ObjectPasses:
         fresh = {one.child.uid: one for one in found if one.kind.context}
         return [[_fresh_or_same(one, fresh) for one in group] for group in groups]
 
-    def _release_if_shared(self, resource: Found, all_resources: Sequence[Found]) -> bool:
+    @property
+    def _indirect(self) -> IndirectDeletions:
+        return IndirectDeletions(
+            objects=self.objects,
+            try_write=self._try_write,
+            write_status=self._write_status,
+            retry=self.unwritten,
+        )
+
+    def _release_if_shared(self, resource: Found, keepers: Sequence[Found]) -> bool:
         """Remove the finalizer of a deleted resource if the resource has a duplicate.
 
         For example, two CephBlockPools describe one pool, and a user deletes one of the two.
@@ -412,10 +432,8 @@ class ObjectPasses:
         """
         name = resource.kind.called(resource.child)
         shared = any(
-            other.kind is resource.kind
-            and not other.deleting
-            and other.kind.called(other.child) == name
-            for other in all_resources
+            other.kind is resource.kind and other.kind.called(other.child) == name
+            for other in keepers
         )
         if shared:
             self._release(resource)

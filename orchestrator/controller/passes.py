@@ -3,6 +3,7 @@
 The pass starts with these checks:
 
 - Does the CephCluster have the label do-not-reconcile?
+- If it is being deleted, was that aimed at it?
 - Is there a second CephCluster in the namespace?
 - If the CephCluster is being deleted, do other resources still depend on it?
 
@@ -22,6 +23,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
 from orchestrator.controller.tokens import Token
+from orchestrator.kinds import table
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.plan import Plan, Reason
@@ -40,6 +42,7 @@ from orchestrator.stores.kubernetes.client_profiles import (
     ClientProfiles,
 )
 from orchestrator.stores.kubernetes.clusters import (
+    FINALIZER,
     is_being_deleted,
     key_of,
     new_image,
@@ -47,9 +50,11 @@ from orchestrator.stores.kubernetes.clusters import (
     uid_of,
 )
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, Connection, Object
+from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intent, is_decided
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
 from orchestrator.stores.kubernetes.external_metrics import Metrics
 from orchestrator.stores.kubernetes.identities import owns_ceph_cluster, owns_daemons
+from orchestrator.stores.kubernetes.orphans import Orphans
 
 DAEMONS_REMOVED = (
     "Kubernetes removes the daemons in a foreground deletion, so clients stop. The data stays on "
@@ -88,6 +93,8 @@ class Passes:
             return self._report_invalid_spec(managed, raw, str(error))
 
     def _check_and_reconcile(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
+        if is_being_deleted(raw) and (verdict := self._keep_unless_aimed(managed, raw)):
+            return verdict
         rivals = self._other_cluster_names(managed)
         if is_being_deleted(raw) and rivals and not self._owns_ceph_cluster(managed):
             managed.source.release()
@@ -98,12 +105,36 @@ class Passes:
             return self._delete_cluster(managed, cluster, raw, token)
         if rivals:
             return self._report_blocked(managed, raw, _several_clusters_reason(rivals))
+        if FINALIZER not in raw["metadata"].get("finalizers", ()):
+            Orphans(self.connection).adopt(table.CEPH_CLUSTER, raw)
         managed.source.hold()
         for problem in manifest.warnings:
             self.tell(raw, WARNING, "FieldWithoutEffect", str(problem))
         if cluster.spec.external.enable:
             return self._connect_external(managed, cluster, raw)
         return self._converge_and_report(managed, raw, token)
+
+    def _keep_unless_aimed(self, managed: ManagedCluster, raw: Object) -> Verdict | None:
+        """Keep the daemons and data of a deleted cluster. Return None if they are meant to go."""
+        answer, orphans = managed.source.judge(raw), Orphans(self.connection)
+        if answer.intent is Intent.DELETE:
+            if is_decided(raw):
+                orphans.adopt(table.CEPH_CLUSTER, raw)
+            return None
+        if answer.intent is Intent.KEEP:
+            orphans.disown(table.CEPH_CLUSTER, raw)
+            managed.source.release()
+            return Verdict(ending=Ending.GONE)
+        blocked = condition_times.deletion_condition(
+            blocked=True, reason=answer.reason, text=answer.message
+        )
+        self._write_condition(managed, status.deleting_condition())
+        self._write_condition(managed, blocked)
+        self.tell(raw, WARNING, answer.reason, answer.message)
+        if answer.reason == INDIRECT:
+            orphans.disown(table.CEPH_CLUSTER, raw)
+        again = next_pass.DEPENDENTS_SECONDS
+        return Verdict(ending=Ending.BLOCKED, again=again, text=answer.message)
 
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object

@@ -179,16 +179,16 @@ def deletion_blocked_condition(
     """
     listed = ", ".join(f"{kind}: [{' '.join(names)}]" for kind, names in dependents.items())
     text = f'CephCluster "{key}" will not be deleted until all dependents are removed: {listed}'
-    return _deletion_condition(blocked=True, reason="ObjectHasDependents", text=text)
+    return deletion_condition(blocked=True, reason="ObjectHasDependents", text=text)
 
 
 def deletion_allowed_condition(key: ClusterKey) -> Condition:
     """Return the condition DeletionIsBlocked=False, for a cluster with no dependent resources."""
     text = f'CephCluster "{key}" has no dependent custom resources blocking deletion'
-    return _deletion_condition(blocked=False, reason="ObjectHasNoDependents", text=text)
+    return deletion_condition(blocked=False, reason="ObjectHasNoDependents", text=text)
 
 
-def _deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
+def deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
     return Condition(
         type=DELETION_IS_BLOCKED,
         status=blocked,

@@ -2,6 +2,7 @@
 
 import copy
 from copy import deepcopy
+from types import SimpleNamespace
 from typing import Any
 
 from orchestrator.stores.kubernetes.connection import ForbiddenError, Kind
@@ -72,6 +73,11 @@ class Server:
 
     def __init__(self, objects: dict[str, Object], forbidden: tuple[str, ...] = ()) -> None:
         self.objects, self.forbidden = objects, forbidden
+        self.dynamic = SimpleNamespace(request=lambda *_, **__: SimpleNamespace(data="{}"))
+
+    def resource(self, _kind: Kind) -> SimpleNamespace:
+        """Accept each dry run: no namespace is being deleted."""
+        return SimpleNamespace(create=lambda **_: None)
 
     def served(self, version: str) -> tuple[Kind, ...]:
         return tuple(Kind(version, name) for name in self.objects)

@@ -7,7 +7,13 @@ from functools import partial
 
 from orchestrator.kinds.buckets import context
 from orchestrator.kinds.buckets.names import FINALIZER, GROUP, VERSION, object_bucket_name
-from orchestrator.stores.kubernetes.clusters import change_finalizers, key_of, metadata, uid_of
+from orchestrator.stores.kubernetes.clusters import (
+    change_finalizers,
+    is_being_deleted,
+    key_of,
+    metadata,
+    uid_of,
+)
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, Connection, Kind, Object
 
 __all__ = ["DELIVERED", "OBJECT_BUCKET", "STORAGE_CLASS", "WITHOUT_NAMESPACE", "release"]
@@ -22,16 +28,17 @@ Both objects have the label `PROVISIONER_LABEL`.
 """
 
 
-def release(connection: Connection, claim: Object) -> None:
+def release(connection: Connection, claim: Object, *, keep: bool = False) -> None:
     """Clean up after a deleted ObjectBucketClaim.
 
     Delete its ObjectBucket, and remove the finalizers from its Secret and ConfigMap.
     Kubernetes then deletes the Secret and the ConfigMap, because the claim owns them.
+    With `keep`, the ObjectBucket stays for the next claim of this name, unless it is deleted too.
     """
     for kind in DELIVERED.values():
         change_finalizers(connection, kind, partial(_delivered, connection, kind, claim), _without)
     read = partial(_object_bucket, connection, claim)
-    if found := read():
+    if (found := read()) and (not keep or is_being_deleted(found)):
         connection.delete(OBJECT_BUCKET, "", key_of(found).name, uid=uid_of(found))
         change_finalizers(connection, OBJECT_BUCKET, read, _without)
 

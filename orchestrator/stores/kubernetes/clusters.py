@@ -4,10 +4,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from orchestrator.kinds import table
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.spec import CephCluster
+from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes.connection import (
     CEPH_CLUSTER,
     Connection,
@@ -16,6 +18,7 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     retry_on_conflict,
 )
+from orchestrator.stores.kubernetes.deletion_intent import Answer, Intent, Intents
 
 Finalizers = Callable[[list[str]], list[str]]
 
@@ -92,12 +95,19 @@ class OneCluster:
     def get(self, key: ClusterKey) -> CephCluster | None:
         """Read and parse the CephCluster. Return None if the object no longer exists.
 
-        Raise SpecError if the spec is invalid.
+        Raise SpecError if the spec is invalid. Raise StoreError if it is being deleted and nobody
+        has asked for that: a deletion can begin between any two steps, and no plan may see it.
         """
         found = self.read() if key == self.key else None
         if not found:
             return None
+        if is_being_deleted(found) and (answer := self.judge(found)).intent is not Intent.DELETE:
+            raise StoreError(answer.message or f"CephCluster {key} goes, and its daemons stay")
         return parse_object(self.counts_as(found), source=f"CephCluster {key}").cluster
+
+    def judge(self, raw: Object) -> Answer:
+        """Return the intent behind the deletion of the CephCluster."""
+        return Intents(self.connection).of(table.CEPH_CLUSTER, raw, self.key.namespace)
 
     def read(self) -> Object | None:
         """Read the CephCluster and cache it in `self.latest`.

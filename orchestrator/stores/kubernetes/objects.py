@@ -37,7 +37,9 @@ from orchestrator.stores.kubernetes.connection import (
     Object,
     retry_on_conflict,
 )
+from orchestrator.stores.kubernetes.deletion_intent import Intent, Intents
 from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
+from orchestrator.stores.kubernetes.orphans import Orphans
 
 MOST_SINGLE_READS = 10
 
@@ -249,6 +251,13 @@ class Objects:
         """
         self._release_object(resource.kind, resource.raw)
 
+    def release_and_keep(self, kind: TableKind, raw: Object) -> None:
+        """Remove the finalizer, and leave all that clients need for the object's successor."""
+        Orphans(self.connection).disown(kind, raw)
+        if kind.name == bucket_names.KIND:
+            claims.release(self.connection, raw, keep=True)
+        self._remove_finalizer(kind, raw)
+
     def release_orphans(self, namespace: str) -> None:
         """Let Kubernetes finish deleting child resources that have no CephCluster.
 
@@ -263,11 +272,17 @@ class Objects:
                 with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
                     for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
                         try:
-                            self._release_object(kind, raw)
+                            self._release_orphan(kind, raw, namespace)
                         except StoreError as error:
                             failures.append(error)
         if failures:
             raise failures[0]
+
+    def _release_orphan(self, kind: TableKind, raw: Object, namespace: str) -> None:
+        if Intents(self.connection).of(kind, raw, namespace).intent is Intent.DELETE:
+            self._release_object(kind, raw)
+        else:
+            self.release_and_keep(kind, raw)
 
     def awaited_namespaces(self, kind: TableKind) -> frozenset[str]:
         """Return the namespaces of the CephClusters that must clean up objects of this kind.
@@ -283,6 +298,9 @@ class Objects:
             claims.release(self.connection, raw)
         if kind.profile and not self._is_profile_shared(raw):
             self.profiles.drop(key_of(raw).namespace, _cluster_id(raw))
+        self._remove_finalizer(kind, raw)
+
+    def _remove_finalizer(self, kind: TableKind, raw: Object) -> None:
         asked = Kind(kind.api_version, kind.name)
         change_finalizers(
             self.connection,

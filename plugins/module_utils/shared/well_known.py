@@ -29,6 +29,8 @@ We use the hash to notice if somebody edits the keys. Rook does not write this a
 """
 LOSE_BUCKETS = "ceph-orchestrator/lose-buckets"
 """The annotation that names the buckets which may go although no other zone has their objects."""
+DELETION_ANNOTATION = "ceph-orchestrator/deletion"
+"""The annotation with which a person says whether a deleted object's data is to stay."""
 REPLACE_OSD = "osd.rook.io/replace"
 DISASTER_PROTECTION = "ceph.rook.io/disaster-protection"
 

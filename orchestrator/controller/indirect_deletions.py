@@ -1,0 +1,54 @@
+"""Keeps the data and daemons of child resources whose deletion was not aimed at them."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from orchestrator.kinds.states import DEPENDENTS, Phase, State
+from orchestrator.model.names import ObjectKey
+from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intent, Intents, is_decided
+from orchestrator.stores.kubernetes.objects import Found, Objects
+from orchestrator.stores.kubernetes.orphans import Orphans
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IndirectDeletions:
+    """A part of one pass over child resources. `retry` collects those that need another soon."""
+
+    objects: Objects
+    try_write: Callable[[Found, Callable[[Found], bool | None]], bool]
+    write_status: Callable[[Found, State], None]
+    retry: set[ObjectKey]
+
+    def aimed(self, deleted: Sequence[Found]) -> list[Found]:
+        """Return the deleted resources that are meant to go from Ceph, and keep the others."""
+        intents, orphans = Intents(self.objects.connection), Orphans(self.objects.connection)
+        return [resource for resource in deleted if self._is_aimed(resource, intents, orphans)]
+
+    def adopt(self, resources: Sequence[Found]) -> bool:
+        """Give new resources what their predecessors left. Return whether there was anything."""
+        orphans = Orphans(self.objects.connection)
+        adopted = [
+            self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
+            for resource in resources
+            if resource.kind.has_finalizer and not (resource.held or resource.problems)
+        ]
+        return any(adopted)
+
+    def _is_aimed(self, resource: Found, intents: Intents, orphans: Orphans) -> bool:
+        kind, raw = resource.kind, resource.raw
+        answer = intents.of(kind, raw, resource.cluster_namespace)
+        if answer.intent is Intent.DELETE:
+            if is_decided(raw):  # it may have waited, and then it had given up its daemons
+                self.try_write(resource, lambda _: orphans.adopt(kind, raw))
+            return True
+        if answer.intent is Intent.KEEP:
+            self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
+            return False
+        blocked = (DEPENDENTS, True, answer.reason, answer.message)
+        state = State(phase=Phase.DELETING, message=answer.message, held=(blocked,))
+        self.write_status(resource, state)
+        if answer.reason == INDIRECT:  # now, as somebody may remove the finalizer by hand
+            self.try_write(resource, lambda _: orphans.disown(kind, raw))
+        else:
+            self.retry.add(resource.child.key)
+        return False

@@ -1,0 +1,205 @@
+"""Tells whether the deletion of an object was aimed at its data. Only then is any destroyed.
+
+Kubernetes deletes an object with its CustomResourceDefinition, its namespace or its owner, and
+the object then looks as if somebody had named it. So we look at these three. An installation may
+lack the rights to read the first two, and each has a sign that needs no further right.
+"""
+
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from enum import Enum, auto
+
+from orchestrator.kinds.table import KINDS
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at, value_at
+from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.shared.well_known import DELETION_ANNOTATION
+from orchestrator.status import condition_times
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.connection import (
+    EVENT,
+    Connection,
+    ForbiddenError,
+    Kind,
+    NotFoundError,
+    NotServedError,
+    Object,
+    translate_errors,
+)
+
+KEEP_DATA, DELETE_DATA = "keep-data", "delete-data"
+INDIRECT, CAUSE_UNKNOWN = "IndirectDeletion", "DeletionCauseUnknown"
+
+DEFINITION = Kind("apiextensions.k8s.io/v1", "CustomResourceDefinition")
+NAMESPACE = Kind("v1", "Namespace")
+_OUR_KINDS = tuple(member for kind in KINDS for member in (kind, *kind.companions))
+
+
+class Intent(Enum):
+    """What the operator does with a deleted object."""
+
+    DELETE = auto()  # remove what it stands for
+    KEEP = auto()  # let the object go, and leave its data and daemons
+    WAIT = auto()  # touch nothing, and keep the finalizer
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The intent of one deletion. With `WAIT`, the status shows `reason` and `message`."""
+
+    intent: Intent
+    reason: str = ""
+    message: str = ""
+
+
+@dataclass(slots=True)
+class Intents:
+    """Judges deletions. It remembers what it has read, so make it after reading the objects."""
+
+    connection: Connection
+    _containers: dict[tuple[Kind, str], Object | None] = field(default_factory=dict)
+    _terminating: dict[str, bool] = field(default_factory=dict)
+    _closing: tuple[str, ...] | None = None
+
+    def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Answer:
+        """Return the intent behind the deletion of `raw`. What cannot be read is never `DELETE`."""
+        decision = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
+        if decision in {KEEP_DATA, DELETE_DATA}:
+            return Answer(Intent.KEEP if decision == KEEP_DATA else Intent.DELETE)
+        status = mapping_at(raw, "status")
+        earlier = condition_times.find_condition(status, condition_times.DELETION_IS_BLOCKED)
+        if earlier.get("reason") == INDIRECT:  # its cause may be over, but a person must decide
+            return Answer(Intent.WAIT, INDIRECT, str(earlier.get("message")))
+        if decision:
+            text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
+            return _waiting(CAUSE_UNKNOWN, text, kind, raw)
+        try:
+            cause = next(self._causes(kind, raw, cluster_namespace), "")
+        except StoreError as error:
+            text = f"it is not known whether this deletion was aimed at the data ({error})"
+            return _waiting(CAUSE_UNKNOWN, text, kind, raw)
+        return _waiting(INDIRECT, cause, kind, raw) if cause else Answer(Intent.DELETE)
+
+    def _causes(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Iterator[str]:
+        """Yield each sign that the deletion came from elsewhere.
+
+        The namespace and the owners of a tenant's object do not count, as for a PVC.
+        """
+        own = (kind.crd,) if _took_along(self._read(DEFINITION, kind.crd), raw) else ()
+        for name in own or self._closing_definitions():
+            yield f"the CustomResourceDefinition {name} was deleted"
+        is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
+        if self.is_terminating(cluster_namespace) or (
+            not is_tenants and _took_along(self._read(NAMESPACE, cluster_namespace), raw)
+        ):
+            yield f"the namespace {cluster_namespace} was deleted"
+        owners = value_at(raw, "metadata", "ownerReferences")
+        if is_tenants or not (isinstance(owners, list) and owners):
+            return
+        if not any(self._is_alive(owner, cluster_namespace) for owner in owners):
+            yield f"its owner {owners[0]['kind']} {owners[0]['name']} was deleted"
+
+    def is_terminating(self, namespace: str) -> bool:
+        """Return whether the namespace is being deleted. Raises StoreError."""
+        if namespace not in self._terminating:
+            live = self._read(NAMESPACE, namespace)
+            self._terminating[namespace] = (
+                bool(_deleted_at(live)) if live else self._refuses_new_objects(namespace)
+            )
+        return self._terminating[namespace]
+
+    def _read(self, kind: Kind, name: str) -> Object | None:
+        """Return a namespace or a definition, or None if it is gone or we may not read it."""
+        if (kind, name) not in self._containers:
+            try:
+                self._containers[kind, name] = self.connection.get(kind, "", name)
+            except ForbiddenError:
+                self._containers[kind, name] = None
+        return self._containers[kind, name]
+
+    def _closing_definitions(self) -> tuple[str, ...]:
+        """Return our definitions that are being deleted: discovery offers no `create` for them."""
+        if self._closing is None:
+            versions = {kind.api_version for kind in _OUR_KINDS}
+            closing = {
+                (version, resource["name"])
+                for version in versions
+                for resource in self._discover(version)
+                if "create" not in resource["verbs"]
+            }
+            self._closing = tuple(
+                kind.crd for kind in _OUR_KINDS if (kind.api_version, kind.resource) in closing
+            )
+        return self._closing
+
+    def _discover(self, version: str) -> list[Object]:
+        with suppress(NotFoundError), translate_errors(f"cannot list the kinds of {version}"):
+            response = self.connection.dynamic.request("get", f"/apis/{version}", serialize=False)
+            return list(json.loads(response.data).get("resources") or ())
+        return []
+
+    def _refuses_new_objects(self, namespace: str) -> bool:
+        """Create an Event as a dry run. No quota counts Events, and every installation may."""
+        body = {
+            "metadata": {"generateName": "dry-run-", "namespace": namespace},
+            "involvedObject": {"namespace": namespace},
+        }
+        try:
+            with translate_errors(f"cannot tell whether the namespace {namespace} is deleted"):
+                self.connection.resource(EVENT).create(body=body, dry_run="All", serialize=False)
+        except NotFoundError:
+            return False
+        except ForbiddenError as error:
+            if _names_termination(error):
+                return True
+            raise
+        return False
+
+    def _is_alive(self, owner: Raw, namespace: str) -> bool:
+        kind = Kind(text_at(owner, "apiVersion"), text_at(owner, "kind"))
+        try:
+            live = self.connection.get(kind, namespace, text_at(owner, "name"))
+        except NotServedError:
+            return False
+        return text_at(live, "metadata", "uid") == owner.get("uid") and not _deleted_at(live)
+
+
+def is_decided(raw: Raw) -> bool:
+    """Return whether a person has said what becomes of the object's data."""
+    return bool(text_at(raw, "metadata", "annotations", DELETION_ANNOTATION))
+
+
+def _names_termination(error: ForbiddenError) -> bool:
+    try:
+        causes = json.loads(getattr(error.__cause__, "body", ""))["details"]["causes"]
+    except (ValueError, KeyError, TypeError):
+        return False
+    return any(cause.get("reason") == "NamespaceTerminating" for cause in causes)
+
+
+def _took_along(container: Raw | None, raw: Raw) -> bool:
+    """Return whether a definition or a namespace is being deleted, or was when `raw` was.
+
+    If somebody removes its finalizer, its objects stay in etcd. They are back, still marked as
+    deleted, when it is created again, and then they are older than it is.
+    """
+    made = text_at(container, "metadata", "creationTimestamp")
+    is_new = made > text_at(raw, "metadata", "creationTimestamp") and made >= _deleted_at(raw)
+    return bool(_deleted_at(container)) or is_new
+
+
+def _deleted_at(raw: Raw | None) -> str:
+    return text_at(raw, "metadata", "deletionTimestamp")
+
+
+def _waiting(reason: str, cause: str, kind: TableKind, raw: Raw) -> Answer:
+    namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "metadata", "name")
+    command = f"kubectl -n {namespace} annotate --overwrite {kind.name.lower()} {name}"
+    return Answer(
+        Intent.WAIT,
+        reason,
+        f"{cause}, so nothing of this {kind.name} is removed from Ceph. To keep its data, run "
+        f"`{command} {DELETION_ANNOTATION}={KEEP_DATA}` and apply it again. To delete it after "
+        f"all, write {DELETE_DATA} there. See docs/accidental-deletion.md",
+    )

@@ -1,0 +1,133 @@
+"""Keeps the daemons and Secrets of an object that goes without its data, for its successor.
+
+Kubernetes deletes whatever names only a vanished owner. So the owner reference moves into an
+annotation, and moves back when an object of that kind and name exists again.
+"""
+
+import json
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from functools import partial
+
+from orchestrator.kinds.buckets import names as bucket_names
+from orchestrator.kinds.object_stores import user_context, users
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at
+from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.connection import (
+    CONFIG_MAP,
+    CRON_JOB,
+    DEPLOYMENT,
+    DISRUPTION_BUDGET,
+    ENDPOINT_SLICE,
+    SECRET,
+    SERVICE,
+    Connection,
+    Kind,
+    Object,
+    retry_on_conflict,
+)
+
+FORMER_OWNER = "ceph-orchestrator/former-owner"
+"""A label that finds an orphan, and an annotation with the owner reference that it had."""
+
+OWNED = (DEPLOYMENT, SECRET, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, CRON_JOB, ENDPOINT_SLICE)
+
+
+@dataclass(slots=True)
+class Orphans:
+    """Moves owner references. It remembers its lists, so make a new one for each pass."""
+
+    connection: Connection
+    _lists: dict[tuple[Kind, str, str], list[Object]] = field(default_factory=dict)
+
+    def disown(self, kind: TableKind, owner: Raw) -> None:
+        """Let all that `owner` owns outlive it. Raises StoreError."""
+        self._edit(kind, owner, "", partial(_without_owner, uid=uid_of(owner)))
+
+    def adopt(self, kind: TableKind, owner: Raw) -> bool:
+        """Give `owner` what its predecessor left. Return whether there was anything."""
+        return self._edit(kind, owner, FORMER_OWNER, partial(_with_owner, kind=kind, owner=owner))
+
+    def _edit(
+        self, kind: TableKind, owner: Raw, labels: str, edit: Callable[[Object], Object | None]
+    ) -> bool:
+        due = [pair for pair in self._candidates(kind, owner, labels) if edit(pair[1])]
+        for dependent_kind, dependent in due:
+            retry_on_conflict(partial(self._write, dependent_kind, dependent, edit))
+        return bool(due)
+
+    def _write(self, kind: Kind, raw: Raw, edit: Callable[[Object], Object | None]) -> None:
+        key = key_of(raw)
+        live = self.connection.get(kind, key.namespace, key.name)
+        if live and (edited := edit(live)):
+            self.connection.replace(kind, edited)
+
+    def _candidates(
+        self, kind: TableKind, owner: Raw, labels: str
+    ) -> Iterator[tuple[Kind, Object]]:
+        """Yield what an object may own. A tenant's namespace is never listed: it may be huge."""
+        namespace = key_of(owner).namespace
+        if kind.cluster_namespace:
+            for dependent_kind, name in _delivered(kind, owner):
+                if live := self.connection.get(dependent_kind, namespace, name):
+                    yield dependent_kind, live
+            return
+        for dependent_kind in OWNED:
+            place = (dependent_kind, namespace, labels)
+            if place not in self._lists:
+                listed = self.connection.list(dependent_kind, namespace, labels=labels)
+                self._lists[place] = [{"metadata": raw["metadata"]} for raw in listed]
+            yield from ((dependent_kind, raw) for raw in self._lists[place])
+
+
+def _delivered(kind: TableKind, owner: Raw) -> list[tuple[Kind, str]]:
+    name = key_of(owner).name
+    if kind.name == bucket_names.KIND:
+        return [(SECRET, name), (CONFIG_MAP, name)]
+    if kind.name == users.KIND:
+        return [(SECRET, user_context.secret_name(text_at(owner, "spec", "store"), name))]
+    return []
+
+
+def _without_owner(raw: Object, uid: str) -> Object | None:
+    owners = raw["metadata"].get("ownerReferences") or []
+    reference = next((owner for owner in owners if owner["uid"] == uid), None)
+    if reference is None:
+        return None
+    former = json.dumps(reference, sort_keys=True)
+    metadata = {
+        **raw["metadata"],
+        "labels": {**_unmarked(raw, "labels"), FORMER_OWNER: "true"},
+        "annotations": {**_unmarked(raw, "annotations"), FORMER_OWNER: former},
+        "ownerReferences": [owner for owner in owners if owner is not reference],
+    }
+    return {**raw, "metadata": metadata}
+
+
+def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
+    name = key_of(owner).name
+    try:
+        former = json.loads(text_at(raw, "metadata", "annotations", FORMER_OWNER))
+    except (ValueError, RecursionError):
+        return None
+    if (text_at(former, "kind"), text_at(former, "name")) != (kind.name, name):
+        return None
+    flags = {flag: True for flag in ("controller", "blockOwnerDeletion") if former.get(flag)}
+    reference = {"apiVersion": kind.api_version, "kind": kind.name, "name": name}
+    others = [
+        other
+        for other in raw["metadata"].get("ownerReferences") or ()
+        if (other["kind"], other["name"]) != (kind.name, name)
+    ]
+    metadata = {
+        **raw["metadata"],
+        **{part: _unmarked(raw, part) for part in ("labels", "annotations")},
+        "ownerReferences": [*others, {**reference, "uid": uid_of(owner), **flags}],
+    }
+    return {**raw, "metadata": metadata}
+
+
+def _unmarked(raw: Raw, part: str) -> Object:
+    marks = mapping_at(raw, "metadata", part)
+    return {key: text for key, text in marks.items() if key != FORMER_OWNER}
