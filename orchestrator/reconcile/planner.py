@@ -4,20 +4,30 @@
 module says in which order they and the rest take their turns. It changes none of its arguments.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from types import MappingProxyType
+from typing import Any
 
 from orchestrator import planning
 from orchestrator.addons import planning as addons
 from orchestrator.kinds import all_resources as resources
 from orchestrator.kinds import leaving, upgrading
-from orchestrator.model import consent
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import consent, defects
 from orchestrator.model.facts import Facts, StoredIdentity
 from orchestrator.model.names import HostName
-from orchestrator.model.objects import Children, Objects
+from orchestrator.model.objects import Child, Children, Objects
 from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Plan, Reason, Step
+from orchestrator.model.plan import (
+    CephadmStep,
+    ImageStep,
+    ObjectPlan,
+    PackageStep,
+    Plan,
+    Reason,
+    Step,
+)
 from orchestrator.planning import (
     budgets,
     gate,
@@ -90,7 +100,50 @@ class Memory:
 
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    """Plan all work: packages and images first, then the cluster, then its resources."""
+    """Plan all work. A resource that makes a planner raise is left out, and gets a reason.
+
+    A special task such as a deletion must see all resources, so there the exception stays one.
+    """
+    try:
+        return _plan_all(objects, facts, memory)
+    except Exception:
+        if memory.mode and not isinstance(memory.mode, Resources):
+            raise
+        if partial_plan := _plan_without_culprits(objects, facts, memory):
+            return partial_plan
+        raise
+
+
+def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
+    deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
+    every = (*objects.children, *deleted)
+    of_tenants = {kind.name for kind in CHILDREN if kind.cluster_namespace}
+
+    def plan_only(chosen: Sequence[Child[Any]]) -> Plan:
+        keys = {child.key for child in chosen}
+        staying = tuple(child for child in objects.children if child.key in keys)
+        mode = memory.mode and Resources(tuple(child for child in deleted if child.key in keys))
+        return _plan_all(replace(objects, children=staying), facts, replace(memory, mode=mode))
+
+    admins_first = sorted(every, key=lambda child: child.key.kind in of_tenants)
+    reasons = {
+        child.key: Reason(
+            code="ObjectNotReady",
+            message=f"{child.key}: {defects.describe(error)}",
+            object=child.key,
+        )
+        for child, error in defects.find_culprits(admins_first, plan_only)
+    }
+    if not reasons:
+        return None
+    rest = plan_only([child for child in every if child.key not in reasons])
+    failed = {key: ObjectPlan(blocked=(reason,)) for key, reason in reasons.items()}
+    blocked = (*rest.blocked, *reasons.values())
+    return replace(rest, blocked=blocked, resources={**rest.resources, **failed})
+
+
+def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
+    """Plan packages and images first, then the cluster, then its resources."""
     if isinstance(memory.mode, Resources):
         return _plan_resources(objects, with_turns(objects, facts), memory.mode)
     if isinstance(memory.mode, Adoption):
