@@ -66,9 +66,6 @@ spec:
           image: localhost/ceph-orchestrator:0.3.0
           imagePullPolicy: IfNotPresent
           args: [operator]
-          envFrom:
-            - configMapRef:
-                name: rook-ceph-operator-config
           env:
             - name: POD_NAME
               valueFrom:
@@ -80,6 +77,115 @@ spec:
                   fieldPath: metadata.namespace
             - name: CEPH_ORCHESTRATOR_TOOLS_DIR
               value: /var/lib/rook
+            # Only these keys pass. With envFrom, a writer of the ConfigMap could set PYTHONPATH or a proxy.
+            - name: CEPH_ORCHESTRATOR_BACKUP_FOLDER
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: CEPH_ORCHESTRATOR_BACKUP_FOLDER
+                  optional: true
+            - name: CEPH_ORCHESTRATOR_BACKUP_RECIPIENTS
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: CEPH_ORCHESTRATOR_BACKUP_RECIPIENTS
+                  optional: true
+            - name: CEPH_ORCHESTRATOR_CREATE_DRIVERS
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: CEPH_ORCHESTRATOR_CREATE_DRIVERS
+                  optional: true
+            - name: CEPH_ORCHESTRATOR_PLAIN_ANSIBLE
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: CEPH_ORCHESTRATOR_PLAIN_ANSIBLE
+                  optional: true
+            - name: ROOK_CEPH_ALLOW_LOOP_DEVICES
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_CEPH_ALLOW_LOOP_DEVICES
+                  optional: true
+            - name: ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS
+                  optional: true
+            - name: ROOK_CEPH_STATUS_CHECK_INTERVAL
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_CEPH_STATUS_CHECK_INTERVAL
+                  optional: true
+            - name: ROOK_CURRENT_NAMESPACE_ONLY
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_CURRENT_NAMESPACE_ONLY
+                  optional: true
+            - name: ROOK_CUSTOM_HOSTNAME_LABEL
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_CUSTOM_HOSTNAME_LABEL
+                  optional: true
+            - name: ROOK_DISABLE_OBJECT_BUCKET_CLAIM
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_DISABLE_OBJECT_BUCKET_CLAIM
+                  optional: true
+            - name: ROOK_ENFORCE_HOST_NETWORK
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_ENFORCE_HOST_NETWORK
+                  optional: true
+            - name: ROOK_HOSTPATH_REQUIRES_PRIVILEGED
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_HOSTPATH_REQUIRES_PRIVILEGED
+                  optional: true
+            - name: ROOK_LOG_LEVEL
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_LOG_LEVEL
+                  optional: true
+            - name: ROOK_MON_HEALTHCHECK_INTERVAL
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_MON_HEALTHCHECK_INTERVAL
+                  optional: true
+            - name: ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS
+                  optional: true
+            - name: ROOK_OBC_PROVISIONER_NAME_PREFIX
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_OBC_PROVISIONER_NAME_PREFIX
+                  optional: true
+            - name: ROOK_OBC_WATCH_OPERATOR_NAMESPACE
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_OBC_WATCH_OPERATOR_NAMESPACE
+                  optional: true
+            - name: ROOK_REVISION_HISTORY_LIMIT
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: ROOK_REVISION_HISTORY_LIMIT
+                  optional: true
           ports:
             - name: metrics
               containerPort: 8080

@@ -100,16 +100,42 @@ metadata:
   name: rook-discover
   namespace: rook-ceph
 ---
+# The operator writes the rules: they name the ConfigMap local-device-<node> of each node, and no other.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: rook-discover
   namespace: rook-ceph
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: rook-ceph-system-discovery
+  namespace: rook-ceph
 rules:
-  # A rule cannot limit a pod to the ConfigMap of its own node; ../admission.yaml narrows it.
+  # The operator keeps the names in that Role.
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [roles]
+    resourceNames: [rook-discover]
+    verbs: [get, update]
+  # Kubernetes lets it grant only the rights that it has itself.
   - apiGroups: [""]
     resources: [configmaps]
-    verbs: [get, create, update]
+    verbs: [create, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: rook-ceph-system-discovery
+  namespace: rook-ceph
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: rook-ceph-system-discovery
+subjects:
+  - kind: ServiceAccount
+    name: rook-ceph-system
+    namespace: rook-ceph
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -12,6 +12,7 @@ from functools import partial
 from orchestrator.controller import affected_claims, csi_drivers, object_changes
 from orchestrator.controller.backups import Backups
 from orchestrator.controller.budget_loop import WATCHED, BudgetLoop
+from orchestrator.controller.discovery_role import DiscoveryRole
 from orchestrator.controller.health_intervals import Intervals, intervals
 from orchestrator.controller.informers import RESYNC_SECONDS, Informer, Subject
 from orchestrator.controller.logs import log
@@ -137,6 +138,7 @@ class Manager:
     budget_loops: dict[ClusterKey, BudgetLoop] = field(default_factory=dict)
     worker: Worker = field(init=False)
     informers: tuple[Informer, ...] = field(init=False)
+    discovery_role: DiscoveryRole = field(init=False)
     _stopped: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
@@ -149,6 +151,7 @@ class Manager:
             turns=self.inputs.turns,
         )
         self.informers = tuple(self._informers())
+        self.discovery_role = DiscoveryRole(self.inputs.connection, self.inputs.operator_namespace)
 
     def start(self) -> None:
         self.inputs.metrics.queue_depth.set_function(self.queue.depth)
@@ -162,6 +165,8 @@ class Manager:
             on_installed=self._on_drivers,
         )
         threading.Thread(target=drivers.run, args=(self._stopped,), name="csi", daemon=True).start()
+        keep_role = partial(self.discovery_role.run, self._stopped)
+        threading.Thread(target=keep_role, name="discovery's role", daemon=True).start()
         if self.inputs.backups:
             keep = partial(self.inputs.backups.run, drivers.clusters, self._stopped)
             threading.Thread(target=keep, name="backups", daemon=True).start()
@@ -172,6 +177,7 @@ class Manager:
         Returns whether all threads ended before their timeout.
         """
         self._stopped.set()
+        self.discovery_role.due.set()
         self.queue.close()
         with self._lock:
             managed_clusters = tuple(self.managed_clusters.values())
@@ -355,6 +361,8 @@ class Manager:
                 self.queue.add(other)
 
     def _on_node(self, change: News, raw: Raw) -> None:
+        if change is not News.CHANGED:
+            self.discovery_role.due.set()
         for key, managed in tuple(self.managed_clusters.items()):
             if change is News.CHANGED and raw.get("spec", {}).get("unschedulable"):
                 managed.cordoned(raw["metadata"]["name"])

@@ -341,4 +341,5 @@ def stored_settings(connection: Connection, operator_namespace: str) -> dict[str
         stored = connection.get(CONFIG_MAP, operator_namespace, SETTINGS) or {}
     except ForbiddenError:
         return {}
-    return stored.get("data") or {}
+    data = stored.get("data") or {}
+    return {name: data[name] for name in operator_settings.IN_CONFIG_MAP if name in data}

@@ -152,10 +152,8 @@ def test_a_mgr_labels_pods_and_reads_no_secret(server: Path):
     assert not may(server, "rook-ceph-mgr", "delete", "pods")
 
 
-def test_the_discovery_writes_configmaps_and_nothing_else(server: Path):
-    assert may(server, "rook-discover", "update", "configmaps")
-    assert not may(server, "rook-discover", "update", "configmaps", ELSEWHERE)
-    assert not may(server, "rook-discover", "delete", "configmaps")
+def test_the_discovery_may_do_nothing_until_the_operator_names_its_configmaps(server: Path):
+    assert not any(may(server, "rook-discover", verb, "configmaps") for verb in (*WORK, "patch"))
     assert not any(may(server, "rook-discover", "get", what) for what in ("secrets", "pods"))
 
 

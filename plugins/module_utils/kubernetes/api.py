@@ -158,6 +158,16 @@ class Api:
         except Exception as error:
             raise _api_error(f"replace {kind} {name}", error) from error
 
+    def apply(self, body: Object) -> None:
+        """Create or update the object. A Role can limit this to some names, unlike `create`."""
+        kind, name = body["kind"], body["metadata"]["name"]
+        try:
+            self._resource(kind).server_side_apply(
+                body=body, force_conflicts=True, **self._write_options
+            )
+        except Exception as error:
+            raise _api_error(f"apply {kind} {name}", error) from error
+
     def replace_status(self, body: Object) -> None:
         kind, name = body["kind"], body["metadata"]["name"]
         try:

@@ -112,7 +112,7 @@ def config_map(node: str, namespace: str, disks: Sequence[Mapping[str, Any]]) ->
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": {
-            "name": kube_names.object_name("local-device-{}", node),
+            "name": kube_names.object_name(kube_names.DISCOVERED_DISKS, node),
             "namespace": namespace,
             "labels": {"app": APP, "rook.io/node": node},
         },
@@ -142,9 +142,7 @@ def publish() -> None:
 
     body = json.load(sys.stdin)
     try:
-        api = kubernetes_api.Api(body["metadata"]["namespace"])
-        there = api.get(body["kind"], body["metadata"]["name"]) is not None
-        (api.replace if there else api.create)(body)
+        kubernetes_api.Api(body["metadata"]["namespace"]).apply(body)
     except kubernetes_api.KubernetesError as error:
         raise SystemExit(str(error)) from error
 

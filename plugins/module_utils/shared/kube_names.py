@@ -28,6 +28,8 @@ VALID = re.compile(rf"{PART}(\.{PART})*")
 HASH_BYTES = 16
 LABEL_LIMIT = 63
 
+DISCOVERED_DISKS = "local-device-{}"
+
 
 def object_name(template: str, node: str, limit: int = OBJECT_LIMIT) -> str:
     """Return the name of a node's Deployment, ConfigMap or similar object.

@@ -69,8 +69,12 @@ def test_the_admission_policy_keeps_daemons_to_their_own_objects(
         finally:
             connection.delete(kind, "rook-ceph", name)
 
+    wide = ("rolebinding", "too-wide", "--namespace=rook-ceph")
+    granted = ("--role=rook-ceph-system", "--serviceaccount=rook-ceph:rook-discover")
+    kubectl.run(control_plane.kubeconfig, "create", *wide, *granted)
     eventually(lambda: not may_change("rook-discover", CONFIG_MAP, "rook-ceph-osd-env-override"))
     assert may_change("rook-discover", CONFIG_MAP, "local-device-node-1")
+    kubectl.run(control_plane.kubeconfig, "delete", *wide)
     assert may_change("rook-ceph-osd", SECRET, "rook-ceph-osd-encryption-key-set-0")
     assert not may_change("rook-ceph-osd", SECRET, "rook-ceph-admin-keyring")
     assert may_change("rook-ceph-mgr", Kind("v1", "Pod"), "rook-ceph-mgr-a-1")

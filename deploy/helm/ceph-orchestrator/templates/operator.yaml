@@ -71,9 +71,6 @@ spec:
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [operator]
-          envFrom:
-            - configMapRef:
-                name: rook-ceph-operator-config
           env:
             - name: POD_NAME
               valueFrom:
@@ -85,6 +82,41 @@ spec:
                   fieldPath: metadata.namespace
             - name: CEPH_ORCHESTRATOR_TOOLS_DIR
               value: /var/lib/rook
+            # Only these keys pass. With envFrom, a writer of the ConfigMap could set PYTHONPATH or a proxy.
+            {{- $settings := list
+              "CEPH_ORCHESTRATOR_BACKUP_FOLDER"
+              "CEPH_ORCHESTRATOR_BACKUP_RECIPIENTS"
+              "CEPH_ORCHESTRATOR_CREATE_DRIVERS"
+              "CEPH_ORCHESTRATOR_PLAIN_ANSIBLE"
+              "ROOK_CEPH_ALLOW_LOOP_DEVICES"
+              "ROOK_CEPH_COMMANDS_TIMEOUT_SECONDS"
+              "ROOK_CEPH_STATUS_CHECK_INTERVAL"
+              "ROOK_CURRENT_NAMESPACE_ONLY"
+              "ROOK_CUSTOM_HOSTNAME_LABEL"
+              "ROOK_DISABLE_OBJECT_BUCKET_CLAIM"
+              "ROOK_ENFORCE_HOST_NETWORK"
+              "ROOK_HOSTPATH_REQUIRES_PRIVILEGED"
+              "ROOK_LOG_LEVEL"
+              "ROOK_MON_HEALTHCHECK_INTERVAL"
+              "ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS"
+              "ROOK_OBC_PROVISIONER_NAME_PREFIX"
+              "ROOK_OBC_WATCH_OPERATOR_NAMESPACE"
+              "ROOK_REVISION_HISTORY_LIMIT"
+            }}
+            {{- range $settings }}
+            - name: {{ . }}
+              valueFrom:
+                configMapKeyRef:
+                  name: rook-ceph-operator-config
+                  key: {{ . }}
+                  optional: true
+            {{- end }}
+            {{- range $name, $value := .Values.config }}
+            {{- if not (has $name $settings) }}
+            - name: {{ quote $name }}
+              value: {{ quote $value }}
+            {{- end }}
+            {{- end }}
           ports:
             - name: metrics
               containerPort: 8080

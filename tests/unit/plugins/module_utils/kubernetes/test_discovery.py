@@ -163,25 +163,18 @@ def test_the_error_is_the_last_line_of_the_writer(monkeypatch: pytest.MonkeyPatc
     )
 
 
-@pytest.mark.parametrize(("there", "did"), [(None, "create"), ({}, "replace")])
-def test_the_configmap_is_created_or_replaced(there, did, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_configmap_is_applied(monkeypatch: pytest.MonkeyPatch) -> None:
     done = []
 
     class Api:
         def __init__(self, namespace):
             assert namespace == "rook-ceph"
 
-        def get(self, _kind, _name):
-            return there
-
-        def create(self, body):
-            done.append(("create", body["metadata"]["name"]))
-
-        def replace(self, body):
-            done.append(("replace", body["metadata"]["name"]))
+        def apply(self, body):
+            done.append(body["metadata"]["name"])
 
     monkeypatch.setattr(kubernetes_api, "Api", Api)
     body = kubernetes_discovery.config_map("node-1", "rook-ceph", [])
     monkeypatch.setattr(kubernetes_discovery.sys, "stdin", io.StringIO(json.dumps(body)))
     kubernetes_discovery.main([kubernetes_discovery.PUBLISH])
-    assert done == [(did, "local-device-node-1")]
+    assert done == ["local-device-node-1"]
