@@ -6,8 +6,11 @@
   hosts: "{{ ceph_targets | default('mons[0]') }}"
   gather_facts: false
   become: true
-  roles:
-    - role: ceph_orchestrator.ceph.config
+  tasks:
+    - name: Run the role config
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.config
+        rolespec_validate: false  # the check would evaluate all of ceph_secrets
 
 - name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml

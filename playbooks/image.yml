@@ -6,8 +6,11 @@
   hosts: "{{ ceph_targets | default('all') }}"
   gather_facts: false
   become: true
-  roles:
-    - role: ceph_orchestrator.ceph.image
+  tasks:
+    - name: Run the role image
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.image
+        rolespec_validate: false  # the check would evaluate all of ceph_secrets
 
 - name: Unlock the cluster
   ansible.builtin.import_playbook: unlock.yml

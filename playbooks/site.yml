@@ -16,8 +16,11 @@
   hosts: "{{ mgr_targets | default('mgrs') }}"
   gather_facts: false
   become: true
-  roles:
-    - role: ceph_orchestrator.ceph.mgr
+  tasks:
+    - name: Run the role mgr
+      ansible.builtin.import_role:
+        name: ceph_orchestrator.ceph.mgr
+        rolespec_validate: false  # the check would evaluate all of ceph_secrets
 
 - name: Run the OSDs
   hosts: "{{ osd_targets | default('osds') }}"

@@ -169,8 +169,9 @@ class _Address:
                 self.child.spec.gateway.ssl_certificate_ref,
                 f"object store {self.child.key.name}",
             )
-            yield from certificates.refusals(name, user, self.facts)
-            if name not in certificates.by_secret(self.facts):
+            if refused := list(certificates.refusals(name, user, self.facts)):
+                yield from refused
+            elif name not in certificates.by_secret(self.facts):
                 yield Reason(
                     code="SecretMissing", message=f"{where}: HTTPS needs the Secret {name}"
                 )
@@ -354,7 +355,11 @@ class _Address:
             name=name,
             host=host,
             reason=reason,
-            shown={"address": self.address, **(_CONFINED if confined else {})},
+            shown={
+                "address": self.address,
+                "VRRP from": "peers",
+                **(_CONFINED if confined else {}),
+            },
             packages=("keepalived",),
             unit=unit,
             files=files,

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
+from orchestrator.model import unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Certificate, DaemonType, Facts
 from orchestrator.model.plan import Reason, SecretKey
@@ -51,7 +52,9 @@ def parts(name: str, facts: Facts) -> tuple[SecretKey, SecretKey]:
 
 
 def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
-    if problem := by_secret(facts).get(name, Certificate()).problem:
+    if unreadable := unreadable_secrets.refusal(name, user, facts):
+        yield unreadable
+    elif problem := by_secret(facts).get(name, Certificate()).problem:
         place = facts.platform.place_of_secrets(facts.namespace)
         text = f"{user} stays as it is: the Secret {name} in {place} {problem}; replace it"
         yield Reason(code="CertificateRefused", message=text)

@@ -331,7 +331,7 @@ def _add_remaining_steps(mon_plan: Plan, context: Context, facts: Facts) -> Plan
             *config.blocking_reasons(context),
             *mgrs.delayed_restarts(context),
             *readiness.starting_daemon_reasons(later),
-            *dashboard.certificate_refusals(context),
+            *dashboard.refusals(context),
             *dashboard.still_starting_reasons(context),
             *disks.blocked,
         ),

@@ -5,6 +5,7 @@
     - name: Run its role
       ansible.builtin.include_role:
         name: "ceph_orchestrator.ceph.{{ object_role }}"
+        rolespec_validate: false  # the check would evaluate all of ceph_secrets
   rescue:
     - name: Note what is lacking
       ansible.builtin.set_fact:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from typing import TYPE_CHECKING, Any
 
@@ -13,6 +12,7 @@ from ..module_utils.shared import daemon_types
 from ..module_utils.shared.certificates import certificates
 from ..module_utils.shared.ips import bracket_ipv6
 from ..module_utils.shared.letters import letter
+from ..module_utils.shared.secret_values import as_text, digests
 from ..plugin_utils.members import placed_mgrs, placed_mons
 from ..plugin_utils.mon_identity import mon_identity
 from ..plugin_utils.osd_work import osd_outcome, osd_work
@@ -221,14 +221,6 @@ def absent_mons(names: Iterable[str]) -> list[dict[str, str]]:
     return [{"name": str(name), "state": "absent"} for name in names]
 
 
-def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
-    """Replace each secret by its digest, which can be compared but does not reveal the secret."""
-    return {
-        str(name): {str(key): _digest(value) for key, value in keys.items()}
-        for name, keys in secrets.items()
-    }
-
-
 def with_secrets(
     settings: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
@@ -246,7 +238,7 @@ def named_secrets(
     named: dict[str, dict[str, str]] = {}
     for name, key in _references(value):
         if (secrets.get(name) or {}).get(key) is not None:
-            named.setdefault(name, {})[key] = _text(secrets[name][key])
+            named.setdefault(name, {})[key] = as_text(secrets[name][key])
     return named
 
 
@@ -274,20 +266,12 @@ def peer_tokens(
 
 def secret_value(secret: Mapping[str, str] | None, secrets: Mapping[str, Mapping[str, Any]]) -> str:
     """Return the value for a secret reference (`{name, key}`), or "" if the reference is None."""
-    return _text(secrets[secret["name"]][secret["key"]]) if secret else ""
+    return as_text(secrets[secret["name"]][secret["key"]]) if secret else ""
 
 
 def _value(setting: Mapping[str, Any], secrets: Mapping[str, Mapping[str, Any]]) -> str:
     secret = setting.get("secret")
-    return secret_value(secret, secrets) if secret else _text(setting["value"])
-
-
-def _digest(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
-    return f"sha256:{hashlib.sha256(_text(value).encode('utf-8', 'replace')).hexdigest()}"
-
-
-def _text(value: Any) -> str:  # noqa: ANN401 - whatever YAML gave
-    return str(value).lower() if isinstance(value, bool) else str(value)
+    return secret_value(secret, secrets) if secret else as_text(setting["value"])
 
 
 def restarted(modules: Iterable[str]) -> list[dict[str, Any]]:

@@ -46,6 +46,13 @@ options:
     description: The result of P(ceph_orchestrator.ceph.certificates#filter). It is only returned.
     type: dict
     default: {}
+  secret_facts:
+    description:
+      - The facts of P(ceph_orchestrator.ceph.secrets#lookup), in place of O(digests) and
+        O(certificates). They also say which Secrets cannot be read.
+    type: dict
+    default: {}
+    version_added: 0.2.0
   restarting_osds:
     description:
       - OSDs that need a restart. They are checked in this order until one may stop. Others of its
@@ -250,6 +257,10 @@ host:
           password: sha256:f52fbd32b2b3b86ff88ef6c490628285f482af15ddcb29541f94bcf526a3f6c7
     certificates:
       description: The value of O(certificates).
+      type: dict
+      sample: {}
+    unreadable_secrets:
+      description: The Secrets that cannot be used, each with the cause, from O(secret_facts).
       type: dict
       sample: {}
     smartctl:
@@ -728,6 +739,7 @@ def observe(
         **machine,
         "secrets": secret_digests or {},
         "certificates": {},
+        "unreadable_secrets": {},
         "conf": conf,
         "conf_mark": shared_files.mark(ceph_install.CONF),
         "running_options": running_options.collect(
@@ -849,6 +861,7 @@ def main() -> None:
             "cluster_timeout": {"type": "float", "default": 10.0},
             "digests": {"type": "dict", "default": {}},
             "certificates": {"type": "dict", "default": {}},
+            "secret_facts": {"type": "dict", "default": {}, "no_log": False},
             "restarting_osds": {"type": "list", "elements": "int", "default": []},
             "restarting_at_once": {"type": "int", "default": 20},
             "grown_osds": {"type": "bool", "default": False},
@@ -879,7 +892,7 @@ def main() -> None:
         seen = observe(
             given["device_timeout"],
             given["cluster_timeout"],
-            given["digests"],
+            given["secret_facts"].get("secrets", given["digests"]),
             waiting,
             speaks=given["speaks"],
         )
@@ -887,7 +900,7 @@ def main() -> None:
         module.fail_json(msg=f"The disks of this host cannot be listed: {error}")
     finally:
         signal.alarm(0)
-    seen["host"]["certificates"] = given["certificates"]
+    seen["host"] |= {"certificates": given["certificates"], **given["secret_facts"]}
     if offers:
         seen["host"]["packages"]["offers"] = offers
     module.exit_json(changed=False, **seen)

@@ -11,22 +11,38 @@ from __future__ import annotations
 
 import os
 import signal
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import TYPE_CHECKING, Any, NoReturn
 
 from ansible.plugins.action.normal import ActionModule as Normal
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
 
 SECONDS = 120
 QUERY_SECONDS = 1800
 """The extra time that a host gets if it must query package repositories."""
 
 
-class _TooLate(BaseException):
+class TooLate(BaseException):
     """Raised when the time limit for a host expires.
 
     This is not a subclass of `Exception`, because Ansible would catch that and retry ssh.
     """
+
+
+@contextmanager
+def limited(seconds: int) -> Iterator[None]:
+    """Raise `TooLate` in the block after that time. A limit that runs already goes on after it."""
+    before = signal.signal(signal.SIGALRM, _give_up)
+    left = signal.alarm(seconds)
+    try:
+        yield
+    finally:
+        signal.alarm(0)
+        signal.signal(signal.SIGALRM, before)
+        signal.alarm(left)
 
 
 class Look(Normal):  # type: ignore[misc]  # Ansible has no types
@@ -34,11 +50,10 @@ class Look(Normal):  # type: ignore[misc]  # Ansible has no types
         seconds = self._seconds()
         if seconds <= 0 or self._task.timeout:  # the task's own limit needs the same alarm
             return super().run(tmp, task_vars)
-        before = signal.signal(signal.SIGALRM, _give_up)
         try:
-            signal.alarm(seconds)
-            return super().run(tmp, task_vars)
-        except _TooLate:
+            with limited(seconds):
+                return super().run(tmp, task_vars)
+        except TooLate:
             self._connection._shell.tmpdir = None  # noqa: SLF001 - to remove it would hang too
             text = (
                 f"the host gave no facts within {seconds} seconds; see whether a login or a disk "
@@ -46,9 +61,6 @@ class Look(Normal):  # type: ignore[misc]  # Ansible has no types
             )
             failure = {"object": "host", "code": "TooLate", "message": text}
             return {"unreachable": True, "msg": text, "failures": [failure]}
-        finally:
-            signal.alarm(0)
-            signal.signal(signal.SIGALRM, before)
 
     def _seconds(self) -> int:
         given = self._task.args
@@ -60,13 +72,17 @@ class Look(Normal):  # type: ignore[misc]  # Ansible has no types
 
 
 def _give_up(_number: int, _frame: object) -> NoReturn:
-    """Kill this task's ssh process, and raise `_TooLate`.
+    """Kill what this task has started, such as ssh, and raise `TooLate`.
 
-    Only child processes are killed. The ssh master process, which keeps the connection
-    open, is not a child and keeps running.
+    The ssh master process, which keeps the connection open, is no descendant and keeps running.
     """
+    parents = {}
     for path in Path("/proc").glob("[0-9]*/stat"):
         with suppress(OSError, IndexError):
-            if int(path.read_bytes().rpartition(b")")[2].split()[1]) == os.getpid():
-                os.kill(int(path.parent.name), signal.SIGKILL)
-    raise _TooLate
+            parents[int(path.parent.name)] = int(path.read_bytes().rpartition(b")")[2].split()[1])
+    generation = {os.getpid()}
+    while generation := {pid for pid, parent in parents.items() if parent in generation}:
+        for pid in generation:  # ssh may run below a wrapper, or below sshpass
+            with suppress(OSError):
+                os.kill(pid, signal.SIGKILL)
+    raise TooLate

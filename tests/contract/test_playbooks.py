@@ -49,10 +49,15 @@ def test_every_playbook_first_refuses_an_old_ansible(name: str) -> None:
     assert plays(name)[0]["ansible.builtin.import_playbook"] == "version.yml"
 
 
+def roles_of(play: dict[str, Any]) -> list[str]:
+    imported = [task["ansible.builtin.import_role"]["name"] for task in play.get("tasks", ())]
+    return [*(role["role"] for role in play.get("roles", ())), *imported]
+
+
 @pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
 def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
-    (own,) = [play for play in plays(name) if "roles" in play]
-    (shared,) = [play for play in plays("site") if play.get("roles") == own["roles"]]
+    (own,) = [play for play in plays(name) if roles_of(play)]
+    (shared,) = [play for play in plays("site") if roles_of(play) == roles_of(own)]
     assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}
 
 
@@ -63,6 +68,6 @@ def test_without_a_quorum_a_run_ends_for_all_hosts() -> None:
 
 
 def test_the_plays_of_a_whole_cluster_have_the_order_of_its_plan() -> None:
-    roles = [role["role"] for play in plays("site") for role in play.get("roles", ())]
+    roles = [role for play in plays("site") for role in roles_of(play)]
     names = [role.rpartition(".")[2] for role in roles]
     assert [f"{name}_targets" for name in names] == [TARGETS_OF[kind] for kind in ORDER]

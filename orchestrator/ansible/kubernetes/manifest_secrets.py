@@ -6,11 +6,11 @@ only hashes of the values.
 
 import base64
 import binascii
-import hashlib
 from collections.abc import Callable, Iterable
 
 from orchestrator.model import certificates
 from orchestrator.model.formats.raw import Raw
+from orchestrator.shared import ciphertext
 from orchestrator.shared.well_known import DASHBOARD_SECRET
 
 Values = dict[str, dict[str, str]]
@@ -46,20 +46,10 @@ def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = (
 
 def _decode_text(raw: object) -> str | None:
     try:
-        return base64.b64decode(str(raw), validate=True).decode()
-    except (binascii.Error, UnicodeDecodeError):
+        data = base64.b64decode(str(raw), validate=True)
+        return data.decode()
+    except binascii.Error:
         return None
-
-
-def digests(values: Values) -> Values:
-    """Return a hash of each secret value, so that values can be compared without showing them.
-
-    The Ansible filter `digests` computes the same hashes.
-    """
-    return {
-        name: {
-            key: f"sha256:{hashlib.sha256(value.encode('utf-8', 'replace')).hexdigest()}"
-            for key, value in keys.items()
-        }
-        for name, keys in values.items()
-    }
+    except UnicodeDecodeError:
+        text = data.decode(errors="replace")
+        return text if ciphertext.problem(text) else None  # so that it is refused by name

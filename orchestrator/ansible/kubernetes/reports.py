@@ -41,8 +41,7 @@ def build_outcome(
             "host": {
                 **host,
                 **disk_fields(notes.get(HostName(name), NO_NOTE).report),
-                "secrets": answer["digests"],
-                "certificates": answer.get("certificates", {}),
+                **answer.get("secret_facts", {}),
             },
             "cluster": answer["cluster"] if name == up[0].member.name else None,
         }

@@ -53,7 +53,7 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.outcome import Failure, Outcome
 from orchestrator.model.thorough import is_thorough
 from orchestrator.planning.services import read_affinity
-from orchestrator.shared.certificates import certificates
+from orchestrator.shared.secret_values import Secrets
 from orchestrator.shared.well_known import (
     COMMAND_SECONDS,
     IN_PROCESS,
@@ -438,7 +438,7 @@ class ClusterRunner:
     ) -> Raw:
         """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
-        digests = manifest_secrets.digests(secrets := self._secrets())
+        secret_facts = Secrets(self._secrets()).facts()
         image = self._images.found() if self._alone() else self._images.presumed()
         pod = self._pod_for_ceph()
         place = {"pod": pod, "container": inventory.CONTAINER}
@@ -460,12 +460,12 @@ class ClusterRunner:
                 "thorough": restarts.thorough or is_thorough(self._cluster()),
                 "question": restarts.question,
                 "only_claims": restarts.only_claims,
-                "digests": digests,
+                "digests": secret_facts["secrets"],
                 "image": asdict(image),
             },
             canceled or self._canceled,
         )
-        return {**answer, "digests": digests, "certificates": certificates(secrets)}
+        return {**answer, "secret_facts": secret_facts}
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""

@@ -18,6 +18,7 @@ _PLUGINS = (
     ("action", "ansible.legacy.normal"),
     ("become", "sudo"),
     ("connection", "ssh"),
+    ("lookup", "ceph_orchestrator.ceph.secrets"),
     ("shell", "sh"),
     ("shell", "ceph_orchestrator.ceph.quick_sh"),
 )

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from orchestrator.kinds.mirroring.target import Target
+from orchestrator.model import unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
@@ -39,9 +40,15 @@ def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[d
     return [{"secret": name, "digest": _digest(name, facts), "kept": kept} for name in names]
 
 
-def from_daemons(pool: str, wanted: Objects, facts: Facts) -> list[str]:
+def from_daemons(pool: Target, wanted: Objects, facts: Facts) -> list[str]:
     """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
-    return [name for name in _secrets_of_daemons(wanted) if _is_for_pool(name, pool, facts)]
+    imported = {peer["secret"] for peer in pool.record(facts).get("peers", ())}
+    return [
+        name
+        for name in _secrets_of_daemons(wanted)
+        if _is_for_pool(name, pool.name, facts)
+        or (name in imported and unreadable_secrets.find(name, facts))
+    ]
 
 
 @derived
@@ -89,7 +96,7 @@ def missing_tokens(
 def _missing(subject: str, name: str, facts: Facts) -> Reason:
     where = facts.platform.place_of_secrets("the cluster's namespace")
     text = f"{subject}: {where} has no Secret {name} with the key `token`. Copy it from the peer"
-    return Reason(
+    return unreadable_secrets.refusal(name, subject, facts) or Reason(
         code="PeerTokenMissing", message=text, transient=facts.platform.objects_may_follow
     )
 

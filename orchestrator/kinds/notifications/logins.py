@@ -13,6 +13,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.formats.raw import Raw, mapping_at
 from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
+from orchestrator.model.plan import Reason
 
 _PARTS = ("user", "password")
 
@@ -47,6 +48,12 @@ def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
         for host in facts.hosts.values()
         if (digest := host.secrets.get(source.name, {}).get(source.key))
     }
+
+
+def refusal(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reason | None:
+    """Return why the user name or the password cannot be used, although its Secret exists."""
+    name = references(topic.spec)[part].name
+    return given_secrets.refusal(name, _secrets_of(topic).get(part), user, facts)
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:

@@ -133,7 +133,9 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
     there = logins.digests(topic, facts)
     place = facts.platform.place_of_secrets(f"the namespace {topic.key.namespace}")
     for part, source in logins.references(topic.spec).items():
-        if part not in there and not source.optional:
+        if refused := logins.refusal(topic, part, identity(topic).subject, facts):
+            yield refused
+        elif part not in there and not source.optional:
             text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
             text += f"{source.name}, and {place} does not have it"
             yield Reason(

@@ -3,6 +3,7 @@
 from orchestrator.kinds import known, sites
 from orchestrator.kinds.object_stores import reported
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -32,7 +33,10 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
     ]:
         text = f"object store {name}: its users and OBCs need {' and '.join(missing)} in "
         text += facts.platform.place_of_secrets(facts.namespace)
-        return ObjectPlan(notices=(Reason(code="SecretMissing", message=text),))
+        user = f"object store {name}"
+        refused = (unreadable_secrets.refusal(secret, user, facts) for secret, _ in digests)
+        absent = Reason(code="SecretMissing", message=text)
+        return ObjectPlan(notices=(next(filter(None, refused), absent),))
     plain, secure = reported.endpoints(store)
     urls = secure or plain
     record = config_hash(urls=urls, login=list(digests.values()))

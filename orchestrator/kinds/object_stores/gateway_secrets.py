@@ -8,7 +8,7 @@ from typing import Any
 from orchestrator.kinds import known, takeover
 from orchestrator.kinds.object_stores import external, options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
-from orchestrator.model import certificates
+from orchestrator.model import certificates, unreadable_secrets
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.objects import Child
@@ -53,7 +53,11 @@ class GatewaySecrets:
         return known.secrets(self.facts).get(source.name, {}).get(source.key, "")
 
     def _without_absent(self, sources: dict[str, SecretValue]) -> dict[str, SecretValue]:
-        return {name: at for name, at in sources.items() if self._digest(at) or not at.optional}
+        return {
+            name: at
+            for name, at in sources.items()
+            if self._digest(at) or not at.optional or unreadable_secrets.find(at.name, self.facts)
+        }
 
     @cached_property
     def _options(self) -> dict[str, SecretValue]:
@@ -140,7 +144,8 @@ class GatewaySecrets:
         """Say why no gateway may start with the certificate."""
         name, cluster = self._certificate_name, self.facts.cluster
         yield from certificates.refusals(name, f"object store {self.store}", self.facts)
-        if self._first_certificate and not self._mounted_certificate:
+        is_gone = not (self._mounted_certificate or unreadable_secrets.find(name, self.facts))
+        if self._first_certificate and is_gone:
             text = f"object store {self.store} needs the Secret {name}, for its certificate"
             yield Reason(code="SecretMissing", message=text, transient=True)
         if self._mounted_certificate and cluster and cluster.intents is None:
@@ -150,7 +155,10 @@ class GatewaySecrets:
     def missing(self) -> Iterator[Reason]:
         platform = self.facts.platform
         for use, source in (self._options | self._files).items():
-            if not self._digest(source):
+            user = f"object store {self.store}"
+            if unreadable := unreadable_secrets.refusal(source.name, user, self.facts):
+                yield unreadable
+            elif not self._digest(source):
                 key = f" with the key {source.key}" if source.key else ""
                 text = f"object store {self.store} needs the Secret {source.name}{key} in "
                 text += f"{platform.place_of_secrets(self.facts.namespace)}, for {use}"

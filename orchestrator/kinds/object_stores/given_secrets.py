@@ -1,12 +1,17 @@
 """Reads the values that a resource takes from Secrets of its own namespace, as digests."""
 
+import base64
 import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass
 
 from orchestrator.kinds.object_stores import contents
+from orchestrator.model import unreadable_secrets
+from orchestrator.model.facts import Facts, UnreadableSecret
 from orchestrator.model.formats.raw import Raw, text_at
 from orchestrator.model.manifest.surroundings import Surroundings
+from orchestrator.model.plan import Reason
+from orchestrator.shared import ciphertext
 from orchestrator.shared.kube_names import NAME_LIMIT
 
 
@@ -19,6 +24,8 @@ class Seen:
     uid: str
     version: str
     in_ceph: str = ""
+    encrypted: str = ""
+    """Says with which tool the value is still encrypted."""
 
 
 def is_secret_name(name: str) -> bool:
@@ -42,7 +49,21 @@ def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
     uid, version = (text_at(secret, "metadata", field) for field in ("uid", "resourceVersion"))
     digest = hashlib.sha256(f"{uid}/{value}".encode()).hexdigest()
     in_ceph = contents.digest_of_data(value)
-    return Seen(secret=name, digest=digest, uid=uid, version=version, in_ceph=in_ceph)
+    problem = ciphertext.problem(base64.b64decode(value).decode(errors="replace"))
+    encrypted = problem and f"its key {text_at(reference, 'key')} {problem}"
+    return Seen(
+        secret=name, digest=digest, uid=uid, version=version, in_ceph=in_ceph, encrypted=encrypted
+    )
+
+
+def refusal(name: str, seen: Seen | None, user: str, facts: Facts) -> Reason | None:
+    """Return why `user` cannot have a value that exists, in its namespace or in the inventory."""
+    if not facts.platform.has_secrets:
+        return unreadable_secrets.refusal(name, user, facts)
+    if seen and seen.encrypted:
+        unreadable = UnreadableSecret(problem=seen.encrypted, encrypted=True)
+        return unreadable_secrets.reason(name, user, unreadable)
+    return None
 
 
 def for_status(values: Iterable[Seen], namespace: str) -> list[dict[str, str]]:

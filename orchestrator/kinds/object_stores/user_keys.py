@@ -48,7 +48,10 @@ def missing(user: User, facts: Facts) -> Iterator[Reason]:
         facts.platform.objects_may_follow,
     )
     for source in (source for pair in _pairs(user) for source in pair):
-        if not _digest(user, source, facts):
+        seen = user_context.of(user).given.get((source.name, source.key))
+        if refused := given_secrets.refusal(source.name, seen, f"user {user.key.name}", facts):
+            yield refused
+        elif not _digest(user, source, facts):
             text = f"user {user.key.name} needs the Secret {source.name} with the key {source.key}"
             yield Reason(code="SecretMissing", message=f"{text} in {place}", transient=may_follow)
 

@@ -13,6 +13,7 @@ from orchestrator.kinds.pools import crush_roots
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.sites import GROUP, REALM, ZONE
+from orchestrator.model import unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
@@ -61,7 +62,9 @@ def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reas
     if cluster and (cluster.made is None or cluster.pools is None):
         yield UNKNOWN
     given = given_keys(realm, facts)
-    if (given or realm.spec.pull.endpoint) and not set(KEYS) <= set(given):
+    if unreadable := unreadable_secrets.refusal(secret_name(name), f"realm {name}", facts):
+        yield unreadable
+    elif (given or realm.spec.pull.endpoint) and not set(KEYS) <= set(given):
         where = facts.platform.place_of_secrets("the namespace")
         text = (
             f"realm {name} needs the Secret {secret_name(name)} with {' and '.join(KEYS)} in "

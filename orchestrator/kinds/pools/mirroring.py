@@ -65,7 +65,7 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
 def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     target, section = pool_target(child), child.spec.mirroring
     own = peers.secret_names(child)[:1]
-    older = () if own else peers.from_daemons(target.name, wanted, facts)[:1]
+    older = () if own else peers.from_daemons(target, wanted, facts)[:1]
     entry: dict[str, Any] = {
         "mode": section.mode,
         "remote_namespace": "",

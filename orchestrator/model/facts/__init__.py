@@ -58,6 +58,7 @@ from orchestrator.model.facts.host import (
     Lock,
     System,
     Taint,
+    UnreadableSecret,
     UserSecret,
 )
 from orchestrator.model.names import NO_FSID, DaemonName, Fsid, HostName, OsdId
@@ -111,6 +112,7 @@ __all__ = [
     "System",
     "Taint",
     "Unfinished",
+    "UnreadableSecret",
     "UserSecret",
 ]
 

@@ -62,6 +62,14 @@ class Certificate:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class UnreadableSecret:
+    """Why a Secret that exists cannot be used, such as "its key token has a lookup that fails"."""
+
+    problem: str
+    encrypted: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Keyring:
     """A keyring file that the orchestrator wrote for an application.
 
@@ -250,6 +258,7 @@ class Host:
     interfaces: Mapping[str, str] = field(default_factory=dict)
     certificates: Mapping[str, Certificate] = field(default_factory=dict)
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    unreadable_secrets: Mapping[str, UnreadableSecret] = field(default_factory=dict)
 
     @property
     def platform(self) -> Platform:

@@ -219,7 +219,7 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     """
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
     yield from moved_options.unapplied(context, "file")
-    yield from secrets.resolve_options(context).reasons()
+    yield from secrets.resolve_options(context).reasons(context.facts)
     yield from full_ratios.blocking_reasons(context.spec, context.facts.cluster)
 
 

@@ -9,6 +9,8 @@ be encrypted. Only Ansible reads the value, on the host that needs it.
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from orchestrator.model import unreadable_secrets
+from orchestrator.model.facts import Facts
 from orchestrator.model.plan import ConfigSetting, Reason, SecretKey
 from orchestrator.planning.context import Context
 from orchestrator.planning.options.option_names import option_key
@@ -29,11 +31,12 @@ class Secrets:
     settings: tuple[ConfigSetting, ...]
     missing: tuple[tuple[Key, SecretKey], ...]
 
-    def reasons(self) -> Iterator[Reason]:
+    def reasons(self, facts: Facts) -> Iterator[Reason]:
         for (section, name), secret in self.missing:
             text = f"{PATH} takes {section}/{name} from the key {secret.key} of {secret.name}, and "
             text += "ceph_secrets of the inventory does not have it"
-            yield Reason(code="SecretMissing", message=text)
+            unreadable = unreadable_secrets.refusal(secret.name, f"{section}/{name}", facts)
+            yield unreadable or Reason(code="SecretMissing", message=text)
 
 
 def digest(context: Context, secret: SecretKey) -> str:
@@ -60,6 +63,6 @@ def resolve_options(context: Context) -> Secrets:
                 settings.append(
                     ConfigSetting(section=key[0], name=key[1], value=value, secret=secret)
                 )
-            elif not source.optional:
+            elif not source.optional or unreadable_secrets.find(source.name, context.facts):
                 missing.append((key, secret))
     return Secrets(settings=tuple(settings), missing=tuple(missing))

@@ -8,7 +8,7 @@ certificate is replaced only by one from a Secret.
 from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model import certificates
+from orchestrator.model import certificates, unreadable_secrets
 from orchestrator.model.facts import Cluster
 from orchestrator.model.facts import Dashboard as Seen
 from orchestrator.model.plan import Action, Change, DashboardSetup, Reason, SecretKey
@@ -37,12 +37,13 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
         return None, ()
     given = secrets.digest(context, PASSWORD)
     own_users = seen.users and not given and as_found.is_adopted(context.facts)
-    users = () if own_users else _admin_user_changes(seen, given)
+    is_unknown = unreadable_secrets.find(PASSWORD.name, context.facts)
+    users = () if own_users or is_unknown else _admin_user_changes(seen, given)
     changes = (*_certificate_changes(context, seen), *users)
-    if not changes:
+    if not changes or (ADMIN not in seen.users and is_unknown):  # the setup would invent a password
         return None, ()
     setup = DashboardSetup(
-        certificate=context.spec.dashboard.ssl, password=PASSWORD if given else None
+        certificate=_needs_certificate(context), password=PASSWORD if given else None
     )
     if _given_certificate(context):
         chain, key = _certificate_parts(context)
@@ -72,9 +73,15 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
             name = certificates.of_dashboard(context.spec)
             reason = f"that of {name}; mgrs with another one restart in turns"
             yield Change(action=Action.SET, subject=subject, reason=reason)
-    elif context.spec.dashboard.ssl and not current.certificate and not files:
+    elif _needs_certificate(context) and not current.certificate and not files:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
+
+
+def _needs_certificate(context: Context) -> bool:
+    """No self-signed certificate stands in for one that only cannot be read."""
+    name = certificates.of_dashboard(context.spec)
+    return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.facts)
 
 
 def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
@@ -87,13 +94,21 @@ def _given_certificate(context: Context) -> str:
     return secrets.digest(context, _certificate_parts(context)[0]) if is_usable else ""
 
 
+def refusals(context: Context) -> Iterator[Reason]:
+    yield from certificate_refusals(context)
+    unreadable = unreadable_secrets.refusal(PASSWORD.name, "the dashboard's login", context.facts)
+    if unreadable and context.spec.dashboard.enabled:
+        yield unreadable
+
+
 def certificate_refusals(context: Context) -> Iterator[Reason]:
     asked, facts = context.spec.dashboard, context.facts
     if not (asked.enabled and asked.ssl):
         return
     name = certificates.of_dashboard(context.spec)
-    yield from certificates.refusals(name, "the dashboard", facts)
-    if asked.ssl_certificate_ref and not secrets.digest(context, _certificate_parts(context)[0]):
+    if refused := list(certificates.refusals(name, "the dashboard", facts)):
+        yield from refused
+    elif asked.ssl_certificate_ref and not secrets.digest(context, _certificate_parts(context)[0]):
         text = f"spec.dashboard.sslCertificateRef needs the Secret {name} with tls.crt and tls.key "
         text += (
             f"in {facts.platform.place_of_secrets(facts.namespace)}; add it, or remove the field"
@@ -159,4 +174,5 @@ def _is_not_yet_served(context: Context, cluster: Cluster) -> bool:
         and cluster.mgr.available
         and NAME not in cluster.mgr.services
         and plan_setup(context)[0] is None
+        and not any(map(unreadable_secrets.is_about_secret, refusals(context)))
     )

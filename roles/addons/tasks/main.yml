@@ -3,7 +3,9 @@
   ceph_orchestrator.ceph.ceph_addon:
     addons: "{{ addons_wanted }}"
     removed: "{{ addons_removed }}"
-    secrets: "{{ addons_wanted | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    secrets: >-
+      {{ addons_wanted | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=addons_wanted)) }}
     descriptions: "{{ ceph_descriptions | default(omit) }}"
     install: "{{ ceph_packages | default('') != 'unmanaged' }}"
     repository: "{{ ceph_package_repository | default(omit) }}"

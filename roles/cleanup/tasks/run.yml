@@ -28,6 +28,7 @@
 - name: Remove the add-ons
   ansible.builtin.include_role:
     name: ceph_orchestrator.ceph.addons
+    rolespec_validate: false  # the check would evaluate all of ceph_secrets
   vars:
     addons_removed: ["*"]
   when: "'addons' in cleanup_services"

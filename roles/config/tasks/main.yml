@@ -16,7 +16,9 @@
     - name: Set the secret settings
       ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ ceph_fsid | default('') }}"
-        settings: "{{ config_secret_settings | ceph_orchestrator.ceph.with_secrets(ceph_secrets | default({})) }}"
+        settings: >-
+          {{ config_secret_settings | ceph_orchestrator.ceph.with_secrets(
+               lookup('ceph_orchestrator.ceph.secrets', named_in=config_secret_settings, required=true)) }}
         record: true
       delegate_to: "{{ _config_admin_host }}"
       run_once: true

@@ -15,7 +15,9 @@
       ceph_orchestrator.ceph.ceph_mirroring:
         fsid: "{{ ceph_fsid | default('') }}"
         mirrored: "{{ mirroring_wanted }}"
-        tokens: "{{ mirroring_wanted | ceph_orchestrator.ceph.peer_tokens(ceph_secrets | default({})) }}"
+        tokens: >-
+          {{ mirroring_wanted | ceph_orchestrator.ceph.peer_tokens(
+               lookup('ceph_orchestrator.ceph.secrets', named_in=mirroring_wanted)) }}
         peer_key_generation: "{{ mirroring_peer_key_generation }}"
         peer_key_type: "{{ mirroring_peer_key_type }}"
       delegate_to: "{{ _cluster_admin_host }}"

@@ -4,7 +4,9 @@
   ceph_orchestrator.ceph.ceph_bucket_notification:
     fsid: "{{ ceph_fsid | default('') }}"
     namespace: "{{ daemon_cluster.metadata.namespace | default('') }}"
-    secrets: "{{ notifications_topics | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    secrets: >-
+      {{ notifications_topics | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=notifications_topics)) }}
     topics: "{{ notifications_topics }}"
     notifications: "{{ notifications_wanted }}"
   delegate_to: "{{ _cluster_admin_host }}"

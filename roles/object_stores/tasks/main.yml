@@ -4,7 +4,9 @@
     fsid: "{{ ceph_fsid | default('') }}"
     stores: "{{ object_stores_wanted }}"
     external: "{{ object_stores_external }}"
-    secrets: "{{ object_stores_external | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    secrets: >-
+      {{ object_stores_external | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_external)) }}
     forgotten: "{{ object_stores_forgotten }}"
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
@@ -18,7 +20,9 @@
     - name: Set the secret options
       ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ ceph_fsid | default('') }}"
-        settings: "{{ object_stores_secret_settings | ceph_orchestrator.ceph.with_secrets(ceph_secrets) }}"
+        settings: >-
+          {{ object_stores_secret_settings | ceph_orchestrator.ceph.with_secrets(
+               lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_secret_settings, required=true)) }}
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
       no_log: true

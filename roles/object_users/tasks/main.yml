@@ -3,7 +3,9 @@
   ceph_orchestrator.ceph.ceph_object_user:
     fsid: "{{ ceph_fsid | default('') }}"
     users: "{{ object_users_wanted }}"
-    secrets: "{{ object_users_wanted | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    secrets: >-
+      {{ object_users_wanted | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=object_users_wanted)) }}
     removed: "{{ object_users_removed }}"
     accounts: "{{ object_users_accounts }}"
     removed_accounts: "{{ object_users_removed_accounts }}"

@@ -8,4 +8,6 @@
     daemon_instances: "{{ _rgw_instances }}"
     daemon_ports: "{{ _rgw_daemons | ceph_orchestrator.ceph.tcp_ports }}"
     daemon_serve_timeout: "{{ rgw_timeout }}"
-    daemon_given: "{{ _rgw_daemons | ceph_orchestrator.ceph.named_secrets(ceph_secrets | default({})) }}"
+    daemon_given: >-
+      {{ _rgw_daemons | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=_rgw_daemons)) }}

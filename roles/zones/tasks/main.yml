@@ -6,13 +6,13 @@
     zonegroups: "{{ zones_groups }}"
     zones: "{{ zones_wanted }}"
     removed: "{{ zones_removed }}"
-    secrets: "{{ _zones_secrets | items2dict }}"
+    secrets: "{{ _zones_secrets }}"
   register: _zones_made
   # What is refused does not hold up the Secrets of the others: it is told at the end.
   ignore_errors: true
   delegate_to: "{{ _cluster_admin_host }}"
   run_once: true
-  no_log: "{{ _zones_secrets | length > 0 }}"
+  no_log: "{{ _zones_secret_names | select | list | length > 0 }}"
   when: (zones_realms + zones_groups + zones_wanted + zones_removed) | length > 0
   tags: zones_run
 

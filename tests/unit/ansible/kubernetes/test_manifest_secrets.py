@@ -3,6 +3,7 @@
 import base64
 
 from orchestrator.ansible.kubernetes import manifest_secrets
+from orchestrator.shared import secret_values
 
 SPEC = {
     "cephConfigFromSecret": {"global": {"rgw_key": {"name": "mine", "key": "k"}}},
@@ -26,6 +27,6 @@ def test_a_dashboard_that_is_off_needs_no_password():
 
 
 def test_facts_have_only_digests():
-    assert manifest_secrets.digests({"mine": {"k": "hidden"}}) == {
+    assert secret_values.digests({"mine": {"k": "hidden"}}) == {
         "mine": {"k": "sha256:e564b4081d7a9ea4b00dada53bdae70c99b87b6fce869f0c3dd4d2bfa1e53e1c"}
     }

@@ -148,6 +148,7 @@ def test_options_and_their_documentation_agree() -> None:
         "device_timeout": 5.0,
         "cluster_timeout": 10.0,
         "digests": {},
+        "secret_facts": {},
         "certificates": {},
         "restarting_osds": [],
         "restarting_at_once": 20,

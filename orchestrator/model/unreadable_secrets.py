@@ -1,0 +1,51 @@
+"""Says which Secrets exist and cannot be used. Such a Secret is unknown, and never absent.
+
+The facts have no digests of it. So ask here before taking a Secret for missing, or for left out.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from orchestrator.model.derived import derived
+from orchestrator.model.facts import Facts, UnreadableSecret
+from orchestrator.model.plan import Reason
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.secret_values import ALL
+
+
+@derived
+def _by_name(facts: Facts) -> Mapping[str, UnreadableSecret]:
+    return dict(pair for host in facts.hosts.values() for pair in host.unreadable_secrets.items())
+
+
+def find(name: str, facts: Facts) -> UnreadableSecret | None:
+    return _by_name(facts).get(name) or _by_name(facts).get(ALL) if name else None
+
+
+def refusal(name: str, user: str, facts: Facts) -> Reason | None:
+    """Return why `user` cannot have this Secret, or None if it is sound or does not exist."""
+    unreadable = find(name, facts)
+    return unreadable and reason(name, user, unreadable)
+
+
+def reason(name: str, user: str, unreadable: UnreadableSecret) -> Reason:
+    subject = Subject(Noun.SECRET, name)
+    remedy = "give the plain value" if unreadable.encrypted else "correct it in ceph_secrets"
+    text = f"the {subject} cannot be used" if name else "no Secret can be used"
+    text += f": {unreadable.problem}; {remedy}"
+    return Reason(
+        code="SecretEncrypted" if unreadable.encrypted else "SecretUnreadable",
+        message=f"{user} stays as it is, because {text}" if user else text,
+        subject=subject,
+    )
+
+
+def is_about_secret(cause: Reason) -> bool:
+    return cause.code in {"SecretEncrypted", "SecretUnreadable"}
+
+
+def notices(blocked: Iterable[Reason], facts: Facts) -> Iterator[Reason]:
+    """Name the unreadable Secrets that hold up nothing now."""
+    named = {cause.subject for cause in blocked if is_about_secret(cause)}
+    for name, unreadable in _by_name(facts).items():
+        if Subject(Noun.SECRET, name) not in named and not (name == ALL and named):
+            yield reason(name, "", unreadable)

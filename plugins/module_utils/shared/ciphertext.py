@@ -1,0 +1,21 @@
+"""Tells values that are still encrypted. Everybody who reads the repository has such a text."""
+
+from __future__ import annotations
+
+_MARKS = {
+    "ENC[AES256_GCM,": "SOPS",
+    "$ANSIBLE_VAULT;1.": "Ansible Vault",
+    "-----BEGIN AGE ENCRYPTED FILE-----": "age",
+    "age-encryption.org/v1\n": "age",
+    "-----BEGIN PGP MESSAGE-----": "PGP",
+    "\0GITCRYPT\0": "git-crypt",
+    "ENC[PKCS7,": "eyaml",
+    "ENC[GPG,": "eyaml",
+}
+"""A mark counts anywhere in a value, because SOPS also encrypts the values inside of a file."""
+
+
+def problem(text: str) -> str:
+    """Return such as "is still encrypted with SOPS", or "" for a plain text."""
+    tool = next((tool for mark, tool in _MARKS.items() if mark in text), "")
+    return tool and f"is still encrypted with {tool}"

@@ -1,0 +1,115 @@
+"""Sorts Secrets into those that can be used and those that cannot, and makes facts of both."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from . import ciphertext
+from .certificates import certificates
+
+ALL = ""
+"""The name under which a problem of all Secrets is noted."""
+_NO_TEXT = (Mapping, list, tuple, set, bytes)
+
+
+class UnreadableError(Exception):
+    """Says why a value cannot be used, in words that have no part of it."""
+
+    def __init__(self, problem: str, *, encrypted: bool = False) -> None:
+        super().__init__(problem)
+        self.encrypted = encrypted
+
+
+Evaluate = Callable[[Any], Any]
+
+
+class Secrets:
+    """The `values` of the Secrets that are whole, and why the others are `unreadable`.
+
+    `evaluate` gives what a mapping or a value stands for, or raises UnreadableError. It is not
+    asked about Secrets for whose name `is_wanted` is false.
+    """
+
+    def __init__(
+        self,
+        given: object,
+        evaluate: Evaluate = lambda value: value,
+        is_wanted: Callable[[str], bool] = lambda _name: True,
+    ) -> None:
+        self.values: dict[str, dict[str, str]] = {}
+        self.unreadable: dict[str, dict[str, Any]] = {}
+        self._evaluate = evaluate
+        try:
+            entries = self._mapping({} if given is None else given)
+        except UnreadableError as error:
+            self._note(ALL, "ceph_secrets", error)
+            return
+        for name in (name for name in entries if is_wanted(str(name))):
+            self._read(name, entries)
+
+    def _read(self, name: object, entries: Mapping[Any, Any]) -> None:
+        values, part = {}, "it"
+        try:
+            keys = self._mapping(entries[name])
+            for key in keys:
+                part = f"its key {key}"
+                values[str(key)] = self._text(keys[key])
+        except UnreadableError as error:
+            self._note(str(name), part, error)
+        else:
+            self.values[str(name)] = values
+
+    def _mapping(self, given: object) -> Mapping[Any, Any]:
+        value = given if isinstance(given, Mapping) else self._evaluate(given)
+        if isinstance(value, Mapping):
+            return value
+        _refuse_ciphertext(value if isinstance(value, str) else "")
+        raise UnreadableError("is no mapping of names to values")
+
+    def _text(self, given: object) -> str:
+        """A template may give a list or a mapping: until 2.18, Ansible takes JSON for one."""
+        if isinstance(given, _NO_TEXT):
+            raise UnreadableError("is no text")
+        if (value := self._evaluate(given)) is None:
+            raise UnreadableError("has no value")
+        text = as_text(value)
+        _refuse_ciphertext(text)
+        try:
+            text.encode()
+        except UnicodeError:
+            raise UnreadableError("is no text in UTF-8") from None
+        return text
+
+    def _note(self, name: str, part: str, error: UnreadableError) -> None:
+        self.unreadable[name] = {"problem": f"{part} {error}", "encrypted": error.encrypted}
+
+    def facts(self) -> dict[str, Any]:
+        """Return the fields of a host's facts that are about Secrets. They have no value."""
+        return {
+            "secrets": digests(self.values),
+            "certificates": certificates(self.values),
+            "unreadable_secrets": self.unreadable,
+        }
+
+
+def _refuse_ciphertext(text: str) -> None:
+    if problem := ciphertext.problem(text):
+        raise UnreadableError(problem, encrypted=True)
+
+
+def as_text(value: object) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def digests(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
+    """Replace each secret by its digest, which can be compared but does not reveal the secret."""
+    return {
+        str(name): {str(key): _digest(value) for key, value in keys.items()}
+        for name, keys in secrets.items()
+    }
+
+
+def _digest(value: object) -> str:
+    return f"sha256:{hashlib.sha256(as_text(value).encode('utf-8', 'replace')).hexdigest()}"
