@@ -101,7 +101,7 @@ class GatewaySecrets:
     def environment(self) -> dict[str, str]:
         """Gateways read these values at their start, so new ones must change their process.
 
-        The hash is too short to tell a password from wrong guesses.
+        The hash is short, so that many guesses match it. Another form would restart all of them.
         """
         values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
         if self._first_certificate and self._first_certificate != self._mounted_certificate:

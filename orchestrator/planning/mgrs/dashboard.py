@@ -17,7 +17,7 @@ from orchestrator.planning.config import secrets
 from orchestrator.planning.context import Context
 from orchestrator.planning.handover import as_found
 from orchestrator.planning.mgrs import modules
-from orchestrator.planning.options import option_values
+from orchestrator.shared import redact
 
 NAME = "dashboard"
 ADMIN = "admin"
@@ -134,12 +134,8 @@ def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]
         subject = Subject(Noun.PART, f"dashboard user {ADMIN}")
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
     elif password_digest and current.password != password_digest:
-        was = (
-            option_values.short_digest(current.password)
-            if current.password
-            else "one that others set"
-        )
-        reason = f"{option_values.short_digest(password_digest)} instead of {was}"
+        was = redact.UNSHOWN if current.password else "one that others set"
+        reason = f"{redact.UNSHOWN} instead of {was}"
         subject = Subject(Noun.PART, "dashboard password")
         yield Change(action=Action.UPDATE, subject=subject, reason=reason)
 
