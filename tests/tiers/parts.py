@@ -81,7 +81,7 @@ SHARED = {
             mirroring="mirror_daemons mirroring mirroring_faults",
             nfs="nfs",
             sites="sites",
-            stores="stores",
+            stores="gateway_options stores",
         ),
         **_laws("laws", "e2e/small"),
     },

@@ -33,6 +33,12 @@ def with_first(**values):
     return facts.changed(seen, replace(seen.hosts["store-a"], **values))
 
 
+@pytest.mark.parametrize("name", ["{{ 7*7 }}", "a[1:3]", "a:22", "-a", "a\nb"])
+def test_a_host_whose_name_is_syntax_in_an_inventory_fails(name):
+    (check,) = checks.hopeless(list(with_first(hostname=name).hosts.values()))
+    assert (check.verdict, check.topic) == ("FAILED", "names")
+
+
 def test_a_closed_port_fails_and_names_the_variable(said):
     (line,) = said(with_first(closed_ports=("23-65535/tcp",)), "plan", "ports", "networks")
     assert line.startswith("FAILED PortsClosed: store-a: firewalld keeps 3300/tcp")

@@ -1,0 +1,67 @@
+"""A running RGW has the options of the manifest, whatever they mean in ceph.conf."""
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from tests.e2e.site import checked
+from tests.e2e.small_clusters import SmallCluster
+from tests.laws.cases import document
+from tests.laws.rows.object_stores import POOL
+
+pytestmark = pytest.mark.long
+
+OPTIONS = {
+    "rgw_ldap_uri": "ab;cd",
+    "rgw_ldap_searchfilter": "(memberOf=cn=s3#eu,dc=x)",
+    "rgw_ldap_binddn": "cn=Doe\\, J",
+    "rgw_ldap_searchdn": "'tis",
+    "rgw_ldap_dnattr": '"quoted"',
+    "rgw_keystone_admin_domain": "ends with\\",
+    "rgw_keystone_admin_password": "hunter2;#",
+}
+
+
+def manifests(options: dict[str, str]) -> list[dict[str, Any]]:
+    return [
+        document("CephBlockPool", "texts", application="rgw", **POOL),
+        document(
+            "CephObjectStore",
+            "texts",
+            sharedPools={"metadataPoolName": "texts", "dataPoolName": "texts"},
+            gateway={"port": 8082, "rgwConfig": options},
+        ),
+    ]
+
+
+@pytest.fixture(scope="module")
+def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    east.run(manifests(OPTIONS))
+    yield east
+    checked(east.orchestrator("delete", "--yes", "CephObjectStore/texts"))
+    checked(east.orchestrator("delete", "--yes", "CephBlockPool/texts"))
+
+
+def test_the_gateway_has_each_value_and_the_plan_is_empty(cluster):
+    running = json.loads(cluster.ssh("ceph daemon /run/ceph/*rgw.texts.a*.asok config show"))
+    assert {name: running[name] for name in OPTIONS} == OPTIONS
+    checked(cluster.orchestrator("plan", documents=manifests(OPTIONS)))
+
+
+def test_a_new_password_leaves_no_digest_in_the_plan_or_the_files_of_runs(cluster):
+    edited = manifests(OPTIONS | {"rgw_keystone_admin_password": "hunter3"})
+    planned = cluster.orchestrator("plan", "--diff", documents=edited)
+    assert "rgw_keystone_admin_password (secret)" in planned.text
+    assert "hunter" not in planned.text
+    events = [path.read_text() for path in cluster.state.rglob("job_events/*.json")]
+    assert events
+    assert "sha256:" not in "".join((planned.text, *events)).replace("@sha256:", "")
+
+
+def test_a_line_break_is_refused_before_any_host_is_asked(cluster):
+    edited = manifests({"rgw_ldap_uri": "a\n[global]\nfsid = b"})
+    refused = cluster.orchestrator("run", documents=edited)
+    assert refused.code == 2
+    assert "spec.gateway.rgwConfig.rgw_ldap_uri" in refused.text
