@@ -1,5 +1,5 @@
 ---
-requires_ansible: ">=2.16.0"
+requires_ansible: ">=2.16.14,!=2.17.0,!=2.17.1,!=2.17.2,!=2.17.3,!=2.17.4,!=2.17.5,!=2.17.6,!=2.18.0"
 plugin_routing:
   # In the operator, these run inside Ansible's worker: plugins/plugin_utils/in_process.py.
   modules:

@@ -35,4 +35,4 @@ def test_the_oldest_ansible_is_the_same_for_package_and_collection() -> None:
     dependencies = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["dependencies"]
     (core,) = (one for one in dependencies if one.startswith("ansible-core"))
     required = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["requires_ansible"]
-    assert f"{core.removeprefix('ansible-core')}.0" == required
+    assert core.removeprefix("ansible-core") == required

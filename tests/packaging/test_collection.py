@@ -1,8 +1,7 @@
 """Tests the collection's tarball without the Python package.
 
-The tests check its content and which Ansible versions can run it. The oldest
-ansible-core runs on this machine. The newest ansible-core needs a newer Python than the
-oldest supports, so it runs on a lab host (test_newest.py).
+The tests check its content, and that an old Ansible is refused. test_floors.py runs it with the
+oldest ansible-core that is allowed, and test_newest.py with the newest.
 """
 
 import json
@@ -17,7 +16,6 @@ from tests.packaging.conftest import BIN, BOOKS, ROOT, Environment, call, enviro
 
 pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
 
-OLDEST = "2.16.*"
 TOO_OLD = "2.15.*"
 CARRIED = {
     *("plugins", "roles", "playbooks", "meta", "docs", "examples", "inventory", "molecule", "tests")
@@ -86,20 +84,6 @@ def with_core(version: str, directory: Path) -> Environment:
     found = environment(directory)
     found.install(f"ansible-core=={version}")
     return found
-
-
-def test_the_oldest_ansible_runs_it(
-    collections: Path, here: Path, tmp_path_factory: pytest.TempPathFactory
-) -> None:
-    core = with_core(OLDEST, tmp_path_factory.mktemp("oldest"))
-    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections), "ANSIBLE_NOCOLOR": "1"}
-    books = (f"ceph_orchestrator.ceph.{book}" for book in BOOKS)
-    core.run("ansible-playbook", "--syntax-check", "-i", here, *books, **env)
-    done = core.run("ansible-playbook", "-i", here, "ceph_orchestrator.ceph.facts", **env)
-    assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", done.stdout)
-    assert core.run("ansible-playbook", "--version").stdout.startswith(
-        "ansible-playbook [core 2.16"
-    )
 
 
 @pytest.fixture(scope="module")

@@ -1,0 +1,61 @@
+"""The lowest version of each dependency that pyproject.toml allows is installed, and works."""
+
+import re
+import tomllib
+
+import pytest
+
+from tests.packaging.conftest import BOOKS, ROOT, environment
+
+pytestmark = [pytest.mark.packaging, pytest.mark.timeout(400)]
+
+PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
+
+
+def floors(requirements):
+    return dict(re.match(r"([\w-]+)>=([\d.]+)", text).groups() for text in requirements)
+
+
+def pinned(versions):
+    return [f"{name}=={version}" for name, version in versions.items()]
+
+
+FLOORS = floors(PROJECT["dependencies"])
+
+
+@pytest.fixture(scope="module")
+def oldest(tmp_path_factory):
+    """Return an environment that has only Ansible, until a test installs the package."""
+    venv = environment(tmp_path_factory.mktemp("floors"))
+    venv.install(*pinned({x: FLOORS[x] for x in ("ansible-core", "cryptography", "jinja2")}))
+    return venv
+
+
+def test_the_oldest_ansible_runs_the_collection(oldest, collections, here):
+    env = {"ANSIBLE_COLLECTIONS_PATH": str(collections), "ANSIBLE_NOCOLOR": "1"}
+    books = (f"ceph_orchestrator.ceph.{book}" for book in BOOKS)
+    oldest.run("ansible-playbook", "--syntax-check", "-i", here, *books, **env)
+    done = oldest.run("ansible-playbook", "-i", here, "ceph_orchestrator.ceph.facts", **env)
+    assert re.search(r"127\.0\.0\.1 .*ok=[1-9]\d* .*changed=0 .*failed=0", done.stdout)
+    assert f"[core {FLOORS['ansible-core']}]" in oldest.run("ansible-playbook", "--version").stdout
+
+
+def test_the_oldest_libraries_validate_and_plan_without_a_warning(oldest, wheel, here):
+    oldest.install(wheel, *pinned(FLOORS))
+    assert oldest.run("orchestrator", "validate", "-f", ROOT / "examples/demo.yaml").stderr == ""
+    words = ("plan", "-f", ROOT / "examples/cluster.yaml", "-i", here)
+    # This machine is no Ceph host, or has the disks of a lab. Only its facts can tell which.
+    done = oldest.run("orchestrator", *words, code=3)
+    assert "127.0.0.1" in done.stdout
+    assert "Warning" not in done.stderr
+
+
+@pytest.mark.long
+def test_the_oldest_libraries_of_the_operator_load(oldest, wheel):
+    """The client of Kubernetes raises some of the other floors."""
+    oldest.install(wheel, *pinned(floors(PROJECT["optional-dependencies"]["kubernetes"])))
+    code = (
+        "from orchestrator.controller import logs, metrics, operator;"
+        "from kubernetes.client import Configuration; print(Configuration().keep_alive)"
+    )
+    assert oldest.run("python", "-W", "error", "-c", code).stdout == "False\n"
