@@ -231,10 +231,9 @@ def notices(context: Context) -> Iterator[Reason]:
     cluster = context.facts.cluster
     asked = {_key(setting): setting.value for setting in manifest_settings(context)}
     yield from osd_networks.restart_notices(context.facts, {**_current_values(cluster), **asked})
+    settings = _required_settings(context) if cluster else manifest_settings(context)
     yield from mclock.notices(
-        mclock.settings_removed_by_osds(
-            _required_settings(context), cluster, _current_values(cluster)
-        )
+        mclock.settings_removed_by_osds(settings, context.facts, _current_values(cluster))
     )
 
 
@@ -242,7 +241,7 @@ def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
     due = _required_settings(context)
-    futile = mclock.settings_removed_by_osds(due, context.facts.cluster, current)
+    futile = mclock.settings_removed_by_osds(due, context.facts, current)
     if as_found.is_adopted(context.facts):
         due = tuple(one for one in due if not _would_change_clients(context, one, current))
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}

@@ -7,7 +7,7 @@ mons' config database. Without skipping, every run would set these limits, only 
 from collections.abc import Iterator, Mapping, Sequence
 
 from orchestrator.model.disks import mclock
-from orchestrator.model.facts import Cluster
+from orchestrator.model.facts import Facts
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.plan import ConfigSetting, Reason
 from orchestrator.planning.upgrades.releases import parse_version
@@ -17,7 +17,7 @@ SINCE = 17
 
 def settings_removed_by_osds(
     settings: Sequence[ConfigSetting],
-    cluster: Cluster | None,
+    facts: Facts,
     current: Mapping[tuple[str, str], str],
 ) -> tuple[ConfigSetting, ...]:
     """Return the settings that the OSDs' mClock scheduler would remove from the config database.
@@ -29,7 +29,7 @@ def settings_removed_by_osds(
     named |= {one.name: one.value for one in settings}
     if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
         return ()
-    if not _all_osds_have_mclock(cluster):
+    if not _all_osds_have_mclock(facts):
         return ()
     return tuple(
         one for one in settings if one.name in mclock.LIMITS and _is_plain_osd_section(one.section)
@@ -55,7 +55,9 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
         yield Reason(code="OptionTakenBack", message=text)
 
 
-def _all_osds_have_mclock(cluster: Cluster | None) -> bool:
-    running = mapping_at(cluster.versions, "osd") if cluster else {}
+def _all_osds_have_mclock(facts: Facts) -> bool:
+    """The OSDs of a new cluster will have the versions that are installed."""
+    installed = {host.ceph_version for host in facts.hosts.values()} - {""}
+    running = mapping_at(facts.cluster.versions, "osd") if facts.cluster else installed
     found = [parse_version(str(one)) for one in running]
     return bool(found) and all(one is not None and one[0] >= SINCE for one in found)
