@@ -59,7 +59,7 @@ def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
             groups=_groups_of(name, groups, variables.get(name, {})),
             address=_address(name, variables.get(name, {})),
             allow_loop_devices=_is_true(variables.get(name, {}).get("ceph_allow_loop_devices")),
-            firewall_managed=variables.get(name, {}).get("ceph_firewall") == "managed",
+            firewall_managed=_read_checked(name, variables, _firewall) == "managed",
             firewall_unmanaged=variables.get(name, {}).get("ceph_firewall") == "unmanaged",
             package_policy=_read_checked(name, variables, packages.policy),
             runtime=_read_checked(name, variables, packages.runtime),
@@ -77,6 +77,16 @@ def _read_checked(
         return read(variables.get(name, {}))
     except (LabelError, packages.VariableError) as error:
         raise InventoryError(f"{name}: {error}") from error
+
+
+def _firewall(variables: Mapping[str, Any]) -> object:
+    """Return `ceph_firewall`. The roles would refuse a wrong value only in the middle of a run."""
+    value = variables.get("ceph_firewall", "unmanaged")
+    if value not in ("managed", "unmanaged", None) and "{{" not in str(value):
+        raise packages.VariableError(
+            f"ceph_firewall: {value!r}; remedy: write managed or unmanaged"
+        )
+    return value
 
 
 def _groups(listing: Mapping[str, Any]) -> dict[str, frozenset[str]]:

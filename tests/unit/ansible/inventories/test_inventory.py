@@ -91,6 +91,13 @@ def test_only_the_inventory_allows_opening_ports(value, expected):
     assert found.firewall_managed is expected
 
 
+def test_a_misspelt_firewall_policy_is_refused():
+    with pytest.raises(
+        inventory.InventoryError, match="ceph-1: ceph_firewall: 'manged'; remedy: write man"
+    ):
+        inventory.parse_hosts(listing(hostvars={"ceph-1": {"ceph_firewall": "manged"}}))
+
+
 def test_no_other_variable_is_kept():
     hostvars = {"ceph-1": {"ansible_password": "hunter2", "ansible_host": "192.0.2.7"}}
 
