@@ -24,6 +24,7 @@ from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
+from orchestrator.shared.kube_names import LABEL_LIMIT
 from orchestrator.shared.stored import TAKEN_PREFIX
 
 KIND = "CephFilesystem"
@@ -219,6 +220,10 @@ class _Judged:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
             yield Reason(code="FilesystemImpossible", message=text, dangling=True)
+        elif self.in_pods and any(len(name) > LABEL_LIMIT for name in self.mds.wanted):
+            text = f"filesystem {self.name}: the names of its MDS do not fit into the "
+            text += f"{LABEL_LIMIT} characters of a label. Choose a shorter name"
+            yield Reason(code="FilesystemImpossible", message=text)
         elif placed < active:
             text = f"filesystem {self.name} needs {active} active MDS, and there are places for "
             text += f"{placed}: it could not be used"
