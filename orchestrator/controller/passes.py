@@ -25,7 +25,7 @@ from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_vie
 from orchestrator.controller.tokens import Token
 from orchestrator.kinds import table
 from orchestrator.model.facts import Cluster
-from orchestrator.model.manifest import SpecError, parse_object
+from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.planning.services.host_services import UNSERVED
@@ -104,7 +104,7 @@ class Passes:
         if is_being_deleted(raw):
             return self._delete_cluster(managed, cluster, raw, token)
         if rivals:
-            return self._report_blocked(managed, raw, _several_clusters_reason(rivals))
+            return self._report_blocked(managed, raw, choice.several_clusters_reason(rivals))
         if FINALIZER not in raw["metadata"].get("finalizers", ()):
             Orphans(self.connection).adopt(table.CEPH_CLUSTER, raw)
         managed.source.hold()
@@ -327,12 +327,3 @@ class Passes:
                 else {**before, **condition_times.status_fields(condition, before, now)}
             ),
         )
-
-
-def _several_clusters_reason(other_names: tuple[str, ...]) -> Reason:
-    names = ", ".join(other_names)
-    return Reason(
-        code="SeveralClusters",
-        message=f"the namespace has other CephClusters too: {names}; it has room for one, so none "
-        "is reconciled and what runs is left as it is, until the others are deleted",
-    )

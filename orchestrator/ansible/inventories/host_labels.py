@@ -16,8 +16,8 @@ EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 _NAME = r"[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?"
 _PREFIX = r"[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?"
-_KEY = re.compile(f"(?:{_PREFIX}/)?{_NAME}")
-_VALUE = re.compile(f"(?:{_NAME})?")
+KEY = re.compile(f"(?:{_PREFIX}/)?{_NAME}")
+VALUE = re.compile(f"(?:{_NAME})?")
 _TAINT = re.compile(r"(?P<key>[^=:]+)(?:=(?P<value>[^:]*))?:(?P<effect>[^:]+)")
 _FIELDS = frozenset({"key", "value", "effect"})
 
@@ -83,14 +83,14 @@ def _taint_fields(raw_taint: object) -> Iterator[tuple[str, object]]:
 
 
 def _validate_key(variable: str, key: object) -> str:
-    if not isinstance(key, str) or not _KEY.fullmatch(key):
+    if not isinstance(key, str) or not KEY.fullmatch(key):
         raise LabelError(f"{variable} has the key {key!r}, which is no key of a Kubernetes label")
     return key
 
 
 def _validate_value(variable: str, value: object) -> str:
     text = str(value).lower() if isinstance(value, bool) else str(value)
-    if not isinstance(value, str | int | float) or not _VALUE.fullmatch(text):
+    if not isinstance(value, str | int | float) or not VALUE.fullmatch(text):
         raise LabelError(
             f"{variable} has the value {value!r}, which is no value of a Kubernetes label; "
             "write a plain text of up to 63 letters, digits, '-', '_' and '.'"

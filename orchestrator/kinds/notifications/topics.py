@@ -150,7 +150,9 @@ def _store_obstacles(
     store = sites.find(stores.KIND, name, wanted)
     if store is None or name not in usable:
         remedy = immutable.remedy_for_typo("objectStoreName", facts.platform)
-        yield _impossible(topic, f"no manifest describes this store; {remedy}")
+        yield replace(
+            _impossible(topic, f"no manifest describes this store; {remedy}"), dangling=True
+        )
     elif is_external(store.spec):
         yield _impossible(topic, "topics are not supported in an external store")
     elif found_gateways.is_realm_unknown(store, facts):

@@ -116,6 +116,7 @@ def pool_obstacles(
             code=code,
             message=text,
             transient=shared and facts.platform.objects_may_follow,
+            dangling=True,
         )
 
 
@@ -145,7 +146,12 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
     parent = sites.find(kind, name, wanted)
     if parent is None:
         text = f"{subject}: no manifest describes its {Subject(NOUNS[kind], name)}. Add a {kind}"
-        yield Reason(code="ZoneWaits", message=text, transient=facts.platform.objects_may_follow)
+        yield Reason(
+            code="ZoneWaits",
+            message=text,
+            transient=facts.platform.objects_may_follow,
+            dangling=True,
+        )
         return
     check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
     if found := list(check(parent, wanted, facts)):

@@ -5,6 +5,7 @@ from collections.abc import Container, Sequence
 from orchestrator.model.manifest.documents import EXPECTED, Document
 from orchestrator.model.manifest.mistakes import missing
 from orchestrator.model.manifest.mistakes.problems import Problem, SpecError
+from orchestrator.model.plan import Reason
 
 
 def apply_overrides(
@@ -69,3 +70,12 @@ def _several_clusters_error(clusters: Sequence[Document]) -> Problem:
 
 def _listed(clusters: Sequence[Document], source: str) -> str:
     return ", ".join(f"{cluster.key} ({cluster.place.seen_from(source)})" for cluster in clusters)
+
+
+def several_clusters_reason(other_names: Sequence[str]) -> Reason:
+    names = ", ".join(other_names)
+    return Reason(
+        code="SeveralClusters",
+        message=f"the namespace has other CephClusters too: {names}; it has room for one, so none "
+        "is reconciled and what runs is left as it is, until the others are deleted",
+    )
