@@ -11,7 +11,7 @@ import yaml
 from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.object_stores import addresses
-from orchestrator.model import addon_requests, certificates
+from orchestrator.model import addon_requests, certificates, unreadable_secrets
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import prometheus
 from orchestrator.model.names import HostName
@@ -51,7 +51,10 @@ def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
         return
     chosen = _chosen(cluster, facts)
     peers = _addresses(chosen, ALERTMANAGER, facts)
-    yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in chosen])
+    if chosen and (unreadable := unreadable_secrets.refusal(ROUTES.name, "Alertmanager", facts)):
+        yield Group(names=(ALERTMANAGER,), refused=[unreadable])
+    else:
+        yield Group(names=(ALERTMANAGER,), addons=[_alertmanager(host, peers) for host in chosen])
     yield Group(
         names=(PROMETHEUS,), addons=[_prometheus(host, peers, cluster, facts) for host in chosen]
     )

@@ -1,6 +1,6 @@
 """Plans the work for CephObjectStores: first the pools, then realm and zone, then the gateways."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from enum import Enum, auto
 from typing import Any
 
@@ -17,9 +17,10 @@ from orchestrator.kinds.object_stores.gateways import Gateways
 from orchestrator.kinds.object_stores.reported import is_external
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.pools import planning as pools
+from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.model.plan import ObjectPlan, about
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 KIND = "CephObjectStore"
@@ -87,10 +88,16 @@ def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, Usability]
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return elsewhere | {one.name: _usability(one.blocked) for one in _compare_stores(wanted, facts)}
+    return elsewhere | {one.name: _usability(one) for one in _compare_stores(wanted, facts)}
 
 
-def _usability(blocked: Sequence[Reason]) -> Usability:
+def _usability(store: ComparedStore) -> Usability:
+    """Users and buckets need none of the Secrets of a store whose gateways are there."""
+    blocked = [
+        reason
+        for reason in store.blocked
+        if not (store.gateways.present and unreadable_secrets.is_about_secret(reason))
+    ]
     if not blocked:
         return Usability.USABLE
     return Usability.COMING if any(one.transient for one in blocked) else Usability.REFUSED
