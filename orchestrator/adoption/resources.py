@@ -146,13 +146,12 @@ def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
 
     New gateways will need these options too. Only gateway-specific options count.
 
-    An option is left out if its value is secret or empty. It is also left out if the value
-    contains a special character of ceph.conf, such as `#` or a quote.
+    An option is left out if its value is secret or empty.
     """
     return {
         name: value
         for name, value in found[0].own_options.items()
-        if value and DIGEST_PREFIX not in value and not re.search(r"[;#\\\"']", value)
+        if value and DIGEST_PREFIX not in value
         if all(one.options.get(name) == value for one in found)
     }
 
