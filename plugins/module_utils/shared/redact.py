@@ -18,7 +18,9 @@ UNSHOWN = "(secret)"
 
 # The digest of an image follows `@sha256:`, and the serial number of a disk `-` or `eui.`.
 _DIGEST = re.compile(r"(?:(?<!@)sha256:|(?<![\w:-])(?<!eui\.))[0-9a-f]{16,64}(?![\w-])")
-_SHORT_HASH = re.compile(r'((?:SECRETS|its Secret)"?(?:=|: | = )"?)[0-9a-f]{6}\b')
+_SHORT_HASH = re.compile(
+    rf'({_SUSPICIOUS}[\w.-]{{0,40}}"?(?:=|: | = )"?)[0-9a-f]{{6}}\b', re.IGNORECASE
+)
 
 
 def redact(text: str) -> str:

@@ -16,6 +16,7 @@ FORMS = (
     f"{DIGEST[:16]}/12/user",
     f"0123456789abcdef.{DIGEST[:16]}",
     f'Environment="GIVEN_SECRETS={DIGEST[:6]}"',
+    f'"rgw_keystone_admin_password": "{DIGEST[:6]}"',
     f'"environment.GIVEN_SECRETS": "{DIGEST[:6]}"',
 )
 
