@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.facts import DaemonType, Host
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
@@ -50,7 +51,7 @@ def _web_ports(context: Context, mgr: str) -> Iterator[str]:
     for module, (option, usual) in module_options.ports(context.spec).items():
         common = options.get(f"mgr/{module}/{option}", str(usual))
         port = options.get(f"mgr/{module}/{mgr}/{option}", common)
-        if port.isdecimal():
+        if is_whole(port):
             yield f"{int(port)}/tcp"
 
 

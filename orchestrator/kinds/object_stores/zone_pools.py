@@ -12,6 +12,7 @@ from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.objects import Objects
 from orchestrator.planning import stretch
 from orchestrator.shared.stored import RGW_ROOT_POOL
@@ -111,4 +112,4 @@ def _default_size(cluster: Cluster) -> int:
     if cluster.tiebreaker:
         return 2 * stretch.COPIES_IN_ZONE
     sizes = (one.value for one in cluster.config if one.name == "osd_pool_default_size")
-    return next((int(one) for one in sizes if one.isdecimal() and int(one)), _COPIES)
+    return next((int(one) for one in sizes if is_whole(one) and int(one)), _COPIES)

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.plan import Reason
 from orchestrator.planning.osds import pg_counts
 
@@ -110,4 +111,4 @@ def _copies(spec: PoolSpec, existing: Pool | None) -> int:
 
 
 def _int_or_default(text: str | None, default: int) -> int:
-    return int(text) if text and text.isdecimal() else default
+    return int(text) if text and is_whole(text) else default

@@ -4,6 +4,7 @@ Rook refuses these combinations too. This module does not check that the failure
 CRUSH root exist in the cluster.
 """
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
@@ -15,12 +16,15 @@ from orchestrator.kinds.pools.spec import (
     SnapshotSchedule,
     StatusCheck,
 )
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.manifest.checks.rule import Rule
 from orchestrator.model.manifest.mistakes.problems import Finding, Path
 from orchestrator.model.spec import CephClusterSpec
 
 _LEAST_DATA, _LEAST_CODING = 2, 1
 _STRETCH_SIZE = 4
+_WHOLE_PARAMETERS = frozenset({"min_size", "pg_num", "pg_num_max", "pg_num_min"})
+_RATIO = re.compile(r"\+?([0-9]{1,20}(\.[0-9]{0,30})?|\.[0-9]{1,30})([eE][+-]?[0-9]{1,2})?")
 _REDUNDANT_SIZES = tuple(map(str, range(2, 11)))
 
 
@@ -78,6 +82,16 @@ def _check_size_parameter(spec: PoolSpec) -> Iterator[Finding]:
     if spec.is_replicated and size not in {None, str(spec.replicated.size), *_REDUNDANT_SIZES}:
         remedy = "remove it, and use replicated.size"
         yield Finding(("parameters", "size"), "must be a number from 2 to 10", remedy, size)
+
+
+def _check_numeric_parameters(spec: PoolSpec) -> Iterator[Finding]:
+    """Refuse text where the plan and the creation of the pool need a number."""
+    for name, value in spec.parameters.items():
+        path, text = ("parameters", name), value.strip()
+        if name in _WHOLE_PARAMETERS and not is_whole(text):
+            yield Finding(path, "must be a whole number", "write only digits", value)
+        elif name == "target_size_ratio" and not _RATIO.fullmatch(text):
+            yield Finding(path, "must be a number", 'write one such as "0.5"', value)
 
 
 def _check_replicas_per_domain(spec: PoolSpec) -> Iterator[Finding]:
@@ -235,6 +249,7 @@ POOL_REFUSALS: tuple[Rule[PoolSpec], ...] = (
     Rule(_check_crush_field_pair, ("erasureCoded.**",)),
     Rule(_check_safe_size, ("replicated.**",)),
     Rule(_check_size_parameter, ("replicated.**", "parameters.**")),
+    Rule(_check_numeric_parameters, ("parameters.**",)),
     Rule(_check_replicas_per_domain, ("replicated.**",)),
     Rule(_check_sub_failure_domain, ("replicated.**", "failureDomain")),
     Rule(_check_compression, ("parameters.**",)),

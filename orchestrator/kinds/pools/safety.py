@@ -8,6 +8,7 @@ from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.model.applications import redundancy
 from orchestrator.model.applications.redundancy import LEVELS, OSD, Redundancy
 from orchestrator.model.facts import Cluster, CrushRule, Pool
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.planning.options import option_values
 
 SIZE, RULE = "size", "CRUSH rule"
@@ -57,7 +58,7 @@ def _predict(spec: PoolSpec, pool: Pool, cluster: Cluster, *, moves: bool) -> Re
     return replace(
         redundancy.of_pool(pool, cluster),
         size=size,
-        min_size=int(asked) if asked.isdecimal() else min_size,
+        min_size=int(asked) if is_whole(asked) else min_size,
         spread=redundancy.spread_of(rule),
     )
 
@@ -67,7 +68,7 @@ def default_min_size(size: int, cluster: Cluster) -> int:
     values = {
         option.section: int(option.value)
         for option in cluster.config
-        if option.name == "osd_pool_default_min_size" and option.value.isdecimal()
+        if option.name == "osd_pool_default_min_size" and is_whole(option.value)
     }
     return min(size, values.get("mon", values.get("global")) or size - size // 2)
 

@@ -15,6 +15,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.disks.forecast import Damage, Edit, Forecast, Healing
 from orchestrator.model.disks.rule_places import leaf
 from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.planning.crush import topology
 from orchestrator.shared.wording import join_limited, pluralize
@@ -178,7 +179,7 @@ class Judge:
         cluster, hosts = self._cluster, self._facts.hosts
         places = {name: survival.location(host, cluster) for name, host in hosts.items()}
         running = {
-            name: {OsdId(int(x.id)) for x in host.daemons_of(DaemonType.OSD) if x.id.isdecimal()}
+            name: {OsdId(int(x.id)) for x in host.daemons_of(DaemonType.OSD) if is_whole(x.id)}
             for name, host in hosts.items()
         }
         inside = grouped(

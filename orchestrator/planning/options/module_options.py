@@ -8,6 +8,7 @@ Ceph's default.
 from collections.abc import Collection, Iterator, Mapping
 
 from orchestrator.model.formats import durations
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.plan import Service
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.options import option_values
@@ -130,12 +131,12 @@ def web_endpoint(
         common = options.get((SECTION, f"mgr/{module}/{name}"), "")
         return options.get((SECTION, f"mgr/{module}/{mgr}/{name}"), common)
 
-    if module == PROMETHEUS and option("server_port").isdecimal():
+    if module == PROMETHEUS and is_whole(option("server_port")):
         return Service(port=int(option("server_port")))
     if module == DASHBOARD and option("ssl"):
         ssl = option("ssl").lower() in option_values.TRUE
         port = option("ssl_server_port" if ssl else "server_port")
-        if port and not port.isdecimal():
+        if port and not is_whole(port):
             return None
         path = f"/{option('url_prefix').strip('/')}".rstrip("/")
         return Service(port=int(port or 0), scheme="https" if ssl else "http", path=f"{path}/")

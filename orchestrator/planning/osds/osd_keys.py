@@ -9,6 +9,7 @@ from collections.abc import Mapping
 
 from orchestrator.model.daemons import key_generations, supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import Action, Change
 from orchestrator.planning.context import Context
@@ -29,7 +30,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     found = {
         OsdId(int(one.id)): one
         for one in host.daemons_of(DaemonType.OSD)
-        if one.id.isdecimal() and _has_outdated_key(one, keys.get(one.name, ""))
+        if is_whole(one.id) and _has_outdated_key(one, keys.get(one.name, ""))
         if not key_generations.is_unfinished(context.facts, f"osd/{one.name}")
     }
     return {osd: not known[osd].up for osd in found if osd in known}

@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Reason
 from orchestrator.planning.context import Context
@@ -94,7 +95,7 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     proven: set[str] = set()
     lost: dict[OsdId, HostName] = {}
     for host, daemon in context.facts.daemons(DaemonType.OSD):
-        osd = known.get(OsdId(int(daemon.id))) if daemon.id.isdecimal() else None
+        osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
         turn = context.facts.turn(host, daemon)
         if osd is None or osd.uuid != daemon.osd_uuid or turn.rest:
             continue

@@ -157,6 +157,14 @@ REFUSED = [
         "{replicated: {size: 3}, quotas: {maxObjects: -1}}",
         "spec.quotas.maxObjects: -1: must be at least 0",
     ),
+    (
+        "{replicated: {size: 3}, parameters: {pg_num: many}}",
+        'spec.parameters.pg_num: "many": must be a whole number',
+    ),
+    (
+        "{replicated: {size: 3}, parameters: {target_size_ratio: '50%'}}",
+        'spec.parameters.target_size_ratio: "50%": must be a number',
+    ),
 ]
 
 
