@@ -2,6 +2,9 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from typing import Annotated
+
+from pydantic import Field
 
 from orchestrator.model.adoption import HostAdoption, RunningOption
 from orchestrator.model.applications.workloads import Workload
@@ -22,6 +25,7 @@ from orchestrator.model.names import NO_FSID, Fsid, HostName
 from orchestrator.model.platform import Platform
 
 UNSCHEDULABLE = "node.kubernetes.io/unschedulable"
+PortRange = Annotated[str, Field(pattern=r"^[0-9]{1,5}(-[0-9]{1,5})?/tcp$")]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -230,7 +234,7 @@ class Host:
     mon_ports: tuple[Listener, ...] = ()
     held_ports: tuple[HeldPort, ...] = ()
     firewalls: tuple[str, ...] = ()
-    closed_ports: tuple[str, ...] = ()
+    closed_ports: tuple[PortRange, ...] = ()
     firewall_managed: bool = False
     firewall_unmanaged: bool = False
     data_dirs: tuple[str, ...] = ()

@@ -106,7 +106,7 @@ def _work_by_host(
         work = tuple(
             (change, one)
             for service in host.services
-            if service.name != BUDGETS  # see planning/budgets.py
+            if service.name in _ASKED  # planning/budgets.py plans the budgets
             if not (
                 context.facts.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
             )
@@ -312,7 +312,8 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
         (host, PROGRAMS.get(service.name, service.name))
         for host in hosts
         for service in host.services
-        if not service.installed and service_from_spec(spec, service.name, present=True).present
+        if service.name in _ASKED and not service.installed
+        if service_from_spec(spec, service.name, present=True).present
     ]
     if any(program == MONITORS for _, program in lacking):
         yield UNSERVED
