@@ -12,7 +12,8 @@ from dataclasses import dataclass
 Path = tuple[str | int, ...]
 
 _SHOWN = 60
-_PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]+|\*")
+_LONG_WORD = re.compile(r"(?<!\S)\S{300,}")
+_PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]{1,253}|\*")
 # Messages never show values below these paths. They may be secrets, and messages appear in logs and
 # in the status.
 _HIDDEN = (
@@ -100,9 +101,14 @@ def from_finding(
         column=column,
         path=path,
         value="" if hidden else value,
-        message=finding.message,
-        remedy=remedy,
+        message=_shortened(finding.message),
+        remedy=_shortened(remedy),
     )
+
+
+def _shortened(words: str) -> str:
+    """Cut a value of thousands of characters that a rule has repeated in its own words."""
+    return _LONG_WORD.sub(lambda word: f"{word[0][:_SHOWN]}…", words)
 
 
 def path_text(path: Path) -> str:
