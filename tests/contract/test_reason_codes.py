@@ -8,6 +8,7 @@ from pathlib import Path
 from orchestrator.console import links
 from orchestrator.console.explanations import explanations
 from orchestrator.status.condition_times import Cause
+from orchestrator.stores.kubernetes import deletion_intent
 from tests.contract.paths import ROOT
 
 PAGE = ROOT / "docs" / "troubleshooting.md"
@@ -94,6 +95,7 @@ def told_in_conditions_and_events():
     )
     yield from re.findall(r'"(\w*Drivers\w*)"', (SOURCES / "controller/csi_drivers.py").read_text())
     yield from re.findall(r'"(Backup\w+)"', (SOURCES / "controller/backups.py").read_text())
+    yield from (deletion_intent.INDIRECT, deletion_intent.CAUSE_UNKNOWN)
     yield from Cause
 
 

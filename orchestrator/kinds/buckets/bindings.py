@@ -88,13 +88,21 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user), as it is stored in the mons.
 
-    In Kubernetes, a claim can be deleted and then created again under its old name. The new
-    claim gets the old binding only if its `bucketName` is the old bucket.
+    In Kubernetes, a claim can go without its bucket, and be created again under its old name.
+    The new claim gets the old binding only if it asks for that bucket.
     """
     found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
     if found is None or not facts.platform.stores_objects:
         return found
-    return found if found.uid == claim.uid or found.bucket == claim.spec.bucket_name else None
+    return found if found.uid == claim.uid or _asks_for(claim, found) else None
+
+
+def _asks_for(claim: Claim, binding: Binding) -> bool:
+    spec = claim.spec
+    if spec.bucket_name or claim.deleting:  # a claim that was never bound destroys nothing
+        return spec.bucket_name == binding.bucket
+    generated = names.could_be_generated(binding.bucket, spec.generate_bucket_name)
+    return spec.storage_class_name == binding.storage_class and (binding.granted or generated)
 
 
 def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:

@@ -53,6 +53,7 @@ class ObjectBucket:
     region: str
     config: Mapping[str, str]
     state: Mapping[str, str]
+    deleting: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -137,13 +138,19 @@ def is_owned(raw: Raw, claim: Raw) -> bool:
 def is_bound_to(object_bucket: Raw, claim: Raw) -> bool:
     """Return whether the ObjectBucket belongs to the claim.
 
-    A claim that was restored from a backup has a new uid. We recognize such a claim by its
-    bucket name.
+    A claim that was restored from a backup, or applied again, has a new uid. We recognize it by
+    the bucket that it asks for.
     """
     reference, meta = texts_at(object_bucket, "spec", "claimRef"), texts_at(claim, "metadata")
     same = {name for name in ("namespace", "name", "uid") if reference.get(name) == meta.get(name)}
     bucket = text_at(object_bucket, "spec", "endpoint", "bucketName")
-    restored = bool(bucket) and bucket == text_at(claim, "spec", "bucketName")
+    spec = texts_at(claim, "spec")
+    restored = bool(bucket) and bucket == spec.get("bucketName")
+    if not (spec.get("bucketName") or meta.get("deletionTimestamp")):
+        granted = text_at(object_bucket, "spec", "additionalState", "granted") == "true"
+        generated = names.could_be_generated(bucket, spec.get("generateBucketName", ""))
+        storage_class = text_at(object_bucket, "spec", "storageClassName")
+        restored = storage_class == spec.get("storageClassName") and (granted or generated)
     of_ceph = text_at(object_bucket, "spec", "additionalState", "cephUser")
     return bool(of_ceph) and {"namespace", "name"} <= same and ("uid" in same or restored)
 
@@ -190,6 +197,7 @@ def _object_bucket(raw: Raw) -> ObjectBucket:
         port=_scalar(raw, "spec", "endpoint", "bucketPort"),
         region=text_at(raw, "spec", "endpoint", "region"),
         config=texts_at(raw, "spec", "endpoint", "additionalConfig"),
+        deleting=bool(text_at(raw, "metadata", "deletionTimestamp")),
         state=texts_at(raw, "spec", "additionalState"),
     )
 

@@ -41,6 +41,12 @@ def generated_bucket_name(claim: Child[Any], prefix: str) -> str:
     return prefix[: LONGEST_BUCKET - len(suffix)].rstrip(".") + suffix
 
 
+def could_be_generated(bucket: str, prefix: str) -> bool:
+    """Return whether an earlier claim with this `generateBucketName` can have got the bucket."""
+    suffix = len(f"-{_SEED}")
+    return bool(prefix) and bucket[:-suffix] == prefix[: LONGEST_BUCKET - suffix].rstrip(".")
+
+
 def _uid(claim: Child[Any]) -> str:
     """Return the claim's uid. If the claim comes from a file, compute a uid from its name."""
     return claim.uid or str(uuid.uuid5(_SEED, qualified(claim)))

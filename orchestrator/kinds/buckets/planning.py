@@ -144,6 +144,7 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     changes = tuple(_changes(claim, binding, before, changed, drifted))
+    changes = changes or tuple(_rescue(claim, binding, facts))
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
     delivered = delivery.plan(claim, binding, facts, due=bool(changes), new_keys=drifted.lost_keys)
     if not (changes or delivered.objects or any(delivered.files.values())):
@@ -200,6 +201,19 @@ def _changes(
     reasons += lasting.effects(claim, changed_keys)
     if reasons:
         yield Change(action=Action.UPDATE, subject=subject, reason="; ".join(reasons))
+
+
+def _rescue(claim: Claim, binding: Binding, facts: Facts) -> Iterator[Change]:
+    """Only the ObjectBucket may know a bucket that Rook has bound, or an admin's `Retain`."""
+    stored = bindings.recorded(claim, facts)
+    if _loses_object_bucket(claim) and (stored is None or stored.retain != binding.retain):
+        reason = "its ObjectBucket is being deleted, so the mons keep what that says"
+        yield Change(action=Action.UPDATE, subject=names.subject(claim), reason=reason)
+
+
+def _loses_object_bucket(claim: Claim) -> bool:
+    object_bucket = context_of(claim).object_bucket
+    return object_bucket is not None and object_bucket.deleting
 
 
 def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
@@ -280,6 +294,12 @@ def _impossible(claim: Claim, text: str) -> Reason:
 def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
     if binding := bindings.bound(claim, facts):
         yield from contents.suspension_notices(binding.user, binding.store, facts)
+    if _loses_object_bucket(claim):
+        name = names.object_bucket_name(claim.key.namespace, claim.key.name)
+        text = f"{names.subject(claim)}: its ObjectBucket is being deleted, and the bucket stays. "
+        text += f"Let it go with `kubectl patch objectbucket {name} --type=merge --patch "
+        text += '\'{"metadata":{"finalizers":null}}\'`; it is written again while its CRD exists'
+        yield Reason(code="ObjectBucketDeleted", message=text)
     config, asked = claim.spec.additional_config, claim.context.storage_class
     unused = [key for key in additional_config.OF_USER if key in config]
     if unused and additional_config.OWNER in config:

@@ -13,7 +13,7 @@ from orchestrator.kinds.buckets import names as bucket_names
 from orchestrator.kinds.object_stores import user_context, users
 from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.manifest.kind import Kind as TableKind
-from orchestrator.stores.kubernetes.clusters import key_of, uid_of
+from orchestrator.stores.kubernetes.clusters import is_being_deleted, key_of, uid_of
 from orchestrator.stores.kubernetes.connection import (
     CONFIG_MAP,
     CRON_JOB,
@@ -107,10 +107,7 @@ def _without_owner(raw: Object, uid: str) -> Object | None:
 
 def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
     name = key_of(owner).name
-    try:
-        former = json.loads(text_at(raw, "metadata", "annotations", FORMER_OWNER))
-    except (ValueError, RecursionError):
-        return None
+    former = _former_owner(raw, uid_of(owner))
     if (text_at(former, "kind"), text_at(former, "name")) != (kind.name, name):
         return None
     flags = {flag: True for flag in ("controller", "blockOwnerDeletion") if former.get(flag)}
@@ -126,6 +123,17 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
         "ownerReferences": [*others, {**reference, "uid": uid_of(owner), **flags}],
     }
     return {**raw, "metadata": metadata}
+
+
+def _former_owner(raw: Object, uid: str) -> Object:
+    """An owner that went while no operator ran has left no mark, but Secrets with finalizers."""
+    owners = raw["metadata"].get("ownerReferences") or ()
+    if is_being_deleted(raw) and len(owners) == 1 and owners[0]["uid"] != uid:
+        return dict(owners[0])
+    try:
+        return dict(json.loads(text_at(raw, "metadata", "annotations", FORMER_OWNER)))
+    except (ValueError, TypeError, RecursionError):
+        return {}
 
 
 def _unmarked(raw: Raw, part: str) -> Object:

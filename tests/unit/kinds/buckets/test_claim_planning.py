@@ -153,6 +153,42 @@ def test_a_claim_from_a_backup_gets_its_old_user():
     assert binding(planned(fresh(), made))["user"] == USER
 
 
+@pytest.mark.parametrize("left", ["record", "ObjectBucket"])
+@pytest.mark.parametrize(
+    ("spec", "deleted", "is_back"),
+    [
+        ({}, False, True),
+        ({}, True, False),
+        ({"generateBucketName": "photo"}, False, False),
+        ({"bucketName": "another"}, False, False),
+    ],
+)
+def test_a_claim_that_is_applied_again_gets_its_generated_bucket(left, spec, deleted, is_back):
+    bucket, given, made = "photos-0c9f3c1e-5d4b-4a57-9d0e-3f6f1b6f2a11", fresh(**spec), {}
+    if left == "record":
+        record = {"store": "objects", "bucket": bucket, "user": "old", "storage_class": "bucket"}
+        made[RECORD] = record | {"uid": "earlier", "ready": True}
+    else:
+        given[left] = bound_by_rook()[left]
+        given[left]["spec"]["claimRef"]["uid"] = "earlier"
+        given[left]["spec"]["endpoint"]["bucketName"] = bucket
+    if deleted:
+        given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
+    plan = (removed if deleted else planned)(given, made)
+    assert (bucket in str(plan.roles)) is is_back
+
+
+def test_the_mons_keep_what_only_a_deleted_object_bucket_knows():
+    given = bound_by_rook()
+    given["ObjectBucket"]["spec"]["reclaimPolicy"] = "Retain"
+    given["ObjectBucket"]["metadata"]["deletionTimestamp"] = "now"
+    plan = planned(given)
+    kept = binding(plan)
+    assert (kept["bucket"], kept["retain"]) == ("old1", True)
+    assert [notice.code for notice in plan.notices] == ["ObjectBucketDeleted"]
+    assert planned(given, {RECORD: kept}).changes == ()
+
+
 @pytest.mark.parametrize(("namespace", "expected"), [("shop", "old"), ("other", USER)])
 def test_a_retained_bucket_is_offered_only_to_its_namespace(namespace, expected):
     record = {"store": "objects", "bucket": "kept", "user": "old"}
