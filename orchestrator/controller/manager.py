@@ -19,6 +19,7 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.metrics import Metrics
 from orchestrator.controller.monitor import Monitor
+from orchestrator.controller.namespace_guard import NamespaceGuard
 from orchestrator.controller.next_pass import Verdict
 from orchestrator.controller.object_changes import News
 from orchestrator.controller.object_lane import ObjectLane, ObjectPass
@@ -49,6 +50,7 @@ from orchestrator.stores.kubernetes.connection import (
     Connection,
     Kind,
 )
+from orchestrator.stores.kubernetes.data_protection import PROTECTED
 from orchestrator.stores.kubernetes.drivers import Drivers
 
 DISCOVERED = "app=rook-discover"
@@ -78,10 +80,6 @@ _PARTS_OF_CLAIMS = tuple(
     )
     for kind in (*claims.DELIVERED.values(), *claims.WITHOUT_NAMESPACE.values())
 )
-
-VOLUME_CLAIM = Kind("v1", "PersistentVolumeClaim")
-OF_DAEMONS = ("app=rook-ceph-mon", "ceph.rook.io/DeviceSet")
-"""The labels of the volume claims of mons and of OSDs. These claims have no owner."""
 
 NODE_SECONDS = 2.0
 """The delay between a change of a node and the reconcile pass that it triggers.
@@ -122,6 +120,7 @@ class ManagerInputs:
     settings_changed: Callable[[], None] = lambda: None
     awaited_namespaces: Callable[[kinds.Kind], frozenset[str]] = lambda _kind: frozenset()
     backups: Backups | None = None
+    namespace_guard: NamespaceGuard | None = None
 
 
 @dataclass(slots=True)
@@ -188,6 +187,8 @@ class Manager:
             ender.start()
         ended = self.worker.stop()
         lanes = [one.ended(LANE_SECONDS) for one in tuple(self.lanes.values())]
+        if self.inputs.namespace_guard:
+            self.inputs.namespace_guard.report_at_exit(managed_clusters)
         for ender in enders:
             ender.join(5.0)
         return ended and all(lanes) and not any(one.is_alive() for one in enders)
@@ -210,7 +211,12 @@ class Manager:
         A separate thread upgrades the MDS daemons and gateways. Wake that thread if an upgrade
         has reached these daemons.
         """
+        guard = self.inputs.namespace_guard
+        if guard:
+            guard.protect(managed)
         found = self.inputs.make_pass(managed, token)
+        if guard:  # the pass may have made PVCs
+            guard.protect(managed)
         upgrade = found.result.plan.upgrade if found.result else None
         if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
             self._wake_child_reconcilers(managed.key.namespace)
@@ -261,14 +267,14 @@ class Manager:
         )
         volumes = [
             Subject(
-                kind=VOLUME_CLAIM,
+                kind=kind,
                 view=is_being_deleted,
                 namespace=self.inputs.namespace,
                 labels=labels,
                 metadata_only=True,
                 optional=True,  # the Role of an earlier release does not allow the watch
             )
-            for labels in OF_DAEMONS
+            for kind, labels in PROTECTED
         ]
         return [
             self._informer(clusters, self._on_cluster),
@@ -389,6 +395,8 @@ class Manager:
 
     def _on_volume_claim(self, change: News, raw: Raw) -> None:
         """Queue a pass for a deleted claim at once: its daemon can be saved only while it runs."""
+        if self.inputs.namespace_guard and change is not News.DELETED and is_being_deleted(raw):
+            self.inputs.namespace_guard.release_deleted(key_of(raw).namespace)
         for key in tuple(self.managed_clusters):
             if change is not News.ADDED and key.namespace == key_of(raw).namespace:
                 self.queue.wake(key, NODE_SECONDS)

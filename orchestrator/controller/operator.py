@@ -28,6 +28,7 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.manager import Manager, ManagerInputs
 from orchestrator.controller.metrics import Metrics
+from orchestrator.controller.namespace_guard import NamespaceGuard
 from orchestrator.controller.object_passes import ObjectPasses
 from orchestrator.controller.passes import Passes
 from orchestrator.controller.server import Pages
@@ -177,6 +178,7 @@ def manager_inputs(
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
         resync_seconds=settings.resync_seconds,
+        namespace_guard=NamespaceGuard(connection),
         backups=Backups(
             environment=settings.environment,
             ask=partial(backups.ask, settings.kubeconfig),

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 
 import yaml
 
-from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED, VOLUME_CLAIM
+from orchestrator.controller.manager import NOT_EVERYWHERE, OWNED
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, NODE, Kind
+from orchestrator.stores.kubernetes.data_protection import VOLUME_CLAIM
 from tests.contract.paths import ROOT
 
 RBAC = ROOT / "deploy" / "rbac" / "operator.yaml"

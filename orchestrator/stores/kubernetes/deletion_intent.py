@@ -75,6 +75,8 @@ class Intents:
             text = f"the annotation {DELETION_ANNOTATION} is neither {KEEP_DATA} nor {DELETE_DATA}"
             return _waiting(CAUSE_UNKNOWN, text, kind, raw)
         try:
+            if self.is_terminating(cluster_namespace):
+                return Answer(Intent.WAIT, INDIRECT, namespace_message(cluster_namespace))
             cause = next(self._causes(kind, raw, cluster_namespace), "")
         except StoreError as error:
             text = f"it is not known whether this deletion was aimed at the data ({error})"
@@ -90,15 +92,18 @@ class Intents:
         for name in own or self._closing_definitions():
             yield f"the CustomResourceDefinition {name} was deleted"
         is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
-        if self.is_terminating(cluster_namespace) or (
-            not is_tenants and _took_along(self._read(NAMESPACE, cluster_namespace), raw)
-        ):
+        if not is_tenants and self.went_with_namespace(raw):
             yield f"the namespace {cluster_namespace} was deleted"
         owners = value_at(raw, "metadata", "ownerReferences")
         if is_tenants or not (isinstance(owners, list) and owners):
             return
         if not any(self._is_alive(owner, cluster_namespace) for owner in owners):
             yield f"its owner {owners[0]['kind']} {owners[0]['name']} was deleted"
+
+    def went_with_namespace(self, raw: Raw) -> bool:
+        """Return whether an object was deleted together with its namespace. Raises StoreError."""
+        namespace = text_at(raw, "metadata", "namespace")
+        return self.is_terminating(namespace) or _took_along(self._read(NAMESPACE, namespace), raw)
 
     def is_terminating(self, namespace: str) -> bool:
         """Return whether the namespace is being deleted. Raises StoreError."""
@@ -168,6 +173,15 @@ class Intents:
 def is_decided(raw: Raw) -> bool:
     """Return whether a person has said what becomes of the object's data."""
     return bool(text_at(raw, "metadata", "annotations", DELETION_ANNOTATION))
+
+
+def namespace_message(namespace: str) -> str:
+    """Return the status for a deleted namespace, where no operator may be left to help."""
+    return (
+        f"the namespace {namespace} was deleted, so Kubernetes stops Ceph's daemons, but nothing "
+        "is removed from Ceph. Remove no finalizer before you have read "
+        "docs/recovery-kubernetes.md, which says how to bring the cluster back"
+    )
 
 
 def _names_termination(error: ForbiddenError) -> bool:

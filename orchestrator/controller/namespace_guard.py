@@ -1,0 +1,66 @@
+"""Prepares for the deletion of a cluster's namespace, which may end the operator too."""
+
+import threading
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from orchestrator import status
+from orchestrator.controller.logs import log
+from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.status import condition_times
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes import data_protection
+from orchestrator.stores.kubernetes.clusters import is_being_deleted
+from orchestrator.stores.kubernetes.connection import Connection
+from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intents, namespace_message
+
+REPORT_SECONDS = 5.0
+"""A silent API server must not delay the operator's end for longer."""
+
+
+@dataclass(frozen=True, slots=True)
+class NamespaceGuard:
+    """Only a running operator has one, because nothing else would remove these finalizers."""
+
+    connection: Connection
+
+    def protect(self, managed: ManagedCluster) -> None:
+        """Bring the finalizers of a cluster's PVCs and disk keys up to date."""
+        self.release_deleted(managed.key.namespace)
+        if not is_being_deleted(managed.source.latest):
+            _try(lambda: data_protection.protect(self.connection, managed.key.namespace))
+
+    def release_deleted(self, namespace: str) -> None:
+        _try(lambda: data_protection.release_deleted(self.connection, namespace))
+
+    def report_at_exit(self, clusters: Sequence[ManagedCluster]) -> None:
+        """Write the status now if a namespace is deleted: Kubernetes ends its pods first."""
+
+        def report() -> None:
+            for managed in clusters:
+                _try(partial(self._report, managed))
+
+        thread = threading.Thread(target=report, name="last status", daemon=True)
+        thread.start()
+        thread.join(REPORT_SECONDS)
+
+    def _report(self, managed: ManagedCluster) -> None:
+        if not Intents(self.connection).is_terminating(managed.key.namespace):
+            return
+        text, now = namespace_message(managed.key.namespace), managed.world.now()
+        blocked = condition_times.deletion_condition(blocked=True, reason=INDIRECT, text=text)
+
+        def changed(before: dict[str, object]) -> dict[str, object]:
+            for condition in (status.deleting_condition(), blocked):
+                before = {**before, **condition_times.status_fields(condition, before, now)}
+            return before
+
+        managed.statuses.change(managed.key, changed)
+
+
+def _try(work: Callable[[], None]) -> None:
+    try:
+        work()
+    except StoreError as error:
+        log.warning("the guard against a deletion of the namespace failed", why=str(error))
