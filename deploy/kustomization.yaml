@@ -31,3 +31,4 @@ resources:
   - rbac/cosi.yaml
   - operator.yaml
   - discover.yaml
+  - admission.yaml

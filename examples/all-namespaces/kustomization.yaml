@@ -9,3 +9,4 @@ resources:
   - ../../deploy
 components:
   - ../../deploy/all-namespaces
+  # - ../../deploy/without-policies  # add this before Kubernetes 1.30

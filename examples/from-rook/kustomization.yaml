@@ -10,3 +10,4 @@ resources:
 components:
   - ../../deploy/all-namespaces
   - ../../deploy/from-rook
+  # - ../../deploy/without-policies  # add this before Kubernetes 1.30

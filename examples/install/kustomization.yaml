@@ -9,3 +9,4 @@ resources:
   - ../../deploy
 components:
   - ../../deploy/csi  # leave this out if you have the drivers, or need no volumes
+  # - ../../deploy/without-policies  # add this before Kubernetes 1.30

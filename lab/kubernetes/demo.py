@@ -3,9 +3,12 @@
 It uses the lab's Kubernetes, or the Kubernetes that KUBECONFIG points to.
 """
 
+import json
 import os
+import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -16,12 +19,14 @@ from lab.settings import Options
 
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / "deploy"
+POLICIES, WITHOUT_POLICIES = DEPLOY / "admission.yaml", DEPLOY / "without-policies"
 ON_NODES = Path(__file__).parent / "deploy"  # for disks that are loop devices
 EXAMPLE = ROOT / "examples" / "cluster-kubernetes.yaml"
 NAMESPACE = "rook-ceph"
 NAME = f"cephcluster/{NAMESPACE}"
 OPERATOR, DISCOVERY = "deployment/rook-ceph-operator", "daemonset/rook-discover"
 BUILT_SECONDS = 1200.0
+NOTICED_SECONDS = 60.0
 PAUSE = 2.0
 
 
@@ -92,9 +97,45 @@ def remove(kubeconfig: Path) -> None:
     """Remove the example cluster and the operator. The data on the disks stays."""
     gone = ("delete", "--ignore-not-found", "--filename", str(EXAMPLE), "--timeout=300s")
     kubectl.run(kubeconfig, *gone, timeout=330)
-    kubectl.run(kubeconfig, "delete", "--ignore-not-found", "--kustomize", str(DEPLOY))
+    remove_policies(kubeconfig)
+    with _for_server(kubeconfig, DEPLOY) as overlay:
+        kubectl.run(kubeconfig, "delete", "--ignore-not-found", "--kustomize", str(overlay))
+
+
+def remove_policies(kubeconfig: Path) -> None:
+    """Remove the admission policies, and wait until the API server has noticed."""
+    if not _has_policies(kubeconfig):
+        return
+    kubectl.run(kubeconfig, "delete", "--ignore-not-found", "--filename", str(POLICIES))
+    trial = ("delete", "namespace", NAMESPACE, "--ignore-not-found", "--dry-run=server")
+    deadline = time.monotonic() + NOTICED_SECONDS
+    while time.monotonic() < deadline:
+        with suppress(LabError):
+            kubectl.run(kubeconfig, *trial)
+            return
+        time.sleep(PAUSE)
+    kubectl.run(kubeconfig, *trial)
+
+
+def _has_policies(kubeconfig: Path) -> bool:
+    group = kubectl.run(kubeconfig, "get", "--raw", "/apis/admissionregistration.k8s.io/v1")
+    return "validatingadmissionpolicies" in group
+
+
+@contextmanager
+def _for_server(kubeconfig: Path, folder: Path) -> Iterator[Path]:
+    """Yield the folder, or an overlay of it without the policies if the server has none."""
+    if _has_policies(kubeconfig):
+        yield folder
+        return
+    with tempfile.TemporaryDirectory() as name:
+        base, component = (os.path.relpath(path, name) for path in (folder, WITHOUT_POLICIES))
+        overlay = {"resources": [base], "components": [component]}
+        Path(name, "kustomization.yaml").write_text(json.dumps(overlay), encoding="utf-8")
+        yield Path(name)
 
 
 def _apply_operator(kubeconfig: Path, folder: Path) -> None:
-    kubectl.run(kubeconfig, "apply", "--kustomize", str(folder))
+    with _for_server(kubeconfig, folder) as overlay:
+        kubectl.run(kubeconfig, "apply", "--kustomize", str(overlay))
     kubectl.wait_for(kubeconfig, "cephclusters", 60)

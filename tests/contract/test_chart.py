@@ -40,10 +40,25 @@ def operator(values: Mapping[str, Any]) -> dict[str, Any]:
     return rendered(values)[OPERATOR]["spec"]["template"]["spec"]
 
 
+def is_kept(body: Mapping[str, Any]) -> bool:
+    return body["metadata"].get("annotations") == {"helm.sh/resource-policy": "keep"}
+
+
+def test_an_uninstall_leaves_the_accounts_of_the_daemons_and_the_policies():
+    texts = (
+        (ROOT / "deploy" / name).read_text() for name in ("rbac/daemons.yaml", "admission.yaml")
+    )
+    kept = {key for key, body in rendered({"admissionPolicy": True}).items() if is_kept(body)}
+    assert kept == {key for key in objects(texts) if key[1] != "rook-discover"}
+
+
 def test_it_renders_the_same_objects():
     wanted = plain()
     crds = {name: wanted.pop(name) for name in tuple(wanted) if name[0] == CRD}
-    assert rendered({"serveCOSI": True}) == wanted
+    made = rendered({"serveCOSI": True, "admissionPolicy": True})
+    for body in filter(is_kept, made.values()):
+        del body["metadata"]["annotations"]
+    assert made == wanted
     assert objects(given["data"] for given in helm.Chart.load(str(CHART)).crds) == crds
     assert {name for _, name in crds} == {kind.crd for kind in DEFINED}
 
@@ -138,6 +153,14 @@ def test_the_admission_policy_is_for_the_release_s_namespace():
     made = rendered({"admissionPolicy": True}, "storage")
     matched = made["ValidatingAdmissionPolicy", "rook-ceph-daemons"]["spec"]["matchConstraints"]
     assert list(matched["namespaceSelector"]["matchLabels"].values()) == ["storage"]
+    binding = made["ValidatingAdmissionPolicyBinding", "rook-ceph-installation"]
+    assert binding["spec"]["paramRef"]["namespace"] == "storage"
+
+
+def test_with_all_namespaces_the_crds_are_guarded_wherever_the_clusters_are():
+    made = rendered({"admissionPolicy": True, "allNamespaces": True})
+    specs = [body["spec"] for key, body in made.items() if key[1] == "rook-ceph-installation"]
+    assert [{"paramKind", "paramRef"} & set(spec) for spec in specs] == [set(), set()]
 
 
 def test_one_value_gives_the_setting_and_the_rights_for_all_namespaces():

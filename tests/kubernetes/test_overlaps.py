@@ -8,15 +8,12 @@ import pytest
 from lab.kubernetes import demo
 from lab.proc import LabError
 from tests.applications import witness
-from tests.contract.paths import ROOT
 from tests.kubernetes.site import until
 from tests.kubernetes.test_beside import DRAINED, ONE, allowed, budgeted, down, drain, on, uncordon
 
 __all__ = ["budgeted"]
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
-
-POLICY = str(ROOT / "deploy" / "admission.yaml")
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -114,8 +111,6 @@ def test_a_foreground_deletion_takes_no_daemon_away(built):
         return ""
 
     before = built.names("pods", "ceph_daemon_id")
-    built.kubectl("apply", "--filename", POLICY)
-    until(lambda: refusal("--dry-run=server"), 30, "the policy is in force")
+    assert refusal("--dry-run=server")
     assert "--cascade=background" in refusal()
     assert built.names("pods", "ceph_daemon_id") == before
-    built.kubectl("delete", "--filename", POLICY)

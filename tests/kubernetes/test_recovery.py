@@ -106,6 +106,7 @@ def stop_operator(site: Site) -> None:
 
 def lose_namespace(site: Site) -> None:
     """Delete it with all finalizers, and install the operator again."""
+    demo.remove_policies(site.kubeconfig)
     site.kubectl("delete", "namespace", site.namespace, "--wait=false")
     kinds = site.kubectl("api-resources", "--api-group=ceph.rook.io", "--output=name").split()
     held = site.kubectl("get", ",".join(kinds), "--output=name").split()

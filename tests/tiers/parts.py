@@ -150,12 +150,14 @@ ALONE = {
         k8s_deletion="second_cluster teardown",
         k8s_upgrades="upgrade",
     ),
+    "k8s-accidents": Part(files("kubernetes", "accidents")),
     "k8s-recovery": Part(files("kubernetes", "recovery"), "::(?!.*are_rebuilt)"),
     "k8s-rebuild": Part(files("kubernetes", "recovery"), "are_rebuilt"),
     "simulation": Part(files("simulation", "honesty lives")),
     "without-ceph": Part(
         [
             *files("integration", "key_stores"),
+            *files("integration/apiserver", "indirect_deletions"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),
             *files("kubernetes", "service_monitors services_play spare_osds"),
             *files("packaging", "collection readme sanity"),

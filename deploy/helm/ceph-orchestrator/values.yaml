@@ -32,8 +32,8 @@ allNamespaces: false
 serveTenants: true
 # The account of the COSI driver. Its rights include all Secrets too. auto: if COSI's CRDs are installed.
 serveCOSI: auto
-# Limits the accounts of daemons to their own objects, and refuses foreground deletions.
-# auto: if Kubernetes can do that (1.30 and newer).
+# Limits the accounts of daemons to their own objects, and refuses deletions that would take a cluster along.
+# auto: if Kubernetes can do that (1.30 and newer). Helm never removes the policies: docs/uninstall.md.
 admissionPolicy: auto
 
 # A pod on each node that tells the operator about new disks. The names are those of Rook's chart.

@@ -195,7 +195,7 @@ def test_rooks_examples_are_accepted(site: Site, control_plane: ControlPlane):
 
 
 def test_kubectl_validates_and_applies_the_definitions(site: Site, control_plane: ControlPlane):
-    folder = ROOT / ("deploy" if MINOR >= 23 else "examples/kubernetes-1.20")
+    folder = ROOT / ("deploy" if MINOR >= 30 else "examples/kubernetes-1.20")
     made(site.connection, NAMESPACE, yaml.safe_load((ROOT / "deploy/namespace.yaml").read_text()))
 
     said = kubectl.run(

@@ -11,12 +11,25 @@
 {{- end }}
 {{- $leftOut := dict "rbac/tenants.yaml" (not .Values.serveTenants) "rbac/cosi.yaml" (not $cosi) }}
 {{- range $name, $_ := .Files.Glob "rbac/*.yaml" }}
-{{- if not (get $leftOut $name) }}
+{{- if not (or (get $leftOut $name) (eq $name "rbac/daemons.yaml")) }}
 {{ $.Files.Get $name | replace "namespace: rook-ceph" $namespace }}
 {{- end }}
 {{- end }}
+{{- /* Ceph's daemons outlive `helm uninstall`, and so must their accounts and the policies that guard them. */}}
+{{- $lasting := .Files.Get "rbac/daemons.yaml" }}
 {{- if $limited }}
-{{ .Files.Get "admission.yaml" | replace "metadata.name: rook-ceph" (printf "metadata.name: %q" .Release.Namespace) }}
+{{- $lasting = print $lasting (.Files.Get "admission.yaml" | replace "metadata.name: rook-ceph" (printf "metadata.name: %q" .Release.Namespace)) }}
+{{- end }}
+{{- range $lasting | replace "namespace: rook-ceph" $namespace | splitList "\n---\n" }}
+{{- $object := fromYaml . }}
+{{- if ne $object.metadata.name "rook-discover" }}
+{{- $_ := set $object.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
+{{- end }}
+{{- if and $.Values.allNamespaces (eq $object.metadata.name "rook-ceph-installation") }}
+{{- $_ := set $object "spec" (omit $object.spec "paramKind" "paramRef") }}
+{{- end }}
+---
+{{ toYaml $object }}
 {{- end }}
 {{- if .Values.allNamespaces }}
 {{ .Files.Get "all-namespaces.yaml" | replace "namespace: rook-ceph" $namespace }}

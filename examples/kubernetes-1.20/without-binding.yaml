@@ -1,0 +1,5 @@
+---
+- {op: replace, path: /apiVersion, value: v1}
+- {op: replace, path: /kind, value: SecretList}
+- {op: remove, path: /spec}
+- {op: add, path: /items, value: []}

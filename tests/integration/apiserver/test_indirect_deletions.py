@@ -1,0 +1,329 @@
+"""Every kind, deleted in every way that is not aimed at its data, keeps that data.
+
+The API server is this file's own, because the tests delete CRDs. It has no controllers, so the
+tests delete what the controllers of namespaces and of garbage would.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import count
+
+import pytest
+
+from lab.kubernetes import demo, kubectl
+from lab.kubernetes.plane import ControlPlane
+from lab.kubernetes.where import Where
+from lab.proc import LabError
+from orchestrator.kinds import table
+from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.status.condition_times import DELETION_IS_BLOCKED, find_condition
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes import data_protection
+from orchestrator.stores.kubernetes.clusters import OneCluster, key_of, uid_of
+from orchestrator.stores.kubernetes.connection import (
+    CONFIG_MAP,
+    SECRET,
+    Connection,
+    Kind,
+    Object,
+    connect,
+)
+from orchestrator.stores.kubernetes.deletion_intent import Intent, Intents
+from tests.integration.apiserver.site import CRD, NAMESPACE, SPEC, Site, made, with_crd
+from tests.waiting import eventually
+
+pytestmark = pytest.mark.empty_strings
+
+KINDS = [kind for kind in table.KINDS if kind.has_finalizer]
+POOL = {"replicated": {"size": 3}}
+SPECS = {
+    "CephCluster": {**SPEC, "cleanupPolicy": {"confirmation": "yes-really-destroy-data"}},
+    "CephBlockPoolRadosNamespace": {"blockPoolName": "a"},
+    "CephClient": {"caps": {"mon": "allow r"}},
+    "CephFilesystem": {
+        "metadataPool": POOL,
+        "dataPools": [POOL],
+        "metadataServer": {"activeCount": 1},
+    },
+    "CephFilesystemSubVolumeGroup": {"filesystemName": "a"},
+    "CephNFS": {"server": {"active": 1}},
+    "CephNVMeOFGateway": {"image": "a", "pool": "a", "group": "a", "instances": 1},
+    "CephObjectZone": {"zoneGroup": "a"},
+    "CephObjectStoreAccount": {"store": "a"},
+    "CephObjectStoreUser": {"store": "a"},
+    "ObjectBucketClaim": {"storageClassName": "a", "generateBucketName": "a"},
+    "CephBucketTopic": {
+        "objectStoreName": "a",
+        "objectStoreNamespace": "a",
+        "endpoint": {"http": {"uri": "http://127.0.0.1"}},
+    },
+    "CephBucketNotification": {"topic": "a"},
+}
+NUMBERS = count(1)
+AIMED, INDIRECT = (Intent.DELETE, ""), (Intent.WAIT, "IndirectDeletion")
+
+
+@dataclass(frozen=True)
+class Scene:
+    """One object named `a` of each kind, in a namespace of their own."""
+
+    plane: ControlPlane
+    api: Connection
+    namespace: str
+
+    def kubectl(self, *words: str) -> str:
+        return kubectl.run(self.plane.kubeconfig, "--namespace", self.namespace, *words)
+
+    def create(self, kinds: list[TableKind] = KINDS, **metadata: object) -> None:
+        made(self.api, NAMESPACE, {"metadata": {"name": self.namespace}})
+        for kind in kinds:
+            own = {"name": "a", "namespace": self.namespace, "finalizers": [kind.finalizer]}
+            own["annotations"] = {"ceph-orchestrator/cluster-namespace": self.namespace}
+            body = {"metadata": own | metadata, "spec": SPECS.get(kind.name, {})}
+            self.api.create(asked(kind), {"apiVersion": kind.api_version, "kind": kind.name} | body)
+
+    def delete(self) -> None:
+        for kind in KINDS:
+            self.api.delete(asked(kind), self.namespace, "a")
+
+    def get(self, kind: TableKind) -> Object:
+        return self.api.get(asked(kind), self.namespace, "a") or {}
+
+    def answers(self, api: Connection, cluster: str = "") -> set[tuple[Intent, str]]:
+        objects, intents = [(kind, self.get(kind)) for kind in KINDS], Intents(api)
+        answers = (intents.of(kind, raw, cluster or self.namespace) for kind, raw in objects)
+        return {(answer.intent, answer.reason) for answer in answers}
+
+    def account(self, *rights: tuple[str, str]) -> Connection:
+        """Return a connection that has only these verbs on these resources."""
+        name = f"user-{next(NUMBERS)}"
+        rbac = partial(Kind, "rbac.authorization.k8s.io/v1")
+        rules = [{"apiGroups": ["*"], "resources": [on], "verbs": [verb]} for verb, on in rights]
+        self.api.create(rbac("ClusterRole"), {"metadata": {"name": name}, "rules": rules})
+        binding = {
+            "metadata": {"name": name},
+            "roleRef": {"kind": "ClusterRole", "name": name},
+            "subjects": [{"kind": "User", "name": name}],
+        }
+        self.api.create(rbac("ClusterRoleBinding"), binding)
+        return connect(self.plane.user(name))
+
+
+def asked(kind: TableKind) -> Kind:
+    return Kind(kind.api_version, kind.name)
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
+    plane = ControlPlane(where=Where(folder=tmp_path_factory.mktemp("indirect")), bound=True)
+    try:
+        plane.up()
+        api = connect(plane.kubeconfig)
+        with_crd(api)
+        yield Scene(plane, api, "")
+    finally:
+        plane.down()
+
+
+@pytest.fixture
+def scene(server: Scene) -> Scene:
+    return replace(server, namespace=f"scene-{next(NUMBERS)}")
+
+
+@pytest.fixture(scope="module")
+def accounts(server: Scene) -> list[Connection]:
+    """An admin, and an installation that may read neither CRDs nor namespaces."""
+    return [server.api, server.account(("create", "events"), ("get", "configmaps"))]
+
+
+def expect(scene: Scene, accounts: list[Connection], answer: tuple[Intent, str]) -> None:
+    for api in accounts:  # admission and discovery follow with a short delay
+        eventually(partial(scene.answers, api), good=lambda answers: answers == {answer})
+
+
+def owner_in(scene: Scene) -> list[Object]:
+    made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
+    body = {"metadata": {"name": "owner", "namespace": scene.namespace}}
+    uid = uid_of(scene.api.create(CONFIG_MAP, body))
+    return [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": uid}]
+
+
+def test_the_owner_and_the_namespace_decide_but_not_those_of_a_tenant(scene, accounts):
+    scene.create(ownerReferences=owner_in(scene))
+    scene.delete()
+    expect(scene, accounts, AIMED)
+
+    scene.api.delete(CONFIG_MAP, scene.namespace, "owner", propagationPolicy="Foreground")
+    expect(scene, accounts, INDIRECT)
+    scene.api.patch(CONFIG_MAP, scene.namespace, "owner", {"metadata": {"finalizers": None}})
+    expect(scene, accounts, INDIRECT)
+
+    scene.api.delete(NAMESPACE, "", scene.namespace)
+    assert [scene.answers(api, "default") for api in accounts] == [{AIMED}, {AIMED}]
+
+
+def test_the_namespace_takes_no_data_along_and_no_plan_sees_that_deletion(scene, accounts):
+    scene.create()
+    scene.api.delete(NAMESPACE, "", scene.namespace)
+    scene.delete()
+
+    expect(scene, accounts, INDIRECT)
+    cluster = scene.get(table.CEPH_CLUSTER)
+    with pytest.raises(StoreError, match=f"the namespace {scene.namespace} was deleted"):
+        OneCluster(scene.api, key_of(cluster), uid_of(cluster)).get(key_of(cluster))
+
+
+def test_without_rights_nothing_is_known_until_a_person_decides(scene):
+    scene.create()
+    scene.delete()
+    nobody = [scene.account()]
+    expect(scene, nobody, (Intent.WAIT, "DeletionCauseUnknown"))
+
+    for value, answer in (("keep-data", (Intent.KEEP, "")), ("delete-data", AIMED)):
+        note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": value}}}
+        for kind in KINDS:
+            scene.api.patch(asked(kind), scene.namespace, "a", note)
+        expect(scene, nobody, answer)
+
+
+def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
+    made(scene.api, NAMESPACE, {"metadata": {"name": scene.namespace}})
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    objects = [(kind, f"a{n}", x) for n, (kind, x) in enumerate(data_protection.PROTECTED * 2)]
+    for kind, name, selector in objects:
+        labels = dict([selector.partition("=")[::2]])
+        body = {"metadata": {"name": name, "namespace": scene.namespace, "labels": labels}}
+        scene.api.create(kind, body if kind is SECRET else body | {"spec": claim})
+
+    def delete(some: list[tuple[Kind, str, str]]) -> list[bool]:
+        for kind, name, _ in some:
+            scene.api.delete(kind, scene.namespace, name)
+        data_protection.release_deleted(scene.api, scene.namespace)
+        left = (scene.api.get(kind, scene.namespace, name) for kind, name, _ in objects)
+        return [data_protection.FINALIZER in str(raw) for raw in left]
+
+    data_protection.protect(scene.api, scene.namespace)
+    assert delete(objects[:3]) == [False] * 3 + [True] * 3
+    scene.api.delete(NAMESPACE, "", scene.namespace)
+    assert delete(objects[3:]) == [False] * 3 + [True] * 3
+
+
+def refuses(scene: Scene, *words: str) -> bool:
+    try:
+        scene.kubectl("delete", "--dry-run=server", *words)
+    except LabError as error:
+        if "ValidatingAdmissionPolicy" not in str(error):
+            raise
+        return True
+    return False
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("example", ["deploy", "examples/all-namespaces", "examples/from-rook"])
+def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example):
+    scene, tenant = replace(scene, namespace="rook-ceph"), scene
+    if "validatingadmissionpolicies" not in scene.kubectl("api-resources"):
+        pytest.skip("admission policies need Kubernetes 1.30")
+    scene.kubectl("apply", "--kustomize", str(demo.ROOT / example))
+    scene.create()
+    tenant.create([table.buckets.CLAIM])
+    guarded = [
+        ("namespace", "rook-ceph"),
+        ("serviceaccount", "rook-ceph-osd"),
+        *(("crd", path.stem) for path in (demo.DEPLOY / "crds").iterdir()),
+    ]
+    foreground = [(kind.crd, "a", "--cascade=foreground") for kind in KINDS]
+
+    for words in (*guarded, *foreground):
+        eventually(partial(refuses, scene, *words), 90, pause=1)
+    assert not refuses(scene, "namespace", tenant.namespace)
+    assert not refuses(scene, ",".join(kind.crd for kind in KINDS), "a")
+
+    for kind in KINDS:
+        scene.api.patch(asked(kind), "rook-ceph", "a", {"metadata": {"finalizers": None}})
+    scene.delete()
+    eventually(lambda: not refuses(scene, *guarded[0]))
+    assert refuses(scene, *guarded[-1]) is (example != "deploy")
+    demo.remove_policies(scene.plane.kubeconfig)
+    eventually(lambda: not refuses(scene, *guarded[-1]))
+
+
+def delete_crd(scene: Scene, name: str) -> Callable[[], None]:
+    """Return a function that removes the CRD's finalizer, as people do, and applies it again."""
+    scene.api.delete(CRD, "", name)
+
+    def force_and_apply() -> None:
+        with suppress(StoreError):
+            scene.api.patch(CRD, "", name, {"metadata": {"finalizers": None}})
+        eventually(lambda: not scene.api.get(CRD, "", name))
+        with_crd(scene.api)
+
+    return force_and_apply
+
+
+def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
+    scene.create()
+    bucket = {"metadata": {"name": "a", "finalizers": ["objectbucket.io/finalizer"]}}
+    version = {"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucket"}
+    scene.api.create(Kind(*version.values()), version | bucket)
+    scene.delete()
+
+    force_and_apply = delete_crd(scene, "objectbuckets.objectbucket.io")
+    expect(scene, accounts, INDIRECT)
+    force_and_apply()
+    expect(scene, accounts, AIMED)
+
+    delete_crd(scene, table.pools.BLOCK_POOL.crd)()
+    pool = eventually(lambda: scene.get(table.pools.BLOCK_POOL))
+    answer = Intents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
+    assert (answer.intent, answer.reason) == INDIRECT
+
+
+def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_path):
+    site = Site(scene.api, scene.namespace, tmp_path).begin()
+    site.apply("a")
+    secrets = {kind.name: kind.name.lower() for kind in KINDS if not kind.cluster_namespace}
+    secrets |= {"ObjectBucketClaim": "a", "CephObjectStoreUser": "rook-ceph-object-user-a-a"}
+    owning = [kind for kind in KINDS if kind.name in secrets]
+
+    def owners() -> list[list[str]]:
+        live = (scene.api.get(SECRET, scene.namespace, secrets[kind.name]) for kind in owning)
+        return [[o["uid"] for o in raw["metadata"].get("ownerReferences", ())] for raw in live]
+
+    def reasons() -> set[object]:
+        statuses = (scene.get(kind).get("status") or {} for kind in KINDS)
+        return {find_condition(status, DELETION_IS_BLOCKED).get("reason") for status in statuses}
+
+    with site.managed():
+        eventually(lambda: site.ready("a"))
+    machines = site.runner("a").machines
+    site.apply("a", **SPECS["CephCluster"])
+    scene.create(KINDS[1:])
+    for kind in owning:
+        owner = {"apiVersion": kind.api_version, "kind": kind.name, "name": "a"}
+        metadata = {"name": secrets[kind.name], "namespace": scene.namespace}
+        references = [owner | {"uid": uid_of(scene.get(kind))}]
+        scene.api.create(SECRET, {"metadata": metadata | {"ownerReferences": references}})
+    runs = len(machines.runs)
+
+    again = [delete_crd(scene, kind.crd) for kind in KINDS]
+    with site.managed():
+        eventually(reasons, good=lambda found: found == {"IndirectDeletion"})
+        eventually(lambda: not any(owners()))
+    assert "ceph-orchestrator/deletion=keep-data" in site.status("a")["message"]
+    for kind in KINDS:
+        scene.api.patch(CRD, "", kind.crd, {"metadata": {"finalizers": None}})
+    again[0]()
+    eventually(lambda: all(map(scene.get, KINDS)))
+
+    with site.managed():
+        note = {"metadata": {"annotations": {"ceph-orchestrator/deletion": "keep-data"}}}
+        for kind in reversed(KINDS):
+            scene.api.patch(asked(kind), scene.namespace, "a", note)
+        eventually(lambda: not any(map(scene.get, KINDS)))
+        assert set(machines.runs[runs:]) <= {"facts.yml"}
+        scene.create(finalizers=[])
+        expected = [[uid_of(scene.get(kind))] for kind in owning]
+        eventually(owners, good=lambda found: found == expected)
