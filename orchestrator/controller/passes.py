@@ -35,7 +35,7 @@ from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.status import condition_times
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes import dependents, external_drivers
+from orchestrator.stores.kubernetes import data_protection, dependents, external_drivers
 from orchestrator.stores.kubernetes.client_profiles import (
     CEPH_CONNECTION,
     CLIENT_PROFILE,
@@ -259,6 +259,7 @@ class Passes:
             gone = True
         if not gone:
             return Verdict(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
+        data_protection.release_all(self.connection, managed.key.namespace)
         managed.source.release()
         return Verdict(ending=Ending.GONE)
 
