@@ -79,7 +79,7 @@ class _ByTask(repeats.Group):
         try:
             return super().invoke(ctx)
         except click.ClickException as error:
-            error.message = escaping.paragraph(error.message)
+            error.message = escaping.paragraph(error.message)  # type: ignore[misc]
             raise
 
     def format_commands(self, _ctx: click.Context, formatter: click.HelpFormatter) -> None:

@@ -385,7 +385,7 @@ def _set(setting: ConfigSetting, current: Current, files: overruled.Lines) -> Ch
     before = current.get(_key(setting))
     was = "nothing" if before is None else option_values.display_value(setting.name, before)
     if setting.secret and before is not None:
-        was = option_values.short_digest(before)
+        was = redact.UNSHOWN
     reason = f"{display_value(setting)} instead of {was}{overruled.override_note(setting, files)}"
     if setting.name == osd_faults.OPTION and not setting.owned:
         reason += f": {osd_faults.REASON}"

@@ -18,10 +18,6 @@ def display_value(name: str, value: str) -> str:
     return UNSHOWN if is_secret(name) or value.startswith(DIGEST_PREFIX) else value
 
 
-def short_digest(_value: str) -> str:
-    return UNSHOWN
-
-
 def are_equivalent(current: str, wanted: str) -> bool:
     """Return whether both values mean the same to Ceph.
 
