@@ -13,7 +13,7 @@ _YAML_BLOCK = re.compile(r"^```yaml\n(.*?)^```", re.DOTALL | re.MULTILINE)
 def manifests(page: str) -> list[dict[str, Any]]:
     """Return all complete manifests in the YAML blocks of a page in docs/, in order."""
     blocks = _YAML_BLOCK.findall((ROOT / "docs" / page).read_text(encoding="utf-8"))
-    documents = (one for block in blocks for one in yaml.safe_load_all(block))
+    documents = (one for block in blocks if "kind:" in block for one in yaml.safe_load_all(block))
     return [one for one in documents if isinstance(one, dict) and "kind" in one]
 
 

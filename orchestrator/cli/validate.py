@@ -2,13 +2,20 @@
 
 import sys
 import tempfile
+from collections.abc import Iterable, Iterator
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from orchestrator.cli.common import ending, folder, options, passwords
 from orchestrator.cli.common.sources import Sources
 from orchestrator.console.output import echo
+
+if TYPE_CHECKING:
+    from orchestrator.model.objects import Objects
+    from orchestrator.model.plan import Reason
+    from orchestrator.validation.inventory import Inventory
 
 
 def _print_schema(context: click.Context, _option: click.Parameter, given: object) -> None:
@@ -44,37 +51,56 @@ def validate(  # noqa: PLR0913 - one for each option
 ) -> None:
     """Check manifests and an inventory without reaching any host.
 
-    The files must include the CephCluster. What depends on hosts or on Ceph, only `plan` can tell.
+    The files must include the CephCluster. They are checked with the rules of `plan`, but for those
+    that need to see hosts or Ceph.
 
     Exit codes: 0 valid, 2 a mistake.
     """
     from orchestrator.cli.common import reading
-    from orchestrator.kinds import immutable
-    from orchestrator.kinds.table import CHILDREN
-    from orchestrator.model.facts import Host
+    from orchestrator.console import escaping
+    from orchestrator.model.objects import Objects
     from orchestrator.model.platform import Platform
-    from orchestrator.planning.disks import storage_nodes
     from orchestrator.shared.wording import pluralize
-    from orchestrator.workstation.without_manifest import Hosts
+    from orchestrator.validation import operator, reasons
 
     platform = Platform.KUBERNETES if kubernetes else Platform.HOSTS
-    found = reading.manifest(manifest, name, platform=platform)
-    spec = found.cluster.spec
-    if platform.has_one_image and not (spec.ceph_version.image or spec.external.enable):
-        text = "spec.cephVersion.image is empty; remedy: name an image of Ceph"
-        ending.stop(ending.USAGE, f"Error: {manifest}: {text}")
-    checked = [f"CephCluster {found.cluster.key}", pluralize(len(found.children), "resource")]
-    unmatched = [*immutable.missing_parents(CHILDREN, found.children)]
-    if inventories:
-        given = passwords.prompt_for_passwords(asked)
-        with tempfile.TemporaryDirectory() as scratch:
-            hosts = Hosts(inventories, reading.quiet_progress_view(), given, Path(scratch))
-            listed = [Host(name=member.name) for member in hosts.runner.members()]
-        checked.append(pluralize(len(listed), "host"))
-        nodes = storage_nodes.assign(spec, listed)
-        unmatched += (reason.message for reason in (*nodes.refused, *nodes.unknown))
-    for warning in unmatched:
-        ending.print_to_stderr(f"Warning: {manifest}: {warning}")
-    if strict and (unmatched or found.warnings or any(manifest.warnings())):
+    parsed = reading.manifest(manifest, name, platform=platform)
+    objects = Objects(cluster=parsed.cluster, children=parsed.children)
+    checked = [f"CephCluster {parsed.cluster.key}", pluralize(len(parsed.children), "resource")]
+    inventory = _read_inventory(inventories, asked) if inventories else None
+    checked += [pluralize(len(inventory.hosts), "host")] if inventory else []
+    verdict = reasons.judge(objects, platform, None if kubernetes else inventory)
+    errors = [*_lines(verdict.mistakes, objects, manifest)]
+    warnings = [*_lines(verdict.warnings, objects, manifest)]
+    if kubernetes:
+        admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
+        errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
+        warnings += map(str, admission.by_default)
+    for word, texts in (("Warning", warnings), ("Error", errors)):
+        for text in texts:
+            ending.print_to_stderr(escaping.line(f"{word}: {text}"))
+    if errors or (strict and (warnings or parsed.warnings or any(manifest.warnings()))):
         sys.exit(ending.USAGE)
     echo(f"valid: {', '.join(checked)}")
+
+
+def _read_inventory(inventories: tuple[Path, ...], asked: passwords.Asked) -> "Inventory":
+    from orchestrator.cli.common import reading
+    from orchestrator.validation import inventory
+    from orchestrator.workstation.without_manifest import Hosts
+
+    given = passwords.prompt_for_passwords(asked)
+    with tempfile.TemporaryDirectory() as scratch:
+        runner = Hosts(inventories, reading.quiet_progress_view(), given, Path(scratch)).runner
+        return inventory.read(runner.members(), runner.variables)
+
+
+def _lines(reasons: Iterable["Reason"], objects: "Objects", manifest: Sources) -> Iterator[str]:
+    """Yield the reasons as a plan prints them, each after the file of its resource."""
+    from orchestrator.console import plans
+    from orchestrator.model.derived import grouped
+
+    files = {child.key: child.source for child in objects.children}
+    by_file = grouped(reasons, lambda why: (why.object and files.get(why.object)) or manifest)
+    for file, own in by_file.items():
+        yield from plans.merged_lines(str(file), own)

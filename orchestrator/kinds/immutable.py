@@ -7,12 +7,10 @@ So our operator does the check itself. It saves the first valid value of each fi
 In this module, `raw` is an object as it comes from the API server.
 """
 
-from collections.abc import Iterator, Sequence
-from itertools import product
+from collections.abc import Iterator
 
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.manifest.kind import Kind
-from orchestrator.model.objects import Children
 from orchestrator.model.platform import Platform
 
 
@@ -65,18 +63,3 @@ def _recorded_values(kind: Kind, raw: Raw) -> dict[str, str]:
 def _current_values(kind: Kind, raw: Raw) -> dict[str, str]:
     spec, defaults = raw.get("spec") or {}, {"name": raw["metadata"]["name"]}
     return {name: spec.get(name) or defaults.get(name, "") for name in kind.immutable}
-
-
-def missing_parents(kinds: Sequence[Kind], children: Children) -> Iterator[str]:
-    """Yield a warning for each immutable field that names a resource which is not among these."""
-    by_name = {kind.name: kind for kind in kinds}
-    given = {(child.key.kind, child.key.name) for child in children}
-    for child, parent in product(children, kinds):
-        kind, field = by_name[child.key.kind], parent.needed_by.get(child.key.kind)
-        if field in kind.immutable:
-            name = kind.refers_to(child, field)
-            if (parent.name, name) not in given:
-                yield (
-                    f'{kind.name} {child.key.name}: spec.{field}: "{name}" is no {parent.name} '
-                    "of these files; remedy: add it, or correct the name"
-                )

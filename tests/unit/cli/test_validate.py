@@ -7,7 +7,9 @@ import jsonschema
 import pytest
 import yaml
 
+from tests.fakes import new_clusters
 from tests.fakes.commands import MANIFEST
+from tests.fakes.new_clusters import annotated
 
 EXAMPLES = Path(__file__).parents[3] / "examples"
 
@@ -31,11 +33,12 @@ def test_a_manifest_needs_no_inventory(orchestrator, tmp_path, *, mon, words, co
 
 @pytest.mark.parametrize(
     ("runtime", "code", "text"),
-    [("podman", 0, "0 resources, 1 host\n"), ("podmann", 2, "write packages, podman or docker")],
+    [("podman", 0, "0 resources, 3 hosts\n"), ("podmann", 2, "write packages, podman or docker")],
 )
 def test_an_inventory_is_checked_without_ssh(orchestrator, tmp_path, runtime, code, text):
     host = {"ceph_runtime": runtime, "ansible_ssh_executable": "/bin/false"}
-    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": {"one": host}}}))
+    hosts = dict.fromkeys(("one", "two", "three"), host)
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts}}))
     done = orchestrator("validate", "-f", "F", "-i", "I")
     assert (done.exit_code, text in done.output) == (code, True), done.output
 
@@ -54,6 +57,7 @@ def test_the_schema_takes_the_examples_and_marks_mistakes(orchestrator):
 
 def test_a_node_that_the_inventory_lacks_is_named(orchestrator, tmp_path):
     cluster = yaml.safe_load(MANIFEST)
+    cluster["spec"] |= {"mon": {"count": 1}, "mgr": {"count": 1}}
     cluster["spec"]["storage"] = {"useAllDevices": True, "nodes": [{"name": "on"}]}
     (tmp_path / "cluster.yaml").write_text(yaml.safe_dump(cluster))
     (tmp_path / "hosts.yml").write_text("all: {hosts: {one: {}}}")
@@ -74,5 +78,33 @@ def test_a_mistyped_parent_is_named(orchestrator, tmp_path, pool, code):
     ]
     (tmp_path / "cluster.yaml").write_text(f"{MANIFEST}\n---\n{yaml.safe_dump_all(more)}")
     done = orchestrator("validate", "-f", "F", "--strict")
-    warning = f'blue: spec.blockPoolName: "{pool}" is no CephBlockPool of these files'
+    warning = f"RadosNamespaceWaits: namespace blue of pool {pool}: no CephBlockPool describes"
     assert (done.exit_code, warning in done.stderr) == (code, bool(code)), done.output
+
+
+def test_a_mistake_is_named_with_its_file_and_code(orchestrator, tmp_path):
+    store = annotated(new_clusters.store(port=80), virtual_address="192.0.2.100")
+    pool = new_clusters.pool(erasureCoded={"dataChunks": 4, "codingChunks": 2})
+    (tmp_path / "more.yaml").write_text(yaml.safe_dump_all([store, pool]))
+    secrets = {"unused": {"key": "ENC[AES256_GCM,data:x]"}}
+    hosts = {"vars": {"ceph_secrets": secrets}, "hosts": dict.fromkeys("abc")}
+    (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": hosts}))
+    done = orchestrator("validate", "-f", "F", "-f", str(tmp_path / "more.yaml"), "-i", "I")
+    assert (done.exit_code, done.stdout) == (2, "")
+    assert "VirtualAddressRefused: CephObjectStore s3: " in done.stderr
+    assert "SecretEncrypted: " in done.stderr
+    assert f"Error: {tmp_path}/more.yaml: PoolImpossible: pool images needs 6 " in done.stderr
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "-f demo.yaml --strict -i ../inventory/example.yml",
+        "-f cluster.yaml --strict",
+        "-f cluster-kubernetes.yaml -f storage --kubernetes",
+    ],
+)
+def test_the_examples_are_valid(orchestrator, monkeypatch, words):
+    monkeypatch.chdir(EXAMPLES)
+    done = orchestrator("validate", *words.split())
+    assert done.exit_code == 0, done.output

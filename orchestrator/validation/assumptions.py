@@ -1,0 +1,101 @@
+"""Makes the facts of empty hosts on which nothing is in the way of the manifests."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from ipaddress import ip_address
+from typing import Any
+
+from pydantic import BaseModel
+
+from orchestrator.model import adoption
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.daemons.packages import Policy
+from orchestrator.model.facts import DaemonType, Facts, Host
+from orchestrator.model.names import HostName
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.platform import Platform
+from orchestrator.model.spec.kube import Placement
+from orchestrator.model.spec.network import AddressRanges
+from orchestrator.planning.hosts import cluster_hosts
+from orchestrator.planning.upgrades import host_target, releases
+
+_PROGRAMS = ("ceph", "ceph-volume", *(kind.about.program for kind in DaemonType))
+_PLENTY = 32
+"""The number of hosts without an inventory."""
+_BEFORE_FIRST = (ip_address("198.18.0.0"), ip_address("2001:2::"))
+"""Ranges for benchmarks, which no manifest has."""
+_NAMES_HOSTS = re.compile(r"ceph-orchestrator/[a-z]+-hosts")
+_WHOLE_VERSION = 3
+
+
+def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
+    """Return hosts that stand in for an inventory: all that annotations name, and many more."""
+    named = (
+        name
+        for owner in (objects.cluster, *objects.children)
+        for key, value in owner.annotations.items()
+        if _NAMES_HOSTS.fullmatch(key)
+        for name in value.replace(",", " ").split()
+    )
+    names = dict.fromkeys((*(f"assumed-{number}" for number in range(_PLENTY)), *named))
+    pods = platform.places_daemons
+    return [Host(name=HostName(name), pods=pods, mon_services=pods) for name in names]
+
+
+def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
+    """Return the facts in which these hosts have Ceph's programs, and are in every network."""
+    tag = host_target.image_tag(objects.cluster.spec)
+    version = releases.format_version(tag) if len(tag) == _WHOLE_VERSION else ""
+    ready = {host.name: _ready(host, number, version) for number, host in enumerate(hosts, start=1)}
+    assumed = Facts(hosts=ready, namespace=objects.cluster.key.namespace)
+    unrelated = (assumed.hosts[name] for name, _ in cluster_hosts.unrelated_hosts(assumed))
+    return assumed.merged(
+        {host.name: supervisor.without_any_program(host) for host in unrelated}, None
+    )
+
+
+def _ready(host: Host, number: int, version: str) -> Host:
+    own = [f"{first + number}/0" for first in _BEFORE_FIRST]
+    listed = [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
+    return replace(
+        supervisor.with_programs(host, *_PROGRAMS),
+        addresses=(*own, *listed),
+        interfaces=dict.fromkeys(own, "eth0"),
+        package_policy=Policy.UNMANAGED,
+        ceph_version=version,
+    )
+
+
+def without_questions_to_hosts(objects: Objects) -> Objects:
+    """Take out what only real hosts could fulfil: addresses in given ranges, and adopted MDS."""
+    spec = objects.cluster.spec
+    anywhere = {"address_ranges": AddressRanges(), "ip_family": None, "dual_stack": False}
+    spec = spec.model_copy(update={"network": spec.network.model_copy(update=anywhere)})
+    children = tuple(map(_with_own_mds, objects.children))
+    return Objects(cluster=replace(objects.cluster, spec=spec), children=children)
+
+
+def _with_own_mds(child: Child[Any]) -> Child[Any]:
+    if child.key.kind != "CephFilesystem":
+        return child
+    kept = {key: value for key, value in child.annotations.items() if key != adoption.DAEMONS}
+    return replace(child, annotations=kept)
+
+
+def without_placements(objects: Objects) -> Objects:
+    """Take out what asks for labels, as hosts that no inventory describes may have any."""
+    spec = objects.cluster.spec
+    mon = spec.mon.model_copy(update={"zones": (), "stretch_cluster": None})
+    spec = spec.model_copy(update={"placement": {}, "mon": mon})
+    children = (replace(child, spec=_placed_anywhere(child.spec)) for child in objects.children)
+    return Objects(cluster=replace(objects.cluster, spec=spec), children=tuple(children))
+
+
+def _placed_anywhere(section: BaseModel) -> BaseModel:
+    def changed() -> Iterator[tuple[str, BaseModel]]:
+        for name in section.model_fields_set:
+            if isinstance(value := getattr(section, name), BaseModel):
+                yield name, Placement() if isinstance(value, Placement) else _placed_anywhere(value)
+
+    return section.model_copy(update=dict(changed()))

@@ -1,0 +1,126 @@
+"""Finds what the API server or the operator would refuse before any plan is made."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from orchestrator.ansible.inventories import host_labels
+from orchestrator.ansible.kubernetes import versions
+from orchestrator.kinds.table import CHILDREN, KINDS
+from orchestrator.model import operator_settings
+from orchestrator.model.formats.raw import texts_at
+from orchestrator.model.manifest import (
+    Platform,
+    SpecError,
+    children,
+    choice,
+    documents,
+    parse_files,
+)
+from orchestrator.model.manifest.documents import Document
+from orchestrator.model.manifest.mistakes.problems import Finding, Path, Problem
+from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.model.plan import Reason
+from orchestrator.model.spec import CephCluster
+from orchestrator.shared.kube_names import LABEL_LIMIT
+
+SETTINGS = "rook-ceph-operator-config"
+_MAPS = ("annotations", "labels")
+_INTEGERS = 2**63
+_ANNOTATION_BYTES = 256 * 1024
+_FORM = "up to 63 letters, digits, '-', '_' and '.', with a letter or a digit at both ends"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Admission:
+    """What is refused in the objects, and why the operator would do nothing for the cluster.
+
+    `by_default` is refused unless the operator has other settings, which the files do not show.
+    """
+
+    problems: tuple[Problem, ...]
+    reasons: tuple[Reason, ...]
+    by_default: tuple[Problem, ...]
+
+
+def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCluster) -> Admission:
+    """Judge files that the parser has taken. `cluster` is the one of them that is meant."""
+    objects, _ = choice.apply_overrides(documents.read(files)[0], overriding)
+    given = _settings(objects)
+    forbidden: tuple[Problem, ...] = ()
+    try:
+        parse_files(
+            files,
+            source=str(cluster.key),
+            overriding=overriding,
+            name=str(cluster.key),
+            platform=Platform.KUBERNETES,
+            kinds=CHILDREN,
+            settings=given or OperatorSettings(),
+        )
+    except SpecError as error:
+        forbidden = error.problems
+    unsure = (replace(problem, message=f"{problem.message} by default") for problem in forbidden)
+    return Admission(
+        problems=(*_server_problems(objects), *(forbidden if given else ())),
+        reasons=tuple(_refusals(cluster, objects)),
+        by_default=() if given else tuple(unsure),
+    )
+
+
+def _settings(objects: Sequence[Document]) -> OperatorSettings | None:
+    """Return the settings in the operator's ConfigMap, or None if the files do not have it."""
+    maps = [doc for doc in objects if (doc.kind, doc.key.name) == ("ConfigMap", SETTINGS)]
+    return operator_settings.read(texts_at(maps[-1].raw, "data")) if maps else None
+
+
+def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
+    """Yield what the parser takes and the API server refuses, in our objects or in their pods."""
+    for document in (document for document in objects if children.kind_of(document, KINDS)):
+        own = {key: document.raw.get(key) for key in ("metadata", "spec")}
+        yield from document.place.problems(list(_findings(own, ())))
+        if document.is_cluster and len(name := document.key.name) > LABEL_LIMIT:
+            why, remedy = (
+                "is too long for the labels of its pods",
+                f"use up to {LABEL_LIMIT} characters",
+            )
+            yield from document.place.problems([Finding(("metadata", "name"), why, remedy, name)])
+
+
+def _findings(value: object, path: Path) -> Iterator[Finding]:
+    if isinstance(value, Mapping):
+        # The CephCluster has its labels and annotations by the type of daemon.
+        for noun in (noun for noun in _MAPS if path[-1:] == (noun,) or path[:-1] == ("spec", noun)):
+            texts = {key: text for key, text in value.items() if isinstance(text, str)}
+            yield from _of_map(noun, texts, path)
+        for key, inner in value.items():
+            yield from _findings(inner, (*path, key))
+    elif isinstance(value, tuple):
+        for index, inner in enumerate(value):
+            yield from _findings(inner, (*path, index))
+    elif isinstance(value, int) and not -_INTEGERS <= value < _INTEGERS:
+        yield Finding(path, "is too large for Kubernetes", "write a smaller number", value)
+
+
+def _of_map(noun: str, entries: Mapping[str, str], path: Path) -> Iterator[Finding]:
+    are_labels = noun == "labels"
+    for key, value in entries.items():
+        if not host_labels.KEY.fullmatch(key if are_labels else key.lower()):
+            remedy = f"write {_FORM}; a DNS name and a slash may come first"
+            yield Finding((*path, key), f"is no key of Kubernetes' {noun}", remedy)
+        elif are_labels and not host_labels.VALUE.fullmatch(value):
+            yield Finding((*path, key), "is no value of a label", f"write {_FORM}", value)
+    size = sum(len(f"{key}{value}".encode()) for key, value in entries.items())
+    if size > _ANNOTATION_BYTES and not are_labels:
+        yield Finding(path, "are larger than 256 KiB", "shorten them")
+
+
+def _refusals(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Reason]:
+    """Yield why the operator would do nothing for this CephCluster."""
+    beside = (doc.key for doc in objects if doc.is_cluster and doc.key != cluster.key)
+    if rivals := [key.name for key in beside if key.namespace == cluster.key.namespace]:
+        yield choice.several_clusters_reason(rivals)
+    version = cluster.spec.ceph_version
+    if not cluster.spec.external.enable and (
+        why := versions.tag_error(version.image, allow_unsupported=version.allow_unsupported)
+    ):
+        yield Reason(code="ImageUnusable", message=why)

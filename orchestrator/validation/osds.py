@@ -1,0 +1,73 @@
+"""Asks the plan's rules for the CRUSH map about hosts whose disks are unknown."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import starmap
+
+from orchestrator.kinds import first_pools
+from orchestrator.kinds.pools import crush_roots, feasible
+from orchestrator.kinds.pools.planning import WantedPool
+from orchestrator.model.facts import Facts, Host, Osd
+from orchestrator.model.names import ObjectKey, OsdId
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import ObjectPlan
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.hosts import host_names
+from orchestrator.planning.osds import osd_reasons
+
+
+def check(objects: Objects, facts: Facts) -> Iterator[ObjectPlan]:
+    """Yield the reasons that a plan has once the selected hosts have disks."""
+    survey = Survey(
+        spec=host_names.resolve_in_spec(objects.cluster.spec, facts), facts=facts, fsid=None
+    )
+    shared = (
+        pair for pair in survey.buckets.shared.items() if pair[0] in survey.assignment.selectors
+    )
+    yield ObjectPlan(blocked=tuple(starmap(osd_reasons.bucket_taken, shared)))
+    if not objects.cluster.spec.mon.stretch_cluster:
+        yield _failure_domains(objects, facts, survey)
+
+
+def _failure_domains(objects: Objects, facts: Facts, survey: Survey) -> ObjectPlan:
+    """Check the pools as if each host that may get OSDs had enough disks of every class.
+
+    OSDs that exist may be on other hosts too, and in racks that no label names. So a pool is
+    surely impossible only if all hosts of the inventory are too few.
+    """
+    pools = [(key, _of_any_class(pool)) for key, pool in first_pools.described(objects)]
+    pools = [(key, pool) for key, pool in pools if not _counts_disks(pool)]
+    everyone = list(facts.hosts.values())
+    selected = [host for host in everyone if survey.selector(host)] or everyone
+    planned = _on_hosts(pools, objects, facts, selected)
+    root = {"crush_root": crush_roots.of_cluster(objects)}
+    over_hosts = [
+        (key, replace(pool, spec=pool.spec.model_copy(update=root)))
+        for key, pool in pools
+        if pool.spec.failure_domain == feasible.HOST
+    ]
+    hopeless = {why.object for why in _on_hosts(over_hosts, objects, facts, everyone).blocked}
+    blocked = (replace(why, dangling=why.object not in hopeless) for why in planned.blocked)
+    return replace(planned, blocked=tuple(blocked))
+
+
+def _of_any_class(pool: WantedPool) -> WantedPool:
+    replicated = pool.spec.replicated.model_copy(update={"hybrid_storage": None})
+    spec = pool.spec.model_copy(update={"device_class": "", "replicated": replicated})
+    return replace(pool, spec=spec)
+
+
+def _counts_disks(pool: WantedPool) -> bool:
+    replicated = pool.spec.replicated
+    several = (replicated.replicas_per_failure_domain or 1) > 1
+    return feasible.OSD in {pool.spec.failure_domain, several and replicated.sub_failure_domain}
+
+
+def _on_hosts(
+    pools: Sequence[tuple[ObjectKey, WantedPool]], objects: Objects, facts: Facts, hosts: list[Host]
+) -> ObjectPlan:
+    osds = [
+        Osd(id=OsdId(number), uuid="", up=True, in_=True, host=host.name)
+        for number, host in enumerate(hosts)
+    ]
+    return first_pools.check(pools, first_pools.crush_map(objects, facts, osds))

@@ -1,0 +1,66 @@
+"""Asks the planner, and sorts the reasons that need no facts into mistakes and warnings."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+
+from orchestrator.addons import planning as addons
+from orchestrator.kinds import all_resources
+from orchestrator.model import unreadable_secrets
+from orchestrator.model.facts import Facts
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import ObjectPlan, Plan, Reason
+from orchestrator.model.platform import Platform
+from orchestrator.reconcile import planner
+from orchestrator.validation import assumptions, codes, osds
+from orchestrator.validation.codes import Input
+from orchestrator.validation.inventory import Inventory
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Verdict:
+    """`mistakes` block a plan on any cluster. `warnings` are notes, or may be right on some."""
+
+    mistakes: tuple[Reason, ...] = ()
+    warnings: tuple[Reason, ...] = ()
+
+
+def judge(objects: Objects, platform: Platform, inventory: Inventory | None) -> Verdict:
+    """Return the reasons that a plan will have, whatever the hosts say."""
+    if objects.cluster.deleting:
+        return Verdict()
+    objects = assumptions.without_questions_to_hosts(objects)
+    if inventory is None:
+        objects, known = assumptions.without_placements(objects), {Input.MANIFESTS}
+        facts = assumptions.facts(objects, assumptions.enough_hosts(objects, platform))
+        plans: list[Plan | ObjectPlan] = [*_plans(objects, facts)]
+    else:
+        known = {Input.MANIFESTS, Input.INVENTORY, *inventory.tells}
+        facts = assumptions.facts(objects, inventory.hosts)
+        plans = [*_plans(objects, facts), *osds.check(objects, facts)]
+        refused = (why for plan in plans for why in plan.blocked)
+        plans.append(Plan(notices=tuple(unreadable_secrets.notices(refused, facts))))
+    blocked = [why for plan in plans for why in plan.blocked if _is_decided(why, known)]
+    notices = [why for plan in plans for why in plan.notices if _is_decided(why, known)]
+    mistakes = (*filter(_is_sure, blocked), *(why for why in notices if why.code in codes.GRAVE))
+    warnings = tuple(why for why in (*blocked, *notices) if why not in mistakes)
+    return Verdict(mistakes=mistakes, warnings=warnings)
+
+
+def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
+    """Yield the first plan. If it ends at the cluster, also yield that of the resources."""
+    plan = Plan()
+    if not (objects.cluster.spec.external.enable and facts.platform.stores_objects):
+        yield (plan := planner.plan(objects, facts, planner.Memory()))
+    if plan.admin_host is None:
+        place = Plan(admin_host=next(iter(facts.hosts)))
+        yield addons.add_to_plan(all_resources.plan(objects, facts, place), objects, facts)
+
+
+def _is_decided(reason: Reason, known: Collection[Input]) -> bool:
+    if reason.code in codes.OF_REFERENCES:
+        return reason.dangling
+    return codes.NEEDS.get(reason.code) in known
+
+
+def _is_sure(reason: Reason) -> bool:
+    return not (reason.dangling or reason.transient or reason.code in codes.DOUBTFUL)

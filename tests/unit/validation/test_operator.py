@@ -1,0 +1,91 @@
+"""`validate --kubernetes` refuses what the operator would, or could not make pods of."""
+
+import pytest
+
+from tests.fakes.new_clusters import filesystem, nfs, store
+from tests.fakes.refused_in_kubernetes import BY_SERVER, cluster, validate, with_metadata
+from tests.laws.cases import document
+
+BUCKETS = {
+    "apiVersion": "storage.k8s.io/v1",
+    "kind": "StorageClass",
+    "metadata": {"name": "buckets"},
+    "provisioner": "rook-ceph.ceph.rook.io/bucket",
+    "parameters": {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph"},
+}
+CLAIM = document(
+    "ObjectBucketClaim",
+    "photos",
+    storageClassName="buckets",
+    bucketName="photos",
+    additionalConfig={"bucketMaxSize": "1G"},
+) | {"apiVersion": "objectbucket.io/v1alpha1"}
+ADMIN = document(
+    "CephObjectStoreUser",
+    "eve",
+    store="s3",
+    clusterNamespace="rook-ceph",
+    capabilities={"user": "*"},
+)
+OPEN_STORE = store() | {"spec": store()["spec"] | {"allowUsersInNamespaces": ["team"]}}
+
+
+def settings(**data):
+    metadata = {"name": "rook-ceph-operator-config", "namespace": "rook-ceph"}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}
+
+
+def image(tag, **more):
+    return cluster(cephVersion={"image": f"quay.io/ceph/ceph:{tag}", **more})
+
+
+BY_OPERATOR = {
+    "spec.cephVersion.image is empty": [cluster(cephVersion={})],
+    "holds Ceph 17.2.9, and 18.2.0 is the oldest": [image("v17.2.9")],
+    "is the newest that is supported": [image("v29.2.0")],
+    "SeveralClusters: ": [cluster(), with_metadata(cluster(), name="second")],
+    "NotBuiltYet: ": [cluster(storage={"volumeClaimTemplates": [{}]})],
+    "bucketMaxSize: is not allowed;": [store(), BUCKETS, CLAIM, settings()],
+    "with spec.capabilities it could reach": [OPEN_STORE, with_metadata(ADMIN, namespace="team")],
+    'spec.labels.mon["a b"]': [cluster(labels={"mon": {"a b": "c"}})],
+    'spec.annotations.all["a b"]': [cluster(annotations={"all": {"a b": "c"}})],
+    "spec.gateway.labels.team": [store(labels={"team": "red and blue"})],
+    "spec.server.labels.team": [nfs(labels={"team": "-"})],
+    "do not fit into the 63 characters": [with_metadata(filesystem(), name="f" * 62)],
+    "is too long for the labels": [
+        cluster(),
+        with_metadata(cluster(), name="c" * 64, namespace="b"),
+    ],
+}
+
+
+@pytest.mark.parametrize("words", [*BY_SERVER, *BY_OPERATOR])
+def test_it_is_refused(tmp_path, words):
+    done = validate(tmp_path, *(BY_OPERATOR.get(words) or [BY_SERVER[words]]))
+    assert (done.exit_code, words in done.stderr) == (2, True), done.stderr
+
+
+@pytest.mark.parametrize(
+    "documents",
+    [
+        [image("latest")],
+        [image("v29.2.0", allowUnsupported=True)],
+        [document("CephCluster", "test", external={"enable": True})],
+        [with_metadata(filesystem(), name="f" * 61, annotations={"Example.org/Note": "a b"})],
+        [store(securePort=443, sslCertificateRef="made-by-cert-manager")],
+        [
+            store(),
+            BUCKETS,
+            CLAIM,
+            settings(ROOK_OBC_ALLOW_ADDITIONAL_CONFIG_FIELDS="bucketMaxSize"),
+        ],
+    ],
+)
+def test_it_is_valid(tmp_path, documents):
+    done = validate(tmp_path, *documents)
+    assert done.exit_code == 0, done.stderr
+
+
+def test_settings_that_the_files_lack_may_allow_more(tmp_path):
+    done = validate(tmp_path, store(), BUCKETS, CLAIM)
+    assert (done.exit_code, "is not allowed by default" in done.stderr) == (0, True), done.stderr
