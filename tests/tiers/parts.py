@@ -160,7 +160,7 @@ ALONE = {
             *files("integration/apiserver", "indirect_deletions"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),
             *files("kubernetes", "service_monitors services_play spare_osds"),
-            *files("packaging", "collection readme sanity"),
+            *files("packaging", "collection floors readme sanity"),
         ]
     ),
 }
