@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from orchestrator.kinds.states import DEPENDENTS, Phase, State
 from orchestrator.model.names import ObjectKey
@@ -17,12 +18,17 @@ class IndirectDeletions:
     objects: Objects
     try_write: Callable[[Found, Callable[[Found], bool | None]], bool]
     write_status: Callable[[Found, State], None]
+    alone: Callable[[Found, Callable[[], bool]], bool | None]
     retry: set[ObjectKey]
 
     def aimed(self, deleted: Sequence[Found]) -> list[Found]:
         """Return the deleted resources that are meant to go from Ceph, and keep the others."""
         intents, orphans = Intents(self.objects.connection), Orphans(self.objects.connection)
-        return [resource for resource in deleted if self._is_aimed(resource, intents, orphans)]
+        return [
+            resource
+            for resource in deleted
+            if self.alone(resource, partial(self._is_aimed, resource, intents, orphans))
+        ]
 
     def adopt(self, resources: Sequence[Found]) -> bool:
         """Give new resources what their predecessors left. Return whether there was anything."""

@@ -4,9 +4,13 @@ This pass never waits for the pass over the CephCluster itself, which may take h
 restart. An error of a resource is reported only in the status of that resource.
 """
 
+import random
+import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Any
+from functools import partial
+from typing import Any, TypeVar
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
@@ -17,16 +21,19 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.tokens import CanceledError
 from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.states import Phase, State
+from orchestrator.model import defects
 from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
+from orchestrator.model.formats.raw import text_at
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import SpecError, parse_object
 from orchestrator.model.names import Fsid, ObjectKey
@@ -55,6 +62,9 @@ WAITING_SECONDS = 10.0
 UNWRITTEN_SECONDS = 30.0
 """The retry interval after the API server has refused a write to one resource."""
 
+REFUSAL_SECONDS = 10.0
+"""The least time that a pass spends on the status of oversized resources, if they need it."""
+
 NEXT_PART_SECONDS = 1.0
 """The pause between two stages of an upgrade, such as the MDS stage and the gateway stage."""
 
@@ -78,6 +88,8 @@ OF_FILESYSTEMS = ("MDS_", "FS_")
 
 Pools and other child resources are still reconciled while these checks fail.
 """
+
+Value = TypeVar("Value")
 
 Profiles = Mapping[str, Object] | None
 """All ClientProfiles by name, or None if that kind is not installed in the API server."""
@@ -103,6 +115,7 @@ class ObjectPasses:
     tell: Tell
     view: ProgressView | None = None  # of the command line
     unwritten: set[ObjectKey] = field(default_factory=set)
+    oversized: list[Found] = field(default_factory=list)
     look: Restarts = NO_RESTARTS
 
     def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
@@ -111,9 +124,22 @@ class ObjectPasses:
         Returns the seconds until the next reconcile pass, or None after a failure. Raises
         CanceledError, StoreError or OSError. Any other exception is a bug.
         """
-        this_pass = replace(self, unwritten=set())
+        this_pass, began = replace(self, unwritten=set(), oversized=[]), time.monotonic()
         again = this_pass._run(managed, claims)  # noqa: SLF001 - a copy of itself
+        this_pass._refuse_oversized(max(REFUSAL_SECONDS, time.monotonic() - began))  # noqa: SLF001
         return min(again, UNWRITTEN_SECONDS) if again and this_pass.unwritten else again
+
+    def _refuse_oversized(self, seconds: float) -> None:
+        """Write their status last and for a limited time: each write can take the server seconds.
+
+        The order is random, because a write may fail in every pass.
+        """
+        until = time.monotonic() + seconds
+        for resource in random.sample(self.oversized, len(self.oversized)):
+            if time.monotonic() < until:
+                self._write_status(resource, State(phase=Phase.FAILURE, message=resource.problems))
+            else:
+                self.unwritten.add(resource.child.key)
 
     def _run(self, managed: ManagedCluster, claims: Claims) -> float | None:
         raw = self.objects.connection.get(CEPH_CLUSTER, managed.key.namespace, managed.key.name)
@@ -148,9 +174,9 @@ class ObjectPasses:
         The namespace, group or store must already exist in Ceph. Returns the seconds until the
         next reconcile pass.
         """
-        unknown, found = Facts(hosts={}), self.objects.found(cluster)
+        found = self.objects.found(cluster)
         profiles = self._profiles(found)
-        stores = [one for one in found if one.kind.is_external(one.child.spec)]
+        stores = [one for one in found if _is_external(one)]
         login = stores and self.objects.connection.get(
             SECRET, cluster.key.namespace, RGW_ADMIN_USER
         )
@@ -158,28 +184,31 @@ class ObjectPasses:
             [*stores, *(one for one in found if one.kind.name in external.SERVED)] if login else []
         )
         keys = {one.child.key for one in served}
-        for one in (one for one in found if one.child.key not in keys):
-            told = one.kind.profile is not None or one.kind.is_external(one.child.spec)
-            if not (told or one.kind.cluster_namespace) or cluster_view(one.raw).skipped:
-                continue
-            if one.deleting:
-                if not self._indirect.aimed([one]):
-                    continue
-                if one.held and one.kind.name in external.SERVED:
-                    self.tell(one.raw, WARNING, "LeftInCeph", UNREMOVED)
-                self._release(one)
-            elif not told:
-                self._write_status(one, NOT_EXTERNAL)
-            elif self._validate(one) and self._add_finalizer(one):
-                fields = states.status_fields(one.kind, one.child, unknown)
-                self._write_profile_and_status(
-                    one, profiles, State(phase=Phase.READY, fields=fields)
-                )
+        for resource in found:
+            if resource.child.key not in keys:
+                self._alone(resource, partial(self._serve_without_ceph, resource, profiles))
         return (
             self._reconcile_children(managed, cluster, served, usable=True)
             if served
             else RESYNC_SECONDS
         )
+
+    def _serve_without_ceph(self, resource: Found, profiles: Profiles) -> None:
+        kind = resource.kind
+        is_served = kind.profile is not None or _is_external(resource)
+        if not (is_served or kind.cluster_namespace) or cluster_view(resource.raw).skipped:
+            return
+        if resource.deleting:
+            if self._indirect.aimed([resource]):
+                if resource.held and kind.name in external.SERVED:
+                    self.tell(resource.raw, WARNING, "LeftInCeph", UNREMOVED)
+                self._release(resource)
+        elif not is_served:
+            self._write_status(resource, NOT_EXTERNAL)
+        elif self._validate(resource) and self._add_finalizer(resource):
+            fields = states.status_fields(kind, resource.child, Facts(hosts={}))
+            state = State(phase=Phase.READY, fields=fields)
+            self._write_profile_and_status(resource, profiles, state)
 
     def _reconcile_children(
         self, managed: ManagedCluster, cluster: CephCluster, every: Sequence[Found], *, usable: bool
@@ -199,14 +228,18 @@ class ObjectPasses:
         keepers = [
             one for one in every if one.child.key not in going and (one.held or not one.deleting)
         ]
-        leaving = [one for one in leaving if not self._release_if_shared(one, keepers)]
+        leaving = [
+            one
+            for one in leaving
+            if self._alone(one, partial(self._release_if_shared, one, keepers)) is False
+        ]
         if not (staying and usable):
             _write_replication(managed, None if staying else ())
         if cluster.deleting and cluster.spec.cleanup_policy.confirmation:
             for one in leaving:  # all data of the cluster will be destroyed
                 self._release(one)
         elif (staying or leaving) and usable:
-            free = [one for one in leaving if not self._check_dependents(one, every)]
+            free = [x for x in leaving if self._alone(x, partial(self._is_free, x, every))]
             return self._apply_and_remove(managed, cluster, staying, free, len(leaving))
         elif staying or leaving:
             for one in staying:
@@ -233,14 +266,18 @@ class ObjectPasses:
         Returns the seconds until the next reconcile pass, or None after a failure.
         """
         valid = [one for one in to_apply if self._validate(one) and self._add_finalizer(one)]
+        valid = self._without_culprits(
+            valid, cluster, lambda some: beside.secret_names(some.children)
+        )
         if not free and not valid:
             return WAITING_SECONDS if deleted else RESYNC_SECONDS
         for one in free:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
-        wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
-        managed.child_runner.inner.use_secrets(beside.secret_names(wanted.children))
+        managed.child_runner.inner.use_secrets(beside.secret_names(tuple(x.child for x in valid)))
         seen = managed.child_runner.facts(self.look)
+        valid = self._without_culprits(valid, cluster, partial(_summarize, seen))
+        wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         facts = upgrading.mark_daemons(wanted, seen)
         _write_replication(managed, replicated.collect(wanted, facts))
         free = self._indirect.aimed(free)  # the look has taken a while
@@ -277,33 +314,50 @@ class ObjectPasses:
                 self._release_removed(free, facts)
                 return NEXT_PART_SECONDS  # the work that is due now is new, and has not failed
             untried = {key for key, left in own.items() if _is_new_work(left, tried)}
-        profiles, told = self._profiles(valid), states.told_to_owners(failures, own.values())
-        phases = {
-            self._write_profile_and_status(
-                one,
-                profiles,
-                states.compute_after_run(one.kind, one.child, own[one.child.key], facts, told),
-            )
-            for one in sorted(valid, key=lambda one: one.ready)  # somebody waits for the first
-            if one.child.key not in untried
-        }
-        gone = [self._release_if_removed(one, facts, failures) for one in free]
+        tried_resources = [one for one in valid if one.child.key not in untried]
+        phases = self._report(tried_resources, own, facts, failures)
+        gone = [self._alone(x, partial(self._release_if_removed, x, facts, failures)) for x in free]
         # No event tells that a pool has its first OSD, or that a rotation has ended.
         waits = Phase.PROGRESSING in phases or key_generations.is_rotating(
             facts, *members.OF_RESOURCES
         )
         if untried or waits:
             return NEXT_PART_SECONDS if untried else WAITING_SECONDS
-        polls = (one.kind.poll_seconds(one.child) or RESYNC_SECONDS for one in (*valid, *free))
+        polls = (
+            self._alone(one, partial(one.kind.poll_seconds, one.child)) or RESYNC_SECONDS
+            for one in (*valid, *free)
+        )
         again = min(polls, default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
+
+    def _report(
+        self,
+        resources: Sequence[Found],
+        own: Mapping[ObjectKey, ObjectPlan],
+        facts: Facts,
+        failures: Sequence[Failure],
+    ) -> set[Phase | None]:
+        """Write the status of each resource, and return their phases. None stands for an error."""
+        profiles, visible = self._profiles(resources), states.told_to_owners(failures, own.values())
+
+        def report(resource: Found) -> Phase:
+            left = own[resource.child.key]
+            state = states.compute_after_run(resource.kind, resource.child, left, facts, visible)
+            return self._write_profile_and_status(resource, profiles, state)
+
+        awaited_first = sorted(resources, key=lambda resource: resource.ready)
+        return {self._alone(resource, partial(report, resource)) for resource in awaited_first}
 
     def _plan_what_may_go(
         self, managed: ManagedCluster, wanted: Objects, deleted: Sequence[Found], facts: Facts
     ) -> tuple[Plan, Sequence[Found]]:
         """Return the plan, and the deleted resources that have passed their checks."""
         plan = self._plan(managed, wanted, deleted, facts)
-        free = [x for x in deleted if plan.admin_host and self._may_go(managed, plan, x, facts)]
+        free = [
+            x
+            for x in deleted
+            if plan.admin_host and self._alone(x, partial(self._may_go, managed, plan, x, facts))
+        ]
         return plan if len(free) == len(deleted) else self._plan(managed, wanted, free, facts), free
 
     def _plan(
@@ -398,9 +452,13 @@ class ObjectPasses:
 
     def _release_removed(self, resources: Sequence[Found], facts: Facts) -> None:
         """Release them now: a later pass could not tell them from what was never ours."""
-        for resource in resources:
+
+        def release(resource: Found) -> None:
             if states.state_after_removal(resource.kind, resource.child, facts, ()) is None:
-                self._release_if_removed(resource, facts, ())
+                self._release(resource)
+
+        for resource in resources:
+            self._alone(resource, partial(release, resource))
 
     def _with_fresh_context(
         self, cluster: CephCluster, changed: Sequence[Found], *groups: Sequence[Found]
@@ -420,6 +478,7 @@ class ObjectPasses:
             objects=self.objects,
             try_write=self._try_write,
             write_status=self._write_status,
+            alone=self._alone,
             retry=self.unwritten,
         )
 
@@ -430,31 +489,33 @@ class ObjectPasses:
         The pool must stay in Ceph for the other CephBlockPool. Returns whether there is a
         duplicate.
         """
-        name = resource.kind.called(resource.child)
-        shared = any(
-            other.kind is resource.kind and other.kind.called(other.child) == name
-            for other in keepers
+        shared = not resource.is_unknown and any(
+            other.kind is resource.kind and _may_be_the_same(resource, other) for other in keepers
         )
         if shared:
             self._release(resource)
         return shared
 
-    def _check_dependents(self, resource: Found, every: Sequence[Found]) -> bool:
-        """Return whether `resource` has dependents, which prevent its deletion.
-
-        The dependents are also written to the status of `resource`.
-        """
+    def _is_free(self, resource: Found, every: Sequence[Found]) -> bool:
+        """Return whether a deleted resource may be removed. If not, its status says why."""
+        if resource.is_unknown:  # a guess could remove another's pool or bucket
+            self._write_status(resource, State(phase=Phase.DELETING, message=resource.problems))
+            return False
         blocking = self.objects.dependents(resource, every)
         if blocking:
             self._write_status(
                 resource,
                 states.blocked_by_dependents_state(resource.kind, resource.child, blocking),
             )
-        return bool(blocking)
+        return not blocking
 
     def _validate(self, resource: Found) -> bool:
         """Return True if the resource is valid. Otherwise write the problems to its status."""
-        if resource.problems:
+        if resource.lacks_context:
+            self.unwritten.add(resource.child.key)  # no watch tells when the Secret can be read
+        if resource.is_oversized:
+            self.oversized.append(resource)
+        elif resource.problems:
             self._write_status(resource, State(phase=Phase.FAILURE, message=resource.problems))
         return not resource.problems
 
@@ -521,19 +582,52 @@ class ObjectPasses:
     def _release(self, resource: Found) -> None:
         self._try_write(resource, self.objects.release)
 
+    def _alone(self, resource: Found, work: Callable[[], Value]) -> Value | None:
+        """Return the result of work for one resource, or None. An error goes into its status."""
+        try:
+            return work()
+        except CanceledError:
+            raise
+        except Exception as error:  # noqa: BLE001 - the other resources go on
+            self._fail(resource, error)
+            return None
+
+    def _without_culprits(
+        self, resources: Sequence[Found], cluster: CephCluster, work: Callable[[Objects], object]
+    ) -> list[Found]:
+        """Return the resources with which work for all of them raises nothing."""
+
+        def attempt(chosen: Sequence[Found]) -> None:
+            work(Objects(cluster=cluster, children=tuple(resource.child for resource in chosen)))
+
+        culprits = defects.find_culprits(resources, attempt)
+        for culprit, error in culprits:
+            self._fail(culprit, error)
+        failed = {culprit.child.key for culprit, _ in culprits}
+        return [resource for resource in resources if resource.child.key not in failed]
+
+    def _fail(self, resource: Found, error: Exception) -> None:
+        phase = Phase.DELETING if resource.deleting else Phase.FAILURE
+        self._write_status(resource, State(phase=phase, message=self._note(resource, error)))
+
+    def _note(self, resource: Found, error: Exception) -> str:
+        """Log the error of one resource and plan its retry. Return the text for its owner."""
+        if isinstance(error, SilentError):  # this ends the pass if the whole server is away
+            self.objects.connection.list(CEPH_CLUSTER, resource.cluster_namespace)
+        self.unwritten.add(resource.child.key)
+        text = str(error) if isinstance(error, StoreError) else defects.describe(error)
+        log.warning("an object has failed", object=str(resource.child.key), why=text)
+        return text
+
     def _try_write(self, resource: Found, write: Callable[[Found], bool | None]) -> bool:
-        """Return the result of a write, or False if it fails. The other resources go on.
+        """Return the result of a write, or False if it fails. An Event then says why.
 
         An object may be too large for etcd, or a policy in its namespace may forbid the write.
         """
         try:
             return bool(write(resource))
-        except StoreError as error:
-            if isinstance(error, SilentError):  # this ends the pass if the whole server is away
-                self.objects.connection.list(CEPH_CLUSTER, resource.cluster_namespace)
-            self.unwritten.add(resource.child.key)
-            log.warning("an object could not be written", why=str(error))
-            self.tell(resource.raw, WARNING, "ReconcileFailed", str(error))
+        except Exception as error:  # noqa: BLE001 - the other resources go on
+            self.tell(resource.raw, WARNING, "ReconcileFailed", self._note(resource, error))
             return False
 
     def _write_status(self, resource: Found, state: State) -> None:
@@ -559,6 +653,31 @@ class ObjectPasses:
             self.tell(resource.raw, WARNING, "ReconcileFailed", text)
 
 
+def _is_external(resource: Found) -> bool:
+    return not resource.is_unknown and resource.kind.is_external(resource.child.spec)
+
+
+def _summarize(seen: Facts, wanted: Objects) -> None:
+    """Compute all that a pass derives from the resources together, except the plan."""
+    facts = upgrading.mark_daemons(wanted, seen)
+    replicated.collect(wanted, facts)
+    tuple(replicated.notices(wanted, facts))
+    overview.wanted_by_resources(wanted)
+
+
+def _may_be_the_same(deleted: Found, other: Found) -> bool:
+    """Return whether two resources of a kind stand for one thing in Ceph, or that is unknown."""
+    name = deleted.kind.called(deleted.child)
+    if not other.is_unknown:
+        with suppress(Exception):
+            return other.kind.called(other.child) == name
+    own, others = (
+        (text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "name") or key_of(raw).name)
+        for raw in (deleted.raw, other.raw)
+    )
+    return own == others
+
+
 def _write_replication(managed: ManagedCluster, current: Sequence[Replication] | None) -> None:
     now = managed.world.now()
     managed.statuses.change(managed.key, lambda old: replicated.into_status(old, current, now))
@@ -571,7 +690,8 @@ def _fresh_or_same(old: Found, fresh: Mapping[str, Found]) -> Found:
     return `old`.
     """
     new = fresh.get(old.child.uid, old)
-    return new if new.deleting == old.deleting and (new.deleting or not new.problems) else old
+    is_usable = not new.is_unknown and (new.deleting or not new.problems)
+    return new if new.deleting == old.deleting and is_usable else old
 
 
 def _is_new_work(due: Step | ObjectPlan | None, tried: set[Subject]) -> bool:

@@ -13,6 +13,7 @@ from orchestrator.kinds.notifications import NOTIFICATION
 from orchestrator.kinds.references import referenced_names
 from orchestrator.kinds.states import Phase, State
 from orchestrator.kinds.table import CHILDREN, KINDS
+from orchestrator.model.formats.raw import text_at
 from orchestrator.model.manifest import children
 from orchestrator.model.manifest.kind import Kind as TableKind
 from orchestrator.model.objects import Child
@@ -20,7 +21,8 @@ from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.spec import CephCluster
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError
-from orchestrator.stores.kubernetes import claims
+from orchestrator.stores.kubernetes import claims, excerpts
+from orchestrator.stores.kubernetes.children import parse_alone
 from orchestrator.stores.kubernetes.client_profiles import ClientProfiles
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
@@ -48,10 +50,12 @@ MOST_SINGLE_READS = 10
 class Found:
     """A child resource of a CephCluster, such as a CephBlockPool.
 
-    - `raw`: the object as the API server returned it
+    - `raw`: the excerpt of the object, which must never be written
     - `child`: the parsed object, without any invalid values
     - `problems`: why the object is invalid; empty if it is valid
     - `cluster_namespace`: the namespace of its CephCluster
+    - `lacks_context`: one of the problems is a Secret or ConfigMap that could not be read
+    - `is_unknown`: reading it has raised an exception, so `child` has nothing but its name
     """
 
     kind: TableKind
@@ -60,6 +64,12 @@ class Found:
     problems: str = ""
     warnings: str = ""
     cluster_namespace: str = ""
+    lacks_context: bool = False
+    is_unknown: bool = False
+
+    @property
+    def is_oversized(self) -> bool:
+        return isinstance(self.raw, excerpts.Excerpt) and bool(self.raw.errors)
 
     @property
     def deleting(self) -> bool:
@@ -138,7 +148,7 @@ class Objects:
             return None
         try:
             found = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
-        except ForbiddenError:
+        except StoreError:  # the lists do not fail because of one object
             return None
         if any(one.deleting for one in found):
             return None
@@ -156,7 +166,7 @@ class Objects:
                 for name in sorted(named):
                     raw = self.connection.get(asked, *name.split("/"))
                     if raw and finder.cluster_namespace(kind, raw) == namespace:
-                        yield raw, finder.prepared(kind, raw)
+                        yield excerpts.of_resource(kind, raw), finder.prepared(kind, raw)
             elif kind is not NOTIFICATION:
                 yield from finder.resources(kind)
 
@@ -167,7 +177,8 @@ class Objects:
 
         def parsed(raw: Object, prepared: children.Object) -> Found:
             old = known.get(uid_of(raw))
-            if old and (old.raw, old.child.context) == (raw, prepared.context):
+            is_whole = old and not (old.lacks_context or old.is_unknown or prepared.lacks_context)
+            if old and is_whole and (old.raw, old.child.context) == (raw, prepared.context):
                 return old
             return _parse_resource(raw, prepared, cluster)
 
@@ -181,16 +192,18 @@ class Objects:
         self._last[cluster.key.namespace] = cluster, {uid_of(one.raw): one for one in found}
 
     def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
-        """Return at least these resources as they are now, unless they are gone."""
+        """Return at least these resources as they are now, unless they are gone or unreadable."""
         if len(resources) > MOST_SINGLE_READS:
             return self.found(cluster)
         finder = replace(self._finder(cluster.key.namespace), singly=True)
-        return [
-            _parse_resource(raw, finder.prepared(resource.kind, raw), cluster)
-            for resource in resources
-            if (raw := self._reread_object(resource.asked, resource.raw))
-            and finder.cluster_namespace(resource.kind, raw) == cluster.key.namespace
-        ]
+        fresh = []
+        for resource in resources:
+            with suppress(StoreError):
+                raw, kind = self._reread_object(resource.asked, resource.raw), resource.kind
+                if raw and finder.cluster_namespace(kind, raw) == cluster.key.namespace:
+                    excerpt = excerpts.of_resource(kind, raw)
+                    fresh.append(_parse_resource(excerpt, finder.prepared(kind, excerpt), cluster))
+        return fresh
 
     def _finder(self, namespace: str) -> Finder:
         return Finder(self.connection, namespace, self.settings, self.warn)
@@ -266,14 +279,14 @@ class Objects:
         """
         if self.connection.list(CEPH_CLUSTER, namespace):
             return
-        failures: list[StoreError] = []
+        failures: list[Exception] = []
         for kind in CHILDREN:
             if kind.remove:
                 with suppress(*((ForbiddenError,) if kind.cluster_namespace else ())):
                     for raw in filter(is_being_deleted, self._list_objects(kind, namespace)):
                         try:
                             self._release_orphan(kind, raw, namespace)
-                        except StoreError as error:
+                        except Exception as error:  # noqa: BLE001 - raised after the others
                             failures.append(error)
         if failures:
             raise failures[0]
@@ -341,7 +354,7 @@ class Objects:
             current = self._reread_if_unedited(found)
             if current is None:
                 return None
-            before = current.get("status") or {}
+            before = excerpts.readable_status(current)
             after = self._status(found, state, before)
             if after == before:
                 return current
@@ -421,11 +434,19 @@ def _dependents_anywhere(
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
     for one in every:
-        if one.kind is other and other.refers_to(one.child, reference) == key.name:
+        if one.kind is other and _may_refer_to(one, reference, key.name):
             if one.child.key.namespace == key.namespace:
                 yield one.child.key.name
             elif resource.kind.cluster_namespace is None:
                 yield str(key_of(one.raw))
+
+
+def _may_refer_to(dependent: Found, reference: str, name: str) -> bool:
+    """Return whether the field names this resource. What cannot be told counts as a reference."""
+    if not dependent.is_unknown:
+        with suppress(Exception):
+            return dependent.kind.refers_to(dependent.child, reference) == name
+    return text_at(dependent.raw, "spec", reference) in {"", name}
 
 
 def _cluster_id(raw: Object) -> str:
@@ -434,14 +455,16 @@ def _cluster_id(raw: Object) -> str:
 
 
 def _parse_resource(raw: Object, prepared: children.Object, cluster: CephCluster) -> Found:
-    child, problems, warnings = children.parse_one(prepared, cluster)
+    child, problems, warnings, is_unknown = parse_alone(raw, prepared, cluster)
     return Found(
         kind=prepared.kind,
         raw=raw,
         child=child,
-        problems="; ".join((*immutable.edit_errors(prepared.kind, raw), *map(str, problems))),
-        warnings="; ".join(map(str, warnings)),
+        problems="; ".join((*immutable.edit_errors(prepared.kind, raw), *problems)),
+        warnings="; ".join(warnings),
         cluster_namespace=cluster.key.namespace,
+        lacks_context=prepared.lacks_context,
+        is_unknown=is_unknown,
     )
 
 
