@@ -21,7 +21,7 @@ class Input(Enum):
 _OF_MANIFESTS = """
     AnnotationIgnored BucketClaimFieldUnused BucketClaimImpossible CleanupConfirmed ClientRefused
     ExternalCluster FilesystemImpossible FilesystemIncomplete ImageUnusable KeyringNotWritten
-    MdsNoStandby MemoryLimitLow MirroringImpossible MonitoringRefused NfsExportWaits
+    MdsNoStandby MemoryLimitLow MgrPortsClash MirroringImpossible MonitoringRefused NfsExportWaits
     NfsName NoEquivalentOnHosts NoObjectApi NotBuiltYet NotificationImpossible
     NotificationLabelIgnored ObjectStoreImpossible ObjectStoreIncomplete ObjectStoreNotBuilt
     ObjectUserImpossible ObjectUserNotBuilt OptionTakenBack PoolIncomplete RadosNamespaceImpossible
@@ -57,5 +57,5 @@ DOUBTFUL = frozenset(
 )
 """What stops a new cluster, and may be right for one that exists."""
 
-GRAVE = frozenset({"SecretEncrypted"})
+GRAVE = frozenset({"MgrPortsClash", "SecretEncrypted"})
 """What is a mistake even while the plan only notes it."""

@@ -177,6 +177,7 @@ def notices(context: Context) -> Iterator[Reason]:
     states = desired_states(context.spec)
     running = dict.fromkeys(cluster.mgr_modules.enabled if cluster else (), True) | states
     yield from failed_modules.notices(context.facts, {*always_on, *filter(running.get, running)})
+    yield from _port_clashes(context.spec)
     for name, on in sorted(states.items()):
         if name in always_on:
             if not on and name != module_options.BALANCER:
@@ -185,6 +186,14 @@ def notices(context: Context) -> Iterator[Reason]:
         elif on and _is_not_installed(context.facts, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
             yield Reason(code="UnknownMgrModule", message=text)
+
+
+def _port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:
+    ports = [port for _, port in module_options.ports(spec).values()]
+    if len(set(ports)) < len(ports):
+        text = f"the dashboard and the mgr's metrics both want port {ports[0]}, so only one can "
+        text += "start; change spec.dashboard.port or spec.monitoring.port"
+        yield Reason(code="MgrPortsClash", message=text)
 
 
 def is_wanted(context: Context, name: str) -> bool:

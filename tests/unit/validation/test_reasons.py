@@ -210,6 +210,7 @@ CASES = [
         [patched(filesystem(), {"metadata": {"name": "f" * 62}})],
         pods=True,
     ),
+    Case("MgrPortsClash", MISTAKE, [cluster(dashboard={"enabled": True, "port": 9283})]),
     Case("MdsNoStandby", WARNING, [filesystem(metadataServer={"activeCount": 1})]),
     Case("MdsPlacement", WARNING, [with_spec(filesystem(), metadataServer={"placement": ON_FAST})]),
     Case("MdsTogether", WARNING, [with_spec(filesystem(), metadataServer={"activeCount": 2})]),
