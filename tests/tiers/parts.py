@@ -102,7 +102,7 @@ ALONE = {
         "e2e",
         cephadm="cephadm",
         docker="docker",
-        first_day="first_day",
+        first_day="first_day first_plan",
         server_disks="server_disks",
         upgrades="packages upgrades",
         adoption="adoption",
@@ -157,6 +157,7 @@ ALONE = {
     "without-ceph": Part(
         [
             *files("integration", "key_stores"),
+            *files("integration/apiserver", "validate"),
             *files("integration/apiserver", "indirect_deletions"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),
             *files("kubernetes", "service_monitors services_play spare_osds"),

@@ -1,0 +1,55 @@
+"""The first plan on empty hosts shows the add-ons, and `validate` their clash."""
+
+import json
+from ipaddress import ip_address
+
+import pytest
+import yaml
+
+from tests import guides
+from tests.e2e.production.admin import DEMO
+from tests.e2e.site import BLOCKED, thrown_away
+from tests.fakes.new_clusters import annotated
+from tests.laws.cases import patched
+
+pytestmark = pytest.mark.long
+SHAPE = ("--hosts", "1", "--disks", "1")
+CLASH = "haproxy and RGWs share hosts, and both want port 80"
+
+
+@pytest.fixture(scope="module")
+def site():
+    with thrown_away("first-plan", *SHAPE) as site:
+        yield site
+
+
+def manifest(site, folder, port):
+    own = ip_address(site.ssh("ceph-1", "hostname -I").split()[0])
+    small = {"spec": {"mon": {"count": 1}, "mgr": {"count": 1}}}
+    cluster = patched(DEMO["CephCluster"], small)
+    store = guides.with_single_copies(DEMO["CephObjectStore"])
+    store = patched(store, {"spec": {"gateway": {"port": port, "instances": 1}}})
+    documents = [
+        annotated(cluster, prometheus_hosts="ceph-1", orch_backend="true"),
+        annotated(store, virtual_address=str(own + 100)),
+    ]
+    (file := folder / "cluster.yaml").write_text(yaml.safe_dump_all(documents))
+    return file
+
+
+def test_a_clash_is_found_before_anything_is_built(site, tmp_path):
+    file = manifest(site, tmp_path, port=80)
+    validated, planned = (site.orchestrator(verb, manifest=file) for verb in ("validate", "plan"))
+    assert (validated.code, CLASH in validated.err) == (2, True), validated.text
+    assert (planned.code, CLASH in planned.out) == (BLOCKED, True), planned.text
+
+
+def test_the_addons_are_listed(site, tmp_path):
+    file = manifest(site, tmp_path, port=8080)
+    assert site.orchestrator("validate", "--strict", manifest=file).code == 0
+    plan = json.loads(site.orchestrator("plan", "-o", "json", manifest=file).out)
+    assert {change["subject"] for change in plan["later"]} == {
+        *(f"{program}.rgw.objects" for program in ("haproxy", "drain", "keepalived")),
+        *("node-exporter", "prometheus", "alertmanager"),
+        *("orch-backend", "mgr module ceph_orchestrator"),
+    }

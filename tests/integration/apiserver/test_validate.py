@@ -1,0 +1,95 @@
+"""`validate --kubernetes` refuses the new objects that a real API server refuses."""
+
+import json
+
+import pytest
+from kubernetes import client, config
+
+from orchestrator.kinds.table import KINDS
+from orchestrator.model.crd import structural
+from orchestrator.model.crd.validations import BY_KIND
+from tests.fakes.refused_in_kubernetes import BY_SERVER, cluster, validate
+from tests.integration.apiserver.test_definitions import needs_cel
+from tests.laws.rows import ROWS
+
+OTHERS = "which has no CephCluster"
+"""The warning for an object that names the namespace of another cluster."""
+
+
+@pytest.fixture
+def error_of(site, control_plane):
+    with config.new_client_from_config(str(control_plane.kubeconfig)) as connection:
+
+        def ask(manifest):
+            (kind,) = (kind for kind in KINDS if kind.name == manifest["kind"])
+            placed = manifest | {"metadata": manifest["metadata"] | {"namespace": site.namespace}}
+            try:
+                client.CustomObjectsApi(connection).create_namespaced_custom_object(
+                    kind.group, kind.version, site.namespace, kind.resource, placed, dry_run="All"
+                )
+            except client.ApiException as error:
+                return error.body
+            return ""
+
+        yield ask
+
+
+@needs_cel
+def test_the_server_refuses_each_object_of_the_table(error_of):
+    errors = {words: error_of(manifest) for words, manifest in BY_SERVER.items()}
+    assert error_of(cluster()) == ""
+    assert [words for words, error in errors.items() if not error] == []
+    of_new_objects = (rule for rule in BY_KIND["CephCluster"] if "oldSelf" not in rule.rule)
+    assert [rule for rule in of_new_objects if rule.message[:30] not in str(errors)] == []
+
+
+def smallest(schema):
+    """Return a value that the schema takes, with only the required fields."""
+    if "enum" in schema:
+        return schema["enum"][-1]
+    if schema.get("type") == "object":
+        return {name: smallest(schema["properties"][name]) for name in schema.get("required", ())}
+    if schema.get("type") == "array":
+        return [smallest(schema["items"])] * schema.get("minItems", 0)
+    plain = {"string": "a", "number": 0.5, "boolean": True}
+    return plain.get(schema.get("type"), max(1, schema.get("minimum", 1)))
+
+
+def beyond_limits(schema):
+    match schema.get("type"):
+        case "string":
+            return ["", 7, "A b\n", "a" * (schema.get("maxLength", 0) + 1)]
+        case "array":
+            item = smallest(schema["items"])
+            return [[], [None], [item] * 2, [item] * (schema.get("maxItems", 0) + 1)]
+        case "object":
+            return [{}, *(smallest(schema) | {name: None} for name in schema.get("required", ()))]
+    return [-1, 0, 1.5, 2**31, 2**63, ""]
+
+
+def variants(schema, value, tried):
+    """Yield the value with one part changed. Of fields with equal schemas, only the first is."""
+    if (text := json.dumps(schema)) in tried:
+        return
+    tried.add(text)
+    yield from beyond_limits(schema)
+    value = value or smallest(schema)
+    parts = schema.get("properties", {})
+    if "additionalProperties" in schema:
+        parts = {next(iter(value), "mon"): schema["additionalProperties"]}
+    for name, part in parts.items():
+        yield from (value | {name: new} for new in variants(part, value.get(name), tried))
+    if "items" in schema:
+        yield from ([new] for new in variants(schema["items"], next(iter(value), None), tried))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.kind)
+def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path, row):
+    (kind,) = (kind for kind in KINDS if kind.name == row.kind)
+    whole = cluster() if row.kind == "CephCluster" else row.manifest
+    specs = variants(structural.schema(kind.spec, kind.opened), whole["spec"], set())
+    refused = [manifest for spec in specs if error_of(manifest := whole | {"spec": spec})]
+    results = ((manifest, validate(tmp_path, *row.needs, manifest)) for manifest in refused)
+    assert refused
+    assert [doc for doc, done in results if done.exit_code != 2 and OTHERS not in done.stderr] == []
