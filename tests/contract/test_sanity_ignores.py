@@ -24,6 +24,7 @@ def wanted() -> set[str]:
     return {
         "examples/demo.yaml yamllint!skip  # a manifest may have several documents",
         "plugins/action/in_process.py action-plugin-docs  # it serves many modules",
+        "plugins/action/log_in.py action-plugin-docs  # only connect.yml uses it",
         *(
             f"{path.relative_to(ROOT)} validate-modules:missing-gplv3-license  # {LICENCE}"
             for path in modules

@@ -32,6 +32,11 @@ _REMEDIES = {
     "Missing sudo password": "give it with --ask-become-pass, or name a file with it: "
     "--become-password-file",
     **dict.fromkeys(
+        ("Incorrect sudo password", "Incorrect su password"),
+        "give the right one with --ask-become-pass or --become-password-file; "
+        "ansible_become_password in the inventory wins over both",
+    ),
+    **dict.fromkeys(
         ("sudo: not found", "sudo: command not found"), "install sudo, or log in as root"
     ),
     "no vault secrets found": _REMEDY,

@@ -14,8 +14,9 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
+from orchestrator.ansible.passwords import NONE
 from orchestrator.cli import init
-from orchestrator.cli.common import ending, folder, options, texts
+from orchestrator.cli.common import ending, folder, options, passwords, texts
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -77,7 +78,7 @@ def opened(
     if named and Path(named).is_dir():
         raise click.UsageError(f"{named} is a folder; go there, and omit its name")
     if named:
-        yield _of_answers(named, _answers(named, ssh_words))
+        yield _of_answers(named, _answers(named, ssh_words, target))
     elif target.kubeconfig and by_kubectl:
         namespace = target.namespace or target.operator_namespace
         ask = partial(any_cluster.from_pod, target.kubeconfig, target.operator_namespace, namespace)
@@ -89,7 +90,7 @@ def opened(
         yield ending.report_user_errors(_of_manifest)(target)
 
 
-def _answers(named: str, ssh_words: str) -> dict[str, Any]:
+def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, Any]:
     from orchestrator.cli.audit import report_files
     from orchestrator.workstation.shells import any_cluster
 
@@ -106,7 +107,8 @@ def _answers(named: str, ssh_words: str) -> dict[str, Any]:
             f"there is no file {named}; write {alike[0]}, or USER@{named} if it is a host"
         )
     login = init.parse_login(named)
-    return _asked(named, partial(any_cluster.from_host, login, shlex.split(ssh_words)))
+    given = passwords.prompt_for_passwords(target.asked) if target.asked else NONE
+    return _asked(named, partial(any_cluster.from_host, login, shlex.split(ssh_words), given))
 
 
 def _asked(name: str, ask: Callable[[], str]) -> dict[str, Any]:
@@ -180,7 +182,7 @@ def asker(station: on_hosts.Workstation) -> Ask:
 
 def _of_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.ansible.results import facts as parsing
-    from orchestrator.cli.common import passwords, reading
+    from orchestrator.cli.common import reading
     from orchestrator.model.facts import Restarts
     from orchestrator.workstation.without_manifest import Hosts
 

@@ -11,6 +11,8 @@ from orchestrator.stores import files
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, FailedError
 
+_NAMED_HOSTS = 3
+
 
 def look(station: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
@@ -44,7 +46,8 @@ def run_after_look(
     with station.interruption.noticed():
         outcome = run(station, facts, playbook, extra)
     if outcome is None:
-        raise BlockedError(f"Error: {without_quorum}")
+        silent = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
+        raise BlockedError(". ".join([f"Error: {without_quorum}", *silent[:_NAMED_HOSTS]]))
     require_ok(station, outcome)
 
 

@@ -1,5 +1,6 @@
 """Asks Ceph through one host or one pod. Nothing is installed there, and nothing is changed."""
 
+import json
 import os
 import shlex
 import shutil
@@ -10,7 +11,8 @@ from typing import Any
 
 from orchestrator.ansible import config_file, logins, private
 from orchestrator.ansible.logins import failures
-from orchestrator.workstation.shells import NoWayError
+from orchestrator.ansible.passwords import NONE, Passwords
+from orchestrator.workstation.shells import NoWayError, connections
 
 _HERE = Path(__file__).parent
 _SECONDS = 300
@@ -18,13 +20,18 @@ _SSH_FAILED = 255
 _SHOWN_LINES = 3
 
 
-def from_host(login: dict[str, Any], more: Sequence[str]) -> str:
+def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords = NONE) -> str:
     """`login` has Ansible's names, and `more` further arguments for ssh."""
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
     options = [*more, *(["-l", user] if user else []), *(["-p", str(port)] if port else [])]
     is_here = host == "localhost" and not (user or port)
-    done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
+    if passwords != NONE:
+        variables = {**login, "ansible_ssh_common_args": shlex.join(more)}
+        variables["ansible_connection"] = "local" if is_here else "ssh"
+        done = _with_passwords(host, variables, passwords, script)
+    else:
+        done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
         silence = f"{host} is no file, and SSH does not reach it: {_last(done)}"
         raise NoWayError(failures.explained(done.stderr) or silence)
@@ -47,7 +54,34 @@ def _over_ssh(host: str, options: Sequence[str], script: str) -> subprocess.Comp
         return _run(command, script, {**os.environ, **ssh.environment})
 
 
+def _with_passwords(
+    host: str, variables: Mapping[str, Any], passwords: Passwords, script: str
+) -> subprocess.CompletedProcess[str]:
+    """Run a script on a host, to which Ansible logs in. That needs no Python there."""
+    from orchestrator.ansible import launch, run  # noqa: PLC0415 - Ansible loads slowly
+
+    with connections.opened() as opened:
+        inventory = opened.folder / "inventory.json"
+        filled = {name: value for name, value in variables.items() if value}
+        inventory.write_text(json.dumps({"all": {"hosts": {"host": filled}}}))
+        runner = run.Runner(
+            inventories=(inventory,),
+            artifacts=opened.folder / "runs",
+            on_progress=lambda _progress: None,
+            canceled=lambda: False,
+            passwords=passwords,
+        )
+        extra = {**opened.variables, "ceph_targets": "all", "connect_name": "host"}
+        outcome = runner.run(launch.Order(playbook=connections.PLAYBOOK, extra=extra, forks=1))
+        if outcome.failures:
+            raise NoWayError(f"{host}: {outcome.failures[0].message}")
+        as_root = bool(passwords.become or passwords.become_file)
+        return _run(opened.command("host", ("sh", "-s"), as_root=as_root), script)
+
+
 def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
+    if "--ask-become-pass" in done.stderr:
+        return _last(done).removeprefix("Error: ")
     if "RADOS permission denied" in done.stderr:
         return "no admin's key is accepted; name a host that has one, such as cephadm's `_admin`"
     if "timed out" in done.stderr:

@@ -20,5 +20,6 @@ for engine in podman docker; do
     try $engine exec "$name" sh -c "$script" sh ceph
   done
 done
-[ "$(id -u)" = 0 ] || [ -n "$as_root" ] || echo "$(id -un) may not use sudo without a password" >&2
+[ "$(id -u)" = 0 ] || [ -n "$as_root" ] ||
+  echo "$(id -un) may not use sudo without a password; remedy: give it with --ask-become-pass" >&2
 exit 1

@@ -1,0 +1,176 @@
+"""Runs a command that begins with sudo or its like, and answers its question for a password.
+
+Usage: `become_relay.py SOCKET NAME pipes|terminal COMMAND ...`
+
+The password comes from the socket. The user's input and output are connected only after the remote
+side has said that it is root, and has thrown away all that it got before. So the password can reach
+neither the program nor the terminal.
+
+This file runs as a script, and imports only the standard library.
+"""
+
+import base64
+import json
+import os
+import pty
+import re
+import select
+import shlex
+import signal
+import socket
+import subprocess
+import sys
+import termios
+import threading
+import tty
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import NoReturn
+
+_GO, _READY = "orchestrator-go", "orchestrator-ready"
+_ANY_PROMPT = re.compile(b"(?::|\xef\xbc\x9a) ?$")  # su translates its own
+_SILENT_SECONDS = 60
+_CHUNK = 1 << 16
+_REMEDY = (
+    "remedy: give the right password with --ask-become-pass or --become-password-file, or as "
+    "ansible_become_password in the inventory"
+)
+
+
+class RefusedError(Exception):
+    """The command has not become root."""
+
+
+def remote_script(template: str, words: Sequence[str]) -> str:
+    """Put a command into what Ansible's become plugin has built.
+
+    `su` and `sudo -i` quote again, each in its way. Base64 survives that, and a comment keeps the
+    command readable in the log of sudo.
+    """
+    script = (
+        f'while read -r line || exit; [ "$line" != {_GO} ]; do :; done; '
+        f"printf {_READY}; exec {shlex.join(words)}"
+    )
+    comment = " ".join(word for word in words if re.fullmatch(r"[\w.,:=/@-]{1,100}", word))
+    encoded = base64.b64encode(script.encode(errors="surrogateescape")).decode()
+    return template.replace("{command}", f'eval "$(echo {encoded} | base64 -d)" # {comment}')
+
+
+def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dict[int, bytes]:
+    """Answer the prompt. Return what the program has written already, by source."""
+    received = dict.fromkeys(sources, b"")
+    password, success = become["password"].encode(), become["success"].encode()
+    is_answered = False
+    while not re.search(re.escape(success) + rb"\r?\n", received[sources[0]]):
+        source = _receive(received, become)
+        if success not in received[sources[0]] and _is_prompt(received[source], become["prompt"]):
+            if is_answered or not password:
+                state = "wrong" if password else "missing"
+                raise RefusedError(f"the password of {become['method']} is {state}; {_REMEDY}")
+            os.write(sink, password + b"\n")
+            received[source], is_answered = b"", True
+    received = dict.fromkeys(sources, b"")
+    os.write(sink, f"{_GO}\n".encode())
+    while _READY.encode() not in received[sources[0]]:
+        _receive(received, become)
+    return received | {sources[0]: received[sources[0]].partition(_READY.encode())[2]}
+
+
+def _is_prompt(text: bytes, prompt: str) -> bool:
+    if prompt:
+        return prompt.encode() in text
+    return not text.endswith(b"\n") and bool(_ANY_PROMPT.search(text))
+
+
+def _receive(received: dict[int, bytes], become: Mapping[str, str]) -> int:
+    """Add the next chunk to `received`, and return its source."""
+    open_sources = list(received)
+    while open_sources and (ready := select.select(open_sources, (), (), _SILENT_SECONDS)[0]):
+        if chunk := _read(ready[0]):
+            received[ready[0]] += chunk
+            return ready[0]
+        open_sources.remove(ready[0])
+    text = b" ".join(received.values()).decode(errors="replace")
+    if become["password"]:
+        text = text.replace(become["password"], "********")
+    text = "".join(filter(str.isprintable, " ".join(text.split())))[-500:]
+    remedy = f"; {_REMEDY}" if re.search("(?i)password|authentic", text) else ""
+    raise RefusedError(f"{become['method']} has not started the program: {text or '-'}{remedy}")
+
+
+def _read(source: int) -> bytes:
+    try:
+        select.select([source], (), ())  # the user's streams may be non-blocking
+        return os.read(source, _CHUNK)
+    except OSError:  # this is how a terminal ends
+        return b""
+
+
+def _copy(source: int, sink: int, first: bytes = b"", *, closes: Sequence[int] = ()) -> None:
+    with suppress(OSError):
+        chunk = first
+        while chunk := chunk or _read(source):
+            select.select((), [sink], ())
+            with suppress(BlockingIOError):
+                chunk = chunk[os.write(sink, chunk) :]
+    for descriptor in closes:
+        os.close(descriptor)
+
+
+def _copy_beside(
+    source: int, sink: int, first: bytes = b"", *, closes: Sequence[int] = ()
+) -> threading.Thread:
+    thread = threading.Thread(target=lambda: _copy(source, sink, first, closes=closes), daemon=True)
+    thread.start()
+    return thread
+
+
+def _with_pipes(command: Sequence[str], become: Mapping[str, str]) -> int:
+    (its_input, sink), (output, its_output), (errors, its_errors) = os.pipe(), os.pipe(), os.pipe()
+    child = subprocess.Popen(command, stdin=its_input, stdout=its_output, stderr=its_errors)
+    for descriptor in (its_input, its_output, its_errors):
+        os.close(descriptor)
+    early = _log_in(become, sink, (output, errors))
+    _copy_beside(0, sink, closes=[sink])
+    error_copy = _copy_beside(errors, 2, early[errors], closes=[errors])
+    _copy(output, 1, early[output], closes=[output])
+    error_copy.join()
+    return child.wait()
+
+
+def _with_terminal(command: Sequence[str], become: Mapping[str, str]) -> int:
+    mode, size = termios.tcgetattr(0), termios.tcgetwinsize(0)
+    pid, terminal = pty.fork()
+    if not pid:
+        termios.tcsetwinsize(0, size)
+        os.execvp(command[0], list(command))  # noqa: S606 - it needs no shell
+    signal.signal(
+        signal.SIGWINCH, lambda *_: termios.tcsetwinsize(terminal, termios.tcgetwinsize(0))
+    )
+    early = _log_in(become, terminal, (terminal,))
+    tty.setraw(0, termios.TCSADRAIN)
+    try:
+        _copy_beside(0, terminal)
+        _copy(terminal, 1, early[terminal])
+    finally:
+        termios.tcsetattr(0, termios.TCSADRAIN, mode)
+    return os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
+
+
+def main() -> NoReturn:
+    path, name, streams, *command = sys.argv[1:]
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
+    with socket.socket(socket.AF_UNIX) as keeper:
+        keeper.connect(path)
+        keeper.sendall(f"{json.dumps({'name': name})}\n".encode())
+        become = json.loads(keeper.makefile().readline())["become"]
+    try:
+        code = (_with_terminal if streams == "terminal" else _with_pipes)(command, become)
+    except (RefusedError, OSError) as error:
+        os.write(2, f"Error: {error}\n".encode())
+        code = 1
+    os._exit(code if code >= 0 else 128 - code)  # a thread may still wait for input
+
+
+if __name__ == "__main__":
+    main()
