@@ -6,6 +6,7 @@ later, as if the inventory were wrong.
 
 import configparser
 import os
+import stat
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -70,7 +71,9 @@ def expand_path(text: str) -> Path:
 
 def _candidate_paths(environment: Mapping[str, str], working_dir: Path) -> tuple[Path, ...]:
     given = environment.get("ANSIBLE_CONFIG")
-    usual = (working_dir / NAME, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
+    # As Ansible does: in a folder such as /tmp, anybody could name a program for it to run.
+    here = () if working_dir.stat().st_mode & stat.S_IWOTH else (working_dir / NAME,)
+    usual = (*here, expand_path(f"~/.{NAME}"), Path("/etc/ansible") / NAME)
     if not given:
         return usual
     path = working_dir / expand_path(given)

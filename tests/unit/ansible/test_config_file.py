@@ -96,3 +96,11 @@ def test_a_variable_wins_over_the_file(tmp_path, text, asks):
 
     assert found.wants(*ASKS) == asks
     assert not read(tmp_path, "[defaults]\nask_pass = yes\n", {ASKS[0]: "False"}).wants(*ASKS)
+
+
+def test_a_file_in_a_folder_that_everybody_may_write_to_counts_only_if_it_is_named(tmp_path):
+    tmp_path.chmod(0o1777)
+    planted = tmp_path / "ansible.cfg"
+
+    assert read(tmp_path, "[defaults]\n").path != planted
+    assert config_file.find({"ANSIBLE_CONFIG": "ansible.cfg"}, tmp_path).path == planted
