@@ -56,7 +56,7 @@ def parse_rook_devices(text: str) -> Discovered:
 def _parse_json(text: str) -> object:
     try:
         return json.loads(text)
-    except ValueError:
+    except (ValueError, RecursionError):
         return None
 
 

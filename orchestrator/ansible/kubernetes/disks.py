@@ -223,6 +223,8 @@ class Disks:
         found = {}
         for one in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
             data = one.get("data") or {}
+            if one["metadata"]["name"] != kube_names.object_name(NOTES, data.get("node", "")):
+                continue  # the discovery on any node can give its own ConfigMap these labels
             try:
                 report = json.loads(data["report"])
             except (KeyError, ValueError):

@@ -98,6 +98,18 @@ def test_a_note_is_read_back_with_its_basis():
     assert found.report == {"devices": ["d"], "osds_lvm": [], "unfinished": []}
 
 
+def test_a_list_of_disks_cannot_pose_as_a_note():
+    server = Server()
+    disks = Disks(lambda: server, lambda: CLUSTER, lambda: False)
+    disks.note(HostName("node-1"), Basis(), {"devices": ["forged"]})
+    server.maps[0]["metadata"]["name"] = "local-device-node-2"
+    assert disks.notes() == {}
+
+
+def test_a_list_of_disks_that_is_too_deep_counts_as_an_empty_one():
+    assert discovery.parse_rook_devices("[" * 100_000) == discovery.parse_rook_devices("[]")
+
+
 @pytest.mark.parametrize("between", [rook(sda=False), rook()], ids=["filled", "pulled"])
 def test_a_disk_that_is_empty_again_as_at_the_last_scan_is_news(between):
     server, node, empty = Server(), HostName("node-1"), Basis(discovered=rook(sda=True))
