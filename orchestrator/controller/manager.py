@@ -6,6 +6,7 @@ created.
 
 import threading
 from collections.abc import Callable, Mapping
+from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from functools import partial
 
@@ -453,8 +454,9 @@ class Manager:
         self._wake_all_lanes(kind.name, change, raw)
         if change is not News.DELETED and is_being_deleted(raw):
             own = self.inputs.namespace
-            for namespace in {own} if own else self.inputs.awaited_namespaces(kind):
-                self._release_orphans(namespace)
+            with ExitStack() as releases:  # it calls all, also if one raises
+                for namespace in {own} if own else self.inputs.awaited_namespaces(kind):
+                    releases.callback(self._release_orphans, namespace)
 
     def _wake_all_lanes(self, kind: str, change: News, raw: Raw) -> None:
         del change

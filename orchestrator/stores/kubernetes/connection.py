@@ -151,6 +151,8 @@ class Connection:
 
         Of resources such as bucket claims, and of their parts, it returns excerpts.
         """
+        if namespace and not _can_be_name(namespace):
+            return []
         with translate_errors(f"cannot list {_object_label(kind, namespace, '')}"):
             ask = partial(
                 self.resource(kind).get,
@@ -323,7 +325,7 @@ def _first_line(error: BaseException) -> str:
 def _can_be_name(text: str) -> bool:
     """Return whether an object can have this name. Another text would change the request's path."""
     fits = 0 < len(text) <= kube_names.NAME_LIMIT and text.isprintable()
-    return fits and text not in {".", ".."} and "/" not in text and "%" not in text
+    return fits and text not in {".", ".."} and set(text).isdisjoint("/%?# ")
 
 
 def _namespace(body: Mapping[str, Any]) -> str | None:
