@@ -153,6 +153,7 @@ ALONE = {
     "k8s-accidents": Part(files("kubernetes", "accidents")),
     "k8s-recovery": Part(files("kubernetes", "recovery"), "::(?!.*are_rebuilt)"),
     "k8s-rebuild": Part(files("kubernetes", "recovery"), "are_rebuilt"),
+    "tenants": Part(files("integration/apiserver", "bad_objects large_objects")),
     "simulation": Part(files("simulation", "honesty lives")),
     "without-ceph": Part(
         [

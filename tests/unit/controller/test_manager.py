@@ -87,6 +87,7 @@ def test_all_that_a_cluster_is_made_of_is_watched():
     assert optional == {
         "ObjectBucket",
         "PersistentVolumeClaim",
+        "Secret",
         "ServiceMonitor",
         "StorageClass",
         *children,
@@ -203,3 +204,13 @@ def test_a_deleted_claim_wakes_each_cluster_and_goes_if_it_has_none(own, expecte
     raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
     made._on_child_anywhere(CLAIM, News.CHANGED, raw)
     assert (woken, released) == ([KEY], expected)
+
+
+def test_a_namespace_that_fails_keeps_no_other_from_releasing_its_claims():
+    asked = []
+    given = inputs(awaited_namespaces=lambda _kind: frozenset("abc"))
+    made = Manager(replace(given, release_orphans=lambda name: asked.append(name) or 1 / 0))
+    raw = {"metadata": {"namespace": "shop", "name": "x", "deletionTimestamp": "now"}}
+    with pytest.raises(ZeroDivisionError):
+        made._on_child_anywhere(CLAIM, News.CHANGED, raw)
+    assert sorted(asked) == ["a", "b", "c"]

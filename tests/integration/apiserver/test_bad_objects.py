@@ -1,0 +1,275 @@
+"""Whatever is wrong with one object or one Secret, that object fails alone."""
+
+import base64
+from dataclasses import replace
+from functools import partial
+from itertools import product
+
+import pytest
+from kubernetes.client.exceptions import ApiException
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.plan import ObjectPlan
+from orchestrator.status import condition_times
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes import children
+from orchestrator.stores.kubernetes.connection import (
+    SECRET,
+    Connection,
+    Kind,
+)
+from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE
+from tests.integration.apiserver import test_pools as pools
+from tests.unit.kinds.test_field_effects import VALID
+from tests.waiting import eventually
+
+built = pools.built
+KINDS = {kind.name: kind for kind in CHILDREN}
+USER, TOPIC, CLAIM = "CephObjectStoreUser", "CephBucketTopic", "ObjectBucketClaim"
+TENANTS = [kind.name for kind in CHILDREN if kind.cluster_namespace]
+DEFECT = "the orchestrator has failed on it (ZeroDivisionError in apiserver/test_bad_objects.py"
+
+
+def api_kind(name):
+    return Kind(KINDS[name].api_version, name)
+
+
+def sound_spec(site, kind):
+    spec = VALID.get(kind, {"storageClassName": "a", "bucketName": "abc"})
+    return {**spec, "objectStoreNamespace": site.namespace} if kind == TOPIC else spec
+
+
+class Scene:
+    """Creates objects for one cluster, and takes them away again."""
+
+    def __init__(self, site):
+        self.site, self.made = site, []
+
+    def create(self, kind, name, spec=None, namespace="", **meta):
+        namespace = namespace or self.site.namespace
+        metadata = {
+            "name": name,
+            "namespace": namespace,
+            "annotations": {CLUSTER_NAMESPACE: self.site.namespace},
+            "finalizers": [KINDS[kind].finalizer],
+            **meta,
+        }
+        body = {"apiVersion": KINDS[kind].api_version, "kind": kind, "metadata": metadata}
+        spec = {**sound_spec(self.site, kind), **(spec or {})}
+        self.made.append((kind, namespace, name))
+        return self.site.connection.create(api_kind(kind), {**body, "spec": spec})
+
+    def get(self, kind, name):
+        return self.site.connection.get(api_kind(kind), self.site.namespace, name)
+
+    def refusal(self, kind, name):
+        ready = condition_times.find_condition(self.get(kind, name).get("status", {}), "Ready")
+        return ready["message"] if ready.get("reason") in {"ReconcileFailed", "Deleting"} else ""
+
+    def expect(self, kind, name, words):
+        eventually(partial(self.refusal, kind, name), good=lambda text: text and words in text)
+
+    def serve_a_pool(self, name="good"):
+        pools.apply(self.site, name, replicated={"size": 3})
+        eventually(lambda: pools.is_in(self.site, name, "Ready"))
+
+    def clear(self):
+        for kind, namespace, name in self.made:
+            if self.site.connection.get(api_kind(kind), namespace, name):
+                free = {"metadata": {"finalizers": None}}
+                self.site.connection.patch(api_kind(kind), namespace, name, free)
+                self.site.connection.delete(api_kind(kind), namespace, name)
+
+
+@pytest.fixture
+def scene(site):
+    made = Scene(site)
+    yield made
+    made.clear()
+
+
+def kafka(field, name):
+    refs = {f"{part}SecretRef": {"name": "sound", "key": "k"} for part in ("user", "password")}
+    endpoint = {"uri": "kafka://a", "useSSL": True, **refs, field: {"name": name, "key": "k"}}
+    return {"endpoint": {"kafka": endpoint}}
+
+
+def keys(field, name):
+    refs = {f"{part}KeyRef": {"name": "sound", "key": "k"} for part in ("access", "secret")}
+    return {"keys": [{**refs, field: {"name": name, "key": "k"}}]}
+
+
+SECRET_REFERENCES = (
+    (TOPIC, partial(kafka, "userSecretRef")),
+    (TOPIC, partial(kafka, "passwordSecretRef")),
+    (USER, partial(keys, "accessKeyRef")),
+    (USER, partial(keys, "secretKeyRef")),
+)
+REFERENCES = (
+    *SECRET_REFERENCES,
+    (USER, lambda name: {"store": name}),
+    (TOPIC, lambda name: {"objectStoreName": name}),
+    (CLAIM, lambda name: {"storageClassName": name}),
+    ("CephBucketNotification", lambda name: {"topic": name}),
+)
+NO_NAMES = ("a" * 20_000, "a" * 254, "a/b", "..", "%2e%2e", "a?watch=1")
+
+
+def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch):
+    names, send = [], Connection._send_request
+
+    def noted(connection, kind, verb, **arguments):
+        names.append(arguments.get("name") or "")
+        return send(connection, kind, verb, **arguments)
+
+    monkeypatch.setattr(Connection, "_send_request", noted)
+    cases = list(enumerate(product(REFERENCES, NO_NAMES)))
+    for number, ((kind, spec), name) in cases:
+        scene.create(kind, f"bad-{number}", spec(name))
+    scene.create(TOPIC, "largest", kafka("userSecretRef", "a" * 1_100_000))
+    request.getfixturevalue("built")
+    scene.serve_a_pool()
+
+    scene.expect(TOPIC, "largest", "has 1,100,000 characters")
+    for number, ((kind, _), _) in cases:
+        eventually(lambda: scene.get(kind, f"bad-{number}").get("status"))  # noqa: B023
+        assert scene.get(kind, f"bad-{number}")["status"]["phase"] not in {"Ready", "Bound"}
+    assert not [name for name in names if any(bad in name for bad in NO_NAMES)]
+
+
+@pytest.mark.parametrize("text", [*NO_NAMES, "", "default#", "\0"], ids=lambda text: text[:12])
+def test_a_text_that_is_no_name_never_becomes_part_of_a_request(text):
+    without_server = Connection(None)
+    assert without_server.get(SECRET, "default", text) is None
+    if text:
+        assert without_server.get(SECRET, text, "name") is None
+        assert without_server.list(SECRET, text) == []
+
+
+def test_a_secret_that_cannot_be_read_fails_only_the_objects_that_name_it(
+    scene, request, monkeypatch
+):
+    errors = {f"s{code}": code for code in (400, 403, 414, 422, 431, 500)}
+    send = Connection._send_request
+
+    def failing(connection, kind, verb, **arguments):
+        if kind == SECRET and (code := errors.get(arguments.get("name"))):
+            raise ApiException(status=code, reason="Refused")
+        return send(connection, kind, verb, **arguments)
+
+    monkeypatch.setattr(Connection, "_send_request", failing)
+    site = scene.site
+    for name, data in (("binary", {"k": base64.b64encode(b"\xff\0").decode()}), ("empty", {})):
+        meta = {"name": name, "namespace": site.namespace}
+        site.connection.create(SECRET, {"metadata": meta, "data": data})
+    cases = list(enumerate(product(SECRET_REFERENCES, (*errors, "binary", "empty"))))
+    for number, ((kind, spec), name) in cases:
+        scene.create(kind, f"bad-{number}", spec(name))
+    for name in errors:
+        scene.create(CLAIM, name)
+    request.getfixturevalue("built")
+    scene.serve_a_pool()
+
+    for number, ((kind, _), name) in cases:
+        if name in errors:
+            scene.expect(kind, f"bad-{number}", f"{site.namespace}/{name}: {errors[name]} Refused")
+    for name, code in errors.items():
+        scene.expect(CLAIM, name, f"{code} Refused")
+    assert f"{CLAIM} s500 (Pending)" in set(children.not_ready(site.connection, site.namespace))
+    deleted = next(f"bad-{number}" for number, ((kind, _), _) in cases if kind == USER)
+    site.connection.delete(api_kind(USER), site.namespace, deleted)
+    eventually(lambda: not scene.get(USER, deleted))  # its removal needs no Secret
+
+
+def test_a_status_that_a_tenant_wrote_stops_nobody(scene, request):
+    statuses = (
+        {"conditions": 7, "cephx": "x", "info": [1]},
+        {"conditions": [7, None, {"type": []}, {"type": "Ready", "status": {}}]},
+        {"cephx": {"keyGeneration": "x"}, "mine": [{}] * 20_000},
+    )
+    site, written = scene.site, []
+    for kind, (number, status) in product(TENANTS, enumerate(statuses)):
+        raw = scene.create(kind, f"bad-{number}")
+        for name, value in status.items():  # the schema of a kind refuses some of them
+            try:
+                whole = {**raw, "status": {**raw.get("status", {}), name: value}}
+                raw = site.connection.replace(api_kind(kind), whole, subresource="status")
+            except StoreError:
+                continue
+        written.append((kind, f"bad-{number}"))
+    assert not list(children.not_ready(site.connection, site.namespace))
+    request.getfixturevalue("built")
+    scene.serve_a_pool()
+
+    for kind, name in written:
+        eventually(lambda: scene.get(kind, name).get("status", {}).get("phase"))  # noqa: B023
+    assert all(len(scene.get(kind, "bad-2")["status"]["mine"]) == 20_000 for kind in TENANTS)
+
+
+def test_an_object_with_the_longest_name_gets_its_event(scene, built):
+    name = "a" * 235 + "." + "b" * 17
+    scene.create(CLAIM, name, {"storageClassName": ""})
+    assert eventually(lambda: built.events(name))[0][1] == "ReconcileFailed"
+
+
+STAGES = ("context", "check_context", "secrets", "called", "plan", "reported")
+
+
+@pytest.fixture
+def defective():
+    """Make each function of each kind raise for the object that has the function's name."""
+    before = [(kind, replace(kind)) for kind in CHILDREN]
+
+    def for_one(stage, function):
+        def raising(subject, *more):
+            name = subject["metadata"]["name"] if stage == "context" else subject.key.name
+            _ = 1 / (name != stage.replace("_", "-"))
+            return function(subject, *more) if function else None
+
+        return raising
+
+    def planner(kind, wanted, facts):
+        _ = 1 / (not wanted.named(kind.name, "plan"))
+        pools_only = replace(wanted, children=tuple(wanted.named(pools.POOL.name, "good")))
+        return kind.plan(pools_only, facts) if pools_only.of(kind.name) else ObjectPlan()
+
+    for kind, sound in before:
+        for stage in (*STAGES, *(("remove",) if kind.remove else ())):
+            object.__setattr__(kind, stage, for_one(stage, getattr(sound, stage)))
+        object.__setattr__(kind, "plan", partial(planner, sound))
+    yield
+    for (kind, sound), stage in product(before, (*STAGES, "remove")):
+        object.__setattr__(kind, stage, getattr(sound, stage))
+
+
+@pytest.mark.long
+def test_an_exception_for_one_object_of_any_kind_fails_that_object(defective, scene, request):
+    site, names = scene.site, [stage.replace("_", "-") for stage in STAGES]
+    cases = list(product(KINDS, names))
+    for kind, name in cases:
+        scene.create(kind, name)
+    # All objects of a kind of mirror daemon stand for the same daemons, so one goes at once.
+    removable = [kind.name for kind in CHILDREN if kind.remove and "Mirror" not in kind.name]
+    for kind in removable:
+        scene.create(kind, "remove")
+        site.connection.delete(api_kind(kind), site.namespace, "remove")
+    request.getfixturevalue("built")
+    scene.serve_a_pool()
+
+    for kind, name in (*cases, *product(removable, ("remove",))):
+        words = "" if name == "remove" else DEFECT  # an unknown dependent may block it first
+        scene.expect(kind, name, words)
+    assert site.ready()
+    assert list(site.runner().machines.pools) == ["good"]
+
+
+def test_a_deleted_object_that_cannot_be_read_removes_nothing(defective, scene, built):
+    scene.serve_a_pool()
+    scene.create(pools.POOL.name, "context", {"name": ".mgr"})
+    built.connection.delete(pools.POOL, built.namespace, "context")
+    eventually(lambda: pools.is_in(built, "context", "Deleting"))
+    scene.expect(pools.POOL.name, "context", DEFECT)
+
+    built.connection.delete(pools.POOL, built.namespace, "good")
+    eventually(lambda: not pools.get(built, "good"))
+    assert pools.get(built, "context")["metadata"]["finalizers"] == [pools.FINALIZER]

@@ -1,0 +1,167 @@
+"""Objects of the largest size that Kubernetes stores leave the operator within its memory."""
+
+import base64
+import json
+import re
+import subprocess
+import sys
+import time
+from concurrent.futures import ThreadPoolExecutor
+from itertools import cycle, islice
+from pathlib import Path
+
+import pytest
+
+from orchestrator.controller.informers import Informer, Subject
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.shared.well_known import PROVISIONER_LABEL
+from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, connect
+from tests.integration.apiserver import test_bad_objects as bad
+from tests.integration.apiserver import test_pools as pools
+from tests.integration.apiserver.site import Site, with_crd
+from tests.integration.apiserver.test_bad_objects import CLAIM, TOPIC, USER, Scene, api_kind
+from tests.integration.apiserver.test_process import Operator
+from tests.waiting import eventually
+
+built, scene = pools.built, bad.scene
+NOTIFICATION = "CephBucketNotification"
+LIMIT_MIB = 1024
+WIDE = "\N{GRINNING FACE}"
+"""With one such character, Python needs four bytes for each of the text."""
+
+
+def managed_fields(count):
+    fields = {"f:spec": {f"f:{number}": {} for number in range(count)}}
+    entry = {"manager": "tenant", "operation": "Apply", "apiVersion": "ceph.rook.io/v1"}
+    return [{**entry, "fieldsType": "FieldsV1", "fieldsV1": fields}]
+
+
+def shapes(share):
+    """Return (kind, spec, metadata, status) for each way to fill a share of 1.5 MiB."""
+    maps = [{}] * int(450_000 * share)
+    labels = {f"{number:063}": "v" * 63 for number in range(int(7_000 * share))}
+    texts = {f"{number}": WIDE + "a" * 16_000 for number in range(int(85 * share))}
+    documents = {"bucketPolicy": "a" * 250_000, "bucketLifecycle": "a" * 250_000}
+    return (
+        (CLAIM, {"additionalConfig": {"a": maps}}, {}, None),
+        (CLAIM, {"additionalConfig": texts}, {}, None),
+        (CLAIM, {"additionalConfig": documents}, {}, None),  # the most that is not cut
+        (USER, {"keys": maps}, {}, None),
+        (USER, {}, {"labels": labels}, None),
+        (TOPIC, {"opaqueData": WIDE + "a" * int(1_400_000 * share)}, {}, None),
+        (TOPIC, {}, {"managedFields": managed_fields(int(100_000 * share))}, None),
+        (NOTIFICATION, {}, {}, {"mine": maps}),
+    )
+
+
+def create(scene, name, shape, namespace=""):
+    kind, spec, meta, status = shape
+    connection = scene.site.connection
+    spec = {**spec, "clusterNamespace": scene.site.namespace} if kind == USER else spec
+    raw = scene.create(kind, name, spec, namespace, **meta)
+    if status:
+        connection.replace(api_kind(kind), {**raw, "status": status}, subresource="status")
+    if kind == CLAIM:
+        owner = {key: raw[key] for key in ("apiVersion", "kind")}
+        meta = {
+            "name": name,
+            "namespace": raw["metadata"]["namespace"],
+            "labels": {PROVISIONER_LABEL: "x"},
+            "ownerReferences": [{**owner, "name": name, "uid": raw["metadata"]["uid"]}],
+        }
+        text = WIDE + "a" * 1_000_000
+        data = {"AWS_SECRET_ACCESS_KEY": base64.b64encode(text.encode()).decode()}
+        connection.create(SECRET, {"metadata": meta, "data": data})
+        connection.create(CONFIG_MAP, {"metadata": meta, "data": {"BUCKET_NAME": text}})
+
+
+def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, request):
+    site, cases = scene.site, list(enumerate(shapes(0.1)))
+    kinds, seen = {shape[0] for _, shape in cases}, []
+    informers = [
+        Informer(
+            site.connection,
+            Subject(
+                kind=api_kind(kind), view=cluster_view, namespace=site.namespace, metadata_only=True
+            ),
+            lambda _news, raw: seen.append(len(json.dumps(raw))),
+        )
+        for kind in kinds
+    ]
+    for informer in informers:
+        informer.start()
+        request.addfinalizer(informer.stop)
+    eventually(lambda: all(informer.synced.is_set() for informer in informers))
+    cut = [(number, shape) for number, shape in cases if number not in {1, 2}]
+    for number, shape in cut:
+        create(scene, f"large-{number}", shape)
+    before = {number: scene.get(shape[0], f"large-{number}") for number, shape in cut}
+
+    listed = [raw for kind in kinds for raw in site.connection.list(api_kind(kind), site.namespace)]
+    listed += site.connection.list(SECRET, site.namespace, labels=PROVISIONER_LABEL)
+    eventually(lambda: len(seen) >= len(cut))
+    assert len(listed) == len(cut) + 1
+    assert (
+        max(*seen, *(len(json.dumps(raw)) for raw in listed if "labels" not in raw["metadata"]))
+        < 2000
+    )
+
+    request.getfixturevalue("built")
+    for number, (kind, _, _, status) in cut:
+        eventually(lambda: scene.get(kind, f"large-{number}").get("status", {}).get("phase"))  # noqa: B023
+        after = scene.get(kind, f"large-{number}")
+        assert after["spec"] == before[number]["spec"]
+        assert after["metadata"].get("labels") == before[number]["metadata"].get("labels")
+        assert after["status"].items() >= (status or {}).items()
+    scene.expect(CLAIM, "large-0", "spec.additionalConfig: has more than 1,000 values")
+
+
+def peak_mib(status: str) -> int:
+    return int(re.search(r"VmHWM:\s+(\d+)", status)[1]) // 1024
+
+
+READER = """
+import sys
+from pathlib import Path
+from orchestrator.stores.kubernetes import children, connection
+list(children.not_ready(connection.connect(Path(sys.argv[1])), "rook-ceph"))
+print(Path("/proc/self/status").read_text())
+"""
+
+
+@pytest.mark.long
+def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
+    new_control_plane, tmp_path, request
+):
+    plane = new_control_plane()
+    connection = connect(plane.kubeconfig)
+    with_crd(connection)
+    site = Site(connection, "rook-ceph", tmp_path).begin()
+    Site(connection, "tenant", tmp_path).begin()
+    site.apply()
+
+    def start(name):
+        operator = Operator(name, tmp_path / name, site, plane.kubeconfig).start()
+        request.addfinalizer(lambda: (operator.process.kill(), operator.process.wait()))
+        return operator
+
+    def serve_a_pool(operator, name):
+        began = time.monotonic()
+        pools.apply(site, name, replicated={"size": 3})
+        eventually(lambda: pools.is_in(site, name, "Ready"), 900, pause=1)
+        peak = peak_mib(Path(f"/proc/{operator.process.pid}/status").read_text())
+        print(f"{name}: {peak} MiB at most, ready after {time.monotonic() - began:.0f} s")  # noqa: T201
+        assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
+
+    numbered = enumerate(islice(cycle(shapes(1)), 200))
+    with ThreadPoolExecutor(2) as pool:
+        list(pool.map(lambda x: create(Scene(site), f"large-{x[0]}", x[1], "tenant"), numbered))
+    operator = start("operator")
+    serve_a_pool(operator, "first")
+    serve_a_pool(operator, "second")  # now it has what the last pass has read, too
+
+    assert site.ready()
+    words = [sys.executable, "-c", READER, plane.kubeconfig]
+    reader = subprocess.run(words, capture_output=True, text=True, check=True)
+    print(f"the command line: {peak_mib(reader.stdout)} MiB at most")  # noqa: T201
+    assert peak_mib(reader.stdout) < LIMIT_MIB / 2

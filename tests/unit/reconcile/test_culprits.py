@@ -1,0 +1,52 @@
+"""A resource that makes a planner raise is left out of the plan, and the others are planned."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.kinds import all_resources
+from orchestrator.kinds.pools import BLOCK_POOL
+from orchestrator.model import defects
+from orchestrator.model.objects import Objects
+from orchestrator.reconcile import planner
+from tests.fakes.clusters import cluster
+from tests.unit.kinds.filesystems.test_filesystem_planning import room
+from tests.unit.kinds.test_states import child
+
+GOOD, BAD = child("good"), replace(child("bad"), spec=None)
+
+
+@pytest.mark.parametrize("mode", [None, planner.Resources()])
+def test_the_others_get_the_plan_that_they_would_have_alone(mode):
+    def plan(*children):
+        wanted = Objects(cluster=cluster(), children=children)
+        return planner.plan(wanted, room(), planner.Memory(mode=mode))
+
+    both, alone = plan(BAD, GOOD), plan(GOOD)
+    (reason,) = set(both.blocked) - set(alone.blocked)
+    assert alone.steps
+    assert both.steps == alone.steps
+    assert (reason.code, reason.object) == ("ObjectNotReady", BAD.key)
+    assert "AttributeError in " in reason.message
+
+
+def test_a_removal_that_raises_holds_up_no_new_pool(monkeypatch):
+    monkeypatch.setattr(all_resources, "CHILDREN", [replace(BLOCK_POOL, remove=lambda *_: 1 / 0)])
+    memory = planner.Memory(mode=planner.Resources((child("deleted"),)))
+    plan = planner.plan(Objects(cluster=cluster(), children=(GOOD,)), room(), memory)
+    assert plan.resources[GOOD.key].changes
+    assert [reason.object.name for reason in plan.blocked] == ["deleted"]
+
+
+def test_of_two_that_fail_only_together_the_later_is_blamed():
+    culprits = defects.find_culprits("abcde", lambda some: 1 / (not {"b", "d"} <= set(some)))
+    assert [name for name, _ in culprits] == ["d"]
+
+
+def test_an_exception_that_no_resource_causes_is_raised():
+    with pytest.raises(ZeroDivisionError):
+        defects.find_culprits("ab", lambda _: 1 / 0)
+
+
+def test_the_text_of_an_exception_is_never_shown():
+    assert "hunter2" not in defects.describe(ValueError("hunter2"))

@@ -1,0 +1,58 @@
+"""What is kept of an object that is too large."""
+
+import json
+
+import pytest
+
+from orchestrator.kinds.buckets import CLAIM
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.stores.kubernetes import excerpts
+from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE
+from tests.fakes.bucket_claims import bound_by_rook, new_claim
+from tests.fakes.clusters import cluster
+from tests.unit.stores.test_finder import store_of
+
+MANY = {f"example.com/{number}": "a" for number in range(2000)}
+
+
+def test_an_ordinary_claim_stays_as_it_is():
+    claim = bound_by_rook()["ObjectBucketClaim"]
+    excerpt = excerpts.of_resource(CLAIM, claim)
+    assert (excerpt, excerpt.errors) == (claim, ())
+
+
+def test_fields_that_are_too_large_only_together_are_refused():
+    claim = new_claim(additionalConfig={str(number): "a" * 16_000 for number in range(40)})
+    excerpt = excerpts.of_resource(CLAIM, claim)
+    assert [(error.path, error.message) for error in excerpt.errors] == [
+        (("spec", "additionalConfig"), "makes the object larger than 512 KiB")
+    ]
+    assert excerpt["spec"] == new_claim()["spec"]
+
+
+def test_our_own_marks_outlive_the_cut():
+    claim, ours = new_claim(), {CLUSTER_NAMESPACE: "rook-ceph"}
+    claim["metadata"] |= {"annotations": MANY | ours, "finalizers": [*MANY, CLAIM.finalizer]}
+    meta = excerpts.of_resource(CLAIM, claim)["metadata"]
+    assert (meta["annotations"], meta["finalizers"]) == (ours, [CLAIM.finalizer])
+
+
+def test_a_watch_sees_a_change_of_what_it_does_not_keep():
+    old, new = ({"metadata": {"labels": {**MANY, "a": text}}} for text in "xy")
+    assert excerpts.of_watched(old) != excerpts.of_watched(new)
+    assert len(json.dumps(excerpts.of_watched(new))) < 200
+
+
+@pytest.mark.parametrize("kind", CHILDREN, ids=lambda kind: kind.name)
+@pytest.mark.parametrize(
+    "status", [7, {"conditions": 7, "info": [], "cephx": "", "phase": {}}], ids=["whole", "fields"]
+)
+def test_a_status_of_the_wrong_shape_counts_as_none(kind, status):
+    assert excerpts.of_resource(kind, {"metadata": {}, "status": status})["status"] == {}
+
+
+def test_a_full_config_map_does_not_stay_in_the_context_of_its_claim():
+    given = bound_by_rook()
+    given["ConfigMap"]["data"] |= {**MANY, "BUCKET_HOST": "a" * 1_000_000}
+    (claim,) = store_of(given).found(cluster())
+    assert len(json.dumps(claim.child.context.config_map)) < 2000
