@@ -267,7 +267,9 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     scene.create()
     bucket = {"metadata": {"name": "a", "finalizers": ["objectbucket.io/finalizer"]}}
     version = {"apiVersion": "objectbucket.io/v1alpha1", "kind": "ObjectBucket"}
-    scene.api.create(Kind(*version.values()), version | bucket)
+    scene.api.create(
+        Kind(*version.values()), version | bucket | {"spec": {"storageClassName": "a"}}
+    )
     scene.delete()
 
     force_and_apply = delete_crd(scene, "objectbuckets.objectbucket.io")
@@ -309,6 +311,7 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
     runs = len(machines.runs)
 
     again = [delete_crd(scene, kind.crd) for kind in KINDS]
+    scene.delete()  # the API server would take a minute for each five CRDs
     with site.managed():
         eventually(reasons, good=lambda found: found == {"IndirectDeletion"})
         eventually(lambda: not any(owners()))
