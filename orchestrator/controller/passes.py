@@ -23,7 +23,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import Ending, Verdict
 from orchestrator.controller.object_changes import OLDER_SKIP_LABEL, cluster_view
 from orchestrator.controller.tokens import Token
-from orchestrator.kinds import table
+from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_KIND
 from orchestrator.model.facts import Cluster
 from orchestrator.model.manifest import SpecError, choice, parse_object
 from orchestrator.model.plan import Plan, Reason
@@ -106,7 +106,7 @@ class Passes:
         if rivals:
             return self._report_blocked(managed, raw, choice.several_clusters_reason(rivals))
         if FINALIZER not in raw["metadata"].get("finalizers", ()):
-            Orphans(self.connection).adopt(table.CEPH_CLUSTER, raw)
+            Orphans(self.connection).adopt(CLUSTER_KIND, raw)
         managed.source.hold()
         for problem in manifest.warnings:
             self.tell(raw, WARNING, "FieldWithoutEffect", str(problem))
@@ -119,10 +119,10 @@ class Passes:
         answer, orphans = managed.source.judge(raw), Orphans(self.connection)
         if answer.intent is Intent.DELETE:
             if is_decided(raw):
-                orphans.adopt(table.CEPH_CLUSTER, raw)
+                orphans.adopt(CLUSTER_KIND, raw)
             return None
         if answer.intent is Intent.KEEP:
-            orphans.disown(table.CEPH_CLUSTER, raw)
+            orphans.disown(CLUSTER_KIND, raw)
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         blocked = condition_times.deletion_condition(
@@ -132,7 +132,7 @@ class Passes:
         self._write_condition(managed, blocked)
         self.tell(raw, WARNING, answer.reason, answer.message)
         if answer.reason == INDIRECT:
-            orphans.disown(table.CEPH_CLUSTER, raw)
+            orphans.disown(CLUSTER_KIND, raw)
         again = next_pass.DEPENDENTS_SECONDS
         return Verdict(ending=Ending.BLOCKED, again=again, text=answer.message)
 

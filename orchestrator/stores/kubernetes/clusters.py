@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.kinds import table
+from orchestrator.model.crd.cluster import CEPH_CLUSTER as CLUSTER_KIND
 from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import ClusterKey
@@ -107,7 +107,7 @@ class OneCluster:
 
     def judge(self, raw: Object) -> Answer:
         """Return the intent behind the deletion of the CephCluster."""
-        return Intents(self.connection).of(table.CEPH_CLUSTER, raw, self.key.namespace)
+        return Intents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
 
     def read(self) -> Object | None:
         """Read the CephCluster and cache it in `self.latest`.
