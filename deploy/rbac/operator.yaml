@@ -210,6 +210,14 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [list]
+  # An object that is deleted with its namespace keeps its data.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
+  # So does one that is deleted with its definition.
+  - apiGroups: [apiextensions.k8s.io]
+    resources: [customresourcedefinitions]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
