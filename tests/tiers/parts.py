@@ -120,6 +120,7 @@ ALONE = {
         keys="keys",
         mons="messengers mons",
         networks="networks slow_hosts",
+        jump="jump_host",
         stretch="stretch wide_restarts",
         forecasts="wide_moves",
         gentle="gentle",

@@ -1,4 +1,4 @@
-"""Puts ssh.sh in the place of ssh. That script decides how a login treats a host's key."""
+"""Puts ssh.sh in the place of ssh. That script looks after host keys and jump hosts."""
 
 import os
 import shutil

@@ -17,7 +17,7 @@ done
 
 # Options may stand before and after the host. The next word begins the remote command.
 with_value=BbcDEeFIiJLlmOoPpQRSWw
-words=() operands=0 is_value=
+words=() operands=0 is_value= forwards=
 for word; do
   if [[ $is_value ]] || ((operands > 1)); then
     is_value=
@@ -25,6 +25,7 @@ for word; do
     continue # it would hide why a login fails
   elif [[ $word == -* ]]; then
     [[ $word =~ ^-[^$with_value]*[$with_value]$ ]] && is_value=1
+    [[ $word =~ ^-[^$with_value]*W ]] && forwards=1
   else
     ((operands++))
   fi
@@ -65,7 +66,41 @@ served_log=$CEPH_ORCHESTRATOR_JUMP_LOG
 export CEPH_ORCHESTRATOR_JUMP_LOG=$log.jump
 exec 3<&0
 
+# With its default MaxStartups, sshd drops logins once ten are unfinished. So all hosts behind a
+# jump host share one login there. MaxSessions does not limit forwarded connections.
+share_jump_host() {
+  local name socket first
+  name=$(sha256sum <<< "$settings")
+  name=$folder/${name:0:12}
+  look_up controlpath
+  socket=$value
+  if [[ -z $socket ]]; then
+    ((${#name} < 88)) || return # the path of a socket is limited
+    socket=$name
+    options+=(-o ControlMaster=auto -o ControlPersist=5 -o "ControlPath=\"$socket\"")
+    look_up serveraliveinterval
+    [[ $value == 0 ]] && options+=(-o ServerAliveInterval=5 -o ServerAliveCountMax=4)
+  else
+    look_up controlmaster
+    [[ $value == auto ]] || return
+  fi
+  first=$name.first
+  if mkdir "$first" 2> /dev/null; then
+    trap "rmdir ${first@Q} 2> /dev/null" EXIT
+  else
+    while [[ -d $first && ! -S $socket ]]; do sleep 0.1; done
+  fi
+}
+
+# The server has closed the connection before its greeting. So nothing has run there, and ssh has
+# read no input. If the ssh for a jump host has failed, that one knows the cause.
+was_dropped() {
+  [[ ! -e $log.jump ]] && grep -qsE '^kex_exchange_identification: .*Connection (closed|reset)' "$log" &&
+    ! grep -qs '^Authenticated to ' "$log"
+}
+
 log_in() {
+  [[ -e $log ]] && : > "$log"
   openssh -E "$log" "${options[@]}" "${words[@]}" <&3 3<&- &
   trap 'kill $! 2> /dev/null; exit 255' HUP INT TERM
   wait $!
@@ -77,9 +112,18 @@ report() {
     -e '/^Host key verification failed/d' "$log.jump" "$log" 2> /dev/null
 }
 
-log_in
-code=$?
+[[ $forwards ]] && share_jump_host
+while log_in; code=$?; ((code == 255)) && was_dropped; do
+  if ((SECONDS >= 7)); then # Ansible waits for ten
+    look_up hostname
+    echo "The SSH server $value drops logins before they begin." >> "$log"
+    break
+  fi
+  sleep "0.$((RANDOM % 8 + 2))"
+done
+
+[[ $served_log ]] && ((code)) && : 2> /dev/null >> "$served_log"
 if ((code == 255)); then
-  if [[ $served_log ]]; then report >> "$served_log"; else report >&2; fi
+  if [[ $served_log ]]; then report 2> /dev/null >> "$served_log"; else report >&2; fi
 fi
 exit "$code"

@@ -229,12 +229,14 @@ def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
 
 
 def _unreachable_host_reason(host: Host) -> Reason:
+    # Advice about groups would lead away from a remedy that the error has already.
+    is_clear = _is_declared_mon_host(host) or "; remedy: " in host.error
     return Reason(
         code="ClusterStateUnknown",
         host=host.name,
         message=f"cluster state unknown: this host may hold a mon of an existing cluster, and it "
         f"did not tell ({host.error or 'unreachable'}); no new cluster is begun before every mon "
-        f"host has answered{'' if _is_declared_mon_host(host) else NO_MEMBER}",
+        f"host has answered{'' if is_clear else NO_MEMBER}",
     )
 
 
