@@ -133,11 +133,9 @@ from ..module_utils.buckets import reclaiming
 from ..module_utils.buckets.provisioning import Provisioning
 from ..module_utils.buckets.records import Records
 from ..module_utils.buckets.store import ExternalStore, Store
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.kubernetes.api import KubernetesError
 from ..module_utils.sites import external
 
 if TYPE_CHECKING:
@@ -186,7 +184,7 @@ class Claims:
         entry = {**given, "binding": {**_BINDING, **given["binding"]}}
         try:
             work(self._store(entry), Records(self._ceph, entry["claim"], entry["binding"]), entry)
-        except (CephError, HostError, KubernetesError, ValueError) as error:
+        except ANY_ERROR as error:
             self.failures.append(Failure(f"bucket claim {entry['claim']}", error))
 
     def serve(self, store: Store, records: Records, entry: Entry) -> None:

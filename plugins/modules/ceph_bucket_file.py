@@ -54,30 +54,40 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import commands
 from ..module_utils.common import managed_file
+from ..module_utils.common.failure import Failure, alone
 from ..module_utils.host import bucket_files
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 
-def _files(given: Mapping[str, Any]) -> Iterator[managed_file.ManagedFile]:
-    for claim in given["claims"]:
-        if claim in given["variables"]:
-            text = bucket_files.content({**given["secrets"][claim], **given["variables"][claim]})
-            yield managed_file.ManagedFile(
-                str(bucket_files.path_of(claim)), text, bucket_files.MODE
-            )
-
-
-def _reconcile(given: Mapping[str, Any], *, check: bool) -> list[str]:
-    outdated = managed_file.outdated_files(_files(given))
-    gone = [path for path in map(bucket_files.path_of, given["removed"]) if path.exists()]
-    if not check:
-        for file in outdated:
+def _write(claim: str, given: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+    text = bucket_files.content({**given["secrets"][claim], **given["variables"][claim]})
+    wanted = managed_file.ManagedFile(str(bucket_files.path_of(claim)), text, bucket_files.MODE)
+    for file in managed_file.outdated_files([wanted]):
+        if not check:
             managed_file.write(file)
-        for path in gone:
+        yield f"write {file.path}"
+
+
+def _remove(claim: str, *, check: bool) -> Iterator[str]:
+    if (path := bucket_files.path_of(claim)).exists():
+        if not check:
             path.unlink()
-    return [*(f"write {file.path}" for file in outdated), *(f"remove {path}" for path in gone)]
+        yield f"remove {path}"
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    given = module.params
+    done: list[str] = []
+    failures: list[Failure] = []
+    for claim in (claim for claim in given["claims"] if claim in given["variables"]):
+        with alone(f"bucket claim {claim}", failures):
+            done += _write(claim, given, check=module.check_mode)
+    for claim in given["removed"]:
+        with alone(f"bucket claim {claim}", failures):
+            done += _remove(claim, check=module.check_mode)
+    return commands.result_or_fail(module, done, failures)
 
 
 def main() -> None:
@@ -90,10 +100,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    try:
-        module.exit_json(**commands.result(_reconcile(module.params, check=module.check_mode)))
-    except (managed_file.HostError, OSError) as error:
-        module.fail_json(msg=str(error))
+    module.exit_json(**_reconcile(module))
 
 
 if __name__ == "__main__":

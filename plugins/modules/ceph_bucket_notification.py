@@ -166,12 +166,10 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import config_keys
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.rgw import object_stores
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.s3 import arguments, given_keys, notifications, store_events, topics
 from ..module_utils.shared.stored import NEW_MARK, RGW_ADMIN_USER, TAKEN_PREFIX
 
@@ -233,7 +231,7 @@ class NotificationWriter:
                 if action(entry):
                     verb = "write" if state == "present" else "remove"
                     self.done.append(f"{verb} {_subject(entry)}")
-            except (CephError, HostError, kubernetes_api.KubernetesError) as error:  # noqa: PERF203 - the others go on
+            except ANY_ERROR as error:  # noqa: PERF203 - the others go on
                 self.failures.append(Failure(_subject(entry), error))
                 if "bucket" not in entry:
                     self._failed_topics.add((entry["store"], entry["name"]))

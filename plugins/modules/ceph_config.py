@@ -95,6 +95,7 @@ removed:
 """
 
 
+import errno
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ansible.module_utils.basic import AnsibleModule
@@ -102,7 +103,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import config_dump, config_removal, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.shared import config_value, redact
 
 if TYPE_CHECKING:
@@ -209,6 +210,8 @@ def _try_apply_setting(client: CephClient, setting: Setting, desired: Wanted) ->
         _apply_setting(client, setting, desired)
     except CephError as error:
         return error
+    except ANY_ERROR as error:  # only its name, because its text may quote a secret value
+        return CephError(errno.EIO, f"{setting.name} of {setting.section}: {type(error).__name__}")
     return None
 
 

@@ -128,7 +128,7 @@ from ..module_utils.ceph.ceph_client import CephError, read_until
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.cephfs import filesystem_removal, filesystems
 from ..module_utils.cluster.pool import pools
-from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
 from ..module_utils.shared import polling
 from ..module_utils.shared.stored import TAKEN_PREFIX
 
@@ -218,7 +218,7 @@ def _ensure_filesystem(
             command_log.append(command.shown)
         if deadline is not None:
             _wait_and_add_csi_group(client, wanted, deadline)
-    except CephError as error:
+    except ANY_ERROR as error:
         yield Failure(f"filesystem {wanted['name']}", error)
 
 
@@ -249,7 +249,7 @@ def _remove_filesystem(
             if deadline is not None:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
-    except CephError as error:
+    except ANY_ERROR as error:
         yield Failure(f"filesystem {name}", error)
 
 

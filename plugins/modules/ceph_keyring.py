@@ -104,6 +104,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import keyring
 from ..module_utils.common import as_found, keyring_record, layout, managed_file, program
+from ..module_utils.common.failure import Failure, alone, report
 from ..module_utils.conf import ceph_conf
 from ..module_utils.host import client_keyrings
 
@@ -209,6 +210,41 @@ def apply(
         Path(path).unlink()
 
 
+def _keep(entries: list[dict[str, Any]], *, noted: bool, check: bool) -> dict[str, list[Any]]:
+    records = managed_file.outdated_files(record_files(entries))
+    files = application_keyrings(entries) if noted else wanted_keyrings(entries)
+    emptied = [file.path for file in files if noted and not ceph_conf.parse(file.content)]
+    files = [file for file in files if file.path not in emptied]
+    changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
+    removals = emptied if noted else paths_to_remove(entries)
+    rekeyed = [entry["entity"] for entry in filter(_replaces_key, entries)]
+    diff = managed_file.diff(changes)
+    if not check:
+        if noted:
+            client_keyrings.record_paths(file.path for file in files)
+        apply([*records, *changes], removals, _SHARED_FOLDER_MODE if noted else _FOLDER_MODE)
+    written = [file.path for file in (*records, *changes)]
+    return {"written": written, "rekeyed": rekeyed, "removed": removals, "diff": diff}
+
+
+def _reconcile(module: AnsibleModule) -> dict[str, Any]:
+    """Each file of applications stands for itself. The keyrings of daemons share their backups."""
+    entries, check = module.params["keyrings"], module.check_mode
+    program.require(module.params["programs"])
+    noted = module.params["noted"]
+    result = _keep([] if noted else entries, noted=False, check=check)
+    failures: list[Failure] = []
+    for path in dict.fromkeys(entry["path"] for entry in entries if noted):
+        with alone(path, failures):
+            own = [entry for entry in entries if entry["path"] == path]
+            for name, items in _keep(own, noted=True, check=check).items():
+                result[name] += items
+    changed = bool(result["written"] or result["removed"])
+    if failures:
+        module.fail_json(changed=changed, **report(failures), **result)
+    return {"changed": changed, **result}
+
+
 def main() -> None:
     entry = {
         "path": {"type": "path", "required": True},
@@ -233,34 +269,10 @@ def main() -> None:
         supports_check_mode=True,
     )
     entries = [{**one, "path": layout.on_host(one["path"])} for one in module.params["keyrings"]]
-    noted = module.params["noted"]
     empty = [one["path"] for one in entries if one["state"] == "present" and not one["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
-    try:
-        program.require(module.params["programs"])
-        records = managed_file.outdated_files(record_files(entries))
-        files = application_keyrings(entries) if noted else wanted_keyrings(entries)
-        emptied = [one.path for one in files if noted and not ceph_conf.parse(one.content)]
-        files = [one for one in files if one.path not in emptied]
-        changes = managed_file.outdated_files([*files, *keyrings_to_restore(entries)])
-        removals = emptied if noted else paths_to_remove(entries)
-        rekeyed = [entry["entity"] for entry in filter(_replaces_key, entries)]
-        diff = managed_file.diff(changes)
-        if not module.check_mode:
-            if noted:
-                client_keyrings.record_paths(file.path for file in files)
-            mode = _SHARED_FOLDER_MODE if noted else _FOLDER_MODE
-            apply([*records, *changes], removals, mode)
-    except managed_file.HostError as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(
-        changed=bool(records or changes or removals),
-        written=[file.path for file in (*records, *changes)],
-        rekeyed=rekeyed,
-        removed=removals,
-        diff=diff,
-    )
+    managed_file.run_and_exit(module, _reconcile)
 
 
 if __name__ == "__main__":

@@ -93,7 +93,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster import commands
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes.clients import bucket_claims
 
@@ -137,7 +137,7 @@ def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
     for claim, entry in work.items():
         try:
             done += [f"{claim}: {kind}" for kind in _write(api, claim, entry, given)]
-        except kubernetes_api.KubernetesError as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
             failures.append(Failure(f"bucket claim {claim}", error))
     if failures:
         raise kubernetes_api.ObjectsError(failures)

@@ -91,7 +91,7 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes.clients import user_secrets as kubernetes_user_secrets
@@ -113,8 +113,8 @@ class Secrets:
 
     def keep(self, entry: Mapping[str, Any]) -> None:
         name, present = entry["name"], entry["state"] == "present"
-        self._api = self._api_of(entry["namespace"] or self._cluster.namespace)
         try:
+            self._api = self._api_of(entry["namespace"] or self._cluster.namespace)
             live = self._api.get("Secret", name)
             if live and kubernetes_user_secrets.owner_uid(live) != entry["owner"]["uid"]:
                 if present:
@@ -123,7 +123,7 @@ class Secrets:
                 self._write(entry, live)
             elif live:
                 self._remove(name)
-        except kubernetes_api.KubernetesError as error:
+        except ANY_ERROR as error:
             self.failures.append(Failure(f"Secret {name}", error))
 
     def _write(self, entry: Mapping[str, Any], live: dict[str, Any] | None) -> None:

@@ -88,7 +88,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph import ceph_client
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.kubernetes import api as kubernetes_api
 from ..module_utils.kubernetes import cluster as kubernetes_cluster
 from ..module_utils.kubernetes import identity as kubernetes_identity
@@ -207,7 +207,7 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
         one = {**given, "described": parameters.get("descriptions", {}).get(given.get("record"))}
         try:
             done += workloads.write(one) if one["state"] == "present" else workloads.remove(one)
-        except KubernetesError as error:
+        except ANY_ERROR as error:
             failures.append(Failure(f"Deployment {one['name']}", error))
     if failures:
         raise ObjectsError(failures)

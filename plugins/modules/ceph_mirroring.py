@@ -150,7 +150,6 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, intents, key_rotation
 from ..module_utils.cluster.cephfs import filesystem_removal
 from ..module_utils.cluster.mirroring import (
@@ -161,7 +160,7 @@ from ..module_utils.cluster.mirroring import (
     mirror_tokens,
 )
 from ..module_utils.cluster.pool import pool_removal
-from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.shared.stored import RBD_PEER_USER
 
@@ -281,7 +280,7 @@ def _subject(name: str) -> str:
 def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:
     try:
         action()
-    except (CephError, HostError) as error:
+    except ANY_ERROR as error:
         yield Failure(subject, error)
 
 

@@ -80,6 +80,7 @@ commands:
 """
 
 import errno
+from contextlib import contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -89,11 +90,12 @@ from ..module_utils.ceph import config_keys
 from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.cephfs import dead_sessions, export_changes
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.nfs import rados_objects
 from ..module_utils.nfs.ganesha_conf import POOL
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterator, Mapping
 
     from ..module_utils.ceph.ceph_client import CephClient
 
@@ -133,35 +135,58 @@ def _note_new_pool(client: CephClient, name: str, pool_id: int) -> None:
         made_objects.write_record(client, export_changes.REMOUNT, name, f"pool-{pool_id}")
 
 
-def _ensure_clusters(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
-    needed = _pool_commands(_find_pool(client), create=given["create_pool"] or check)
-    for command in () if check else needed:
-        client.command(command.prefix, **command.arguments)
-    done, pool = [one.shown for one in needed], _find_pool(client)
-    for wanted in given["clusters"] if pool else ():
-        done += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
-        if pool and wanted["record"]:
+class _Task:
+    """Prepares and removes NFS clusters. One that fails holds up no other."""
+
+    def __init__(self, client: CephClient, *, check: bool) -> None:
+        self._client, self._check = client, check
+        self.done: list[str] = []
+        self.failures: list[Failure] = []
+
+    def ensure_clusters(self, given: Mapping[str, Any]) -> None:
+        needed = _pool_commands(
+            _find_pool(self._client), create=given["create_pool"] or self._check
+        )
+        for command in () if self._check else needed:
+            self._client.command(command.prefix, **command.arguments)
+        self.done += [command.shown for command in needed]
+        if pool := _find_pool(self._client):
+            for wanted in given["clusters"]:
+                with self._alone(f"NFS cluster {wanted['name']}"):
+                    self._ensure(wanted, pool["pool_id"])
+
+    def _ensure(self, wanted: Mapping[str, Any], pool_id: int) -> None:
+        client, check, name = self._client, self._check, wanted["name"]
+        self.done += client.call(partial(rados_objects.prepare, wanted=wanted, check=check))
+        if wanted["record"]:
             if not check:
-                _note_new_pool(client, wanted["name"], pool["pool_id"])
-            record = made_objects.OwnerMark(
-                client, KIND, wanted["name"], pool["pool_id"], check=check
-            )
-            record.write(wanted["record"])
+                _note_new_pool(client, name, pool_id)
+            made_objects.OwnerMark(client, KIND, name, pool_id, check=check).write(wanted["record"])
             for server in () if check else wanted["servers"]:
-                made_objects.write_record(client, SERVER, server, wanted["name"])
-    return done
+                made_objects.write_record(client, SERVER, server, name)
 
+    def remove(self, given: Mapping[str, Any]) -> None:
+        client, check = self._client, self._check
+        has_pool = given["former_servers"] and _find_pool(client)
+        for server in given["former_servers"]:
+            with self._alone(f"nfs.{server}"):
+                removal = partial(rados_objects.remove_server, server=server, check=check)
+                self.done += client.call(removal) if has_pool else []
+                if not check:
+                    made_objects.delete_record(client, SERVER, server)
+        for name in () if check else given["former_clusters"]:
+            with self._alone(f"NFS cluster {name}"):
+                made_objects.delete_record(client, export_changes.REMOUNT, name)
+                made_objects.delete_record(client, KIND, name)
 
-def _remove(client: CephClient, given: Mapping[str, Any], *, check: bool) -> list[str]:
-    done: list[str] = []
-    for server in given["former_servers"] if given["former_servers"] and _find_pool(client) else ():
-        done += client.call(partial(rados_objects.remove_server, server=server, check=check))
-    for server in () if check else given["former_servers"]:
-        made_objects.delete_record(client, SERVER, server)
-    for name in () if check else given["former_clusters"]:
-        made_objects.delete_record(client, export_changes.REMOUNT, name)
-        made_objects.delete_record(client, KIND, name)
-    return done
+    @contextmanager
+    def _alone(self, name: str) -> Iterator[None]:
+        try:
+            yield
+        except ANY_ERROR as error:
+            if isinstance(error, CephError) and error.errno == errno.ETIMEDOUT:
+                raise  # all share the pool, and each would wait as long
+            self.failures.append(Failure(name, error))
 
 
 def _evict(client: CephClient, module: AnsibleModule) -> list[str]:
@@ -179,9 +204,12 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         return commands.result([f"prepare {one['name']}" for one in given["clusters"]])
     with cluster.connect(given) as client:
         try:
-            done = _ensure_clusters(client, given, check=check) if given["clusters"] else []
-            done += _remove(client, given, check=check)
-            return commands.result([*done, *_evict(client, module)])
+            task = _Task(client, check=check)
+            if given["clusters"]:
+                task.ensure_clusters(given)
+            task.remove(given)
+            done = [*task.done, *_evict(client, module)]
+            return commands.result_or_fail(module, done, task.failures)
         except CephError as error:
             if error.errno != errno.ETIMEDOUT:
                 raise

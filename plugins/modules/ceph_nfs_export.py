@@ -111,10 +111,9 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands
 from ..module_utils.cluster.cephfs import export_changes
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 
 _EXPORT: dict[str, dict[str, Any]] = {
     "cluster": {"type": "str", "required": True},
@@ -146,7 +145,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
                 keeper = export_changes.Exports(client, name, check=module.check_mode)
                 failures += keeper.keep([export for export in wanted if export["cluster"] == name])
                 done += keeper.done
-            except CephError as error:  # noqa: PERF203 - the other clusters go on
+            except ANY_ERROR as error:  # noqa: PERF203 - the other clusters go on
                 failures.append(Failure(f"NFS cluster {name}", error))
     return commands.result_or_fail(module, done, failures)
 

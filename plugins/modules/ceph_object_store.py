@@ -145,12 +145,10 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.pool import pools
 from ..module_utils.cluster.rgw import gateway_options, object_store_removal, object_stores
-from ..module_utils.common.failure import Failure, NotEmptyError
-from ..module_utils.common.managed_file import HostError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, alone
 from ..module_utils.shared.stored import RGW_ROOT_POOL, STORE_LAYOUT
 from ..module_utils.sites import external, store_layouts, zone_stores
 from ..module_utils.sites.admin import Admin
@@ -200,24 +198,27 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         failures += _keep_external(module, client, done)
         failures += zone_stores.keep(client, module.params, check=module.check_mode)
         for store in module.params["stores"]:
-            for option, kind in _RECORDS.items():
-                if (names := store[option]) is not None:
-                    done += gateway_options.keep(
-                        client, store["name"], names, check=module.check_mode, kind=kind
-                    )
+            with alone(f"object store {store['name']}", failures):
+                done += _keep_options(client, store, check=module.check_mode)
     return commands.result_or_fail(module, done, failures)
 
 
-def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -> Iterator[Failure]:
+def _keep_options(client: CephClient, store: Mapping[str, Any], *, check: bool) -> Iterator[str]:
+    for option, kind in _RECORDS.items():
+        if (names := store[option]) is not None:
+            yield from gateway_options.keep(client, store["name"], names, check=check, kind=kind)
+
+
+def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -> list[Failure]:
+    failures: list[Failure] = []
     for name in () if module.check_mode else module.params["forgotten"]:
-        external.forget(client, name)
+        with alone(f"object store {name}", failures):
+            external.forget(client, name)
     for store in module.params["external"]:
-        try:
+        with alone(f"object store {store['name']}", failures):
             external.keep(client, store, module.params["secrets"], check=module.check_mode)
-        except (CephError, HostError) as error:
-            yield Failure(f"object store {store['name']}", error)
-            continue
-        done.append(_format_command(store, ("use", *store["urls"])))
+            done.append(_format_command(store, ("use", *store["urls"])))
+    return failures
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
@@ -256,7 +257,7 @@ def _ensure_store(
         for words in object_stores.commands(store, found):
             restores = words == object_stores.RESTORE_GROUP
             admin.change(*words, document=found.committed if restores else None)
-    except HostError as error:
+    except ANY_ERROR as error:
         yield Failure(f"object store {name}", error)
 
 
@@ -288,7 +289,7 @@ def _remove_store(
         if not check:
             gateway_options.forget(client, name)
             made_objects.delete_record(client, STORE_LAYOUT, name)
-    except (CephError, HostError) as error:
+    except ANY_ERROR as error:
         yield Failure(f"object store {name}", error)
 
 

@@ -211,13 +211,11 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.pool import pool_removal
 from ..module_utils.cluster.rgw import object_stores, object_users
-from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
-from ..module_utils.kubernetes.api import KubernetesError
 from ..module_utils.s3 import arguments, given_keys, tenant_users
 from ..module_utils.shared.stored import NEW_MARK
 from ..module_utils.sites import accounts, external, user_commands
@@ -280,7 +278,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             try:
                 keyed = {**user, "keys": given_keys.read(user, module.params["secrets"])}
                 failures += _ensure_user(client, keyed, pools, done, check=module.check_mode)
-            except (CephError, HostError, KubernetesError) as error:  # noqa: PERF203 - the others go on
+            except ANY_ERROR as error:  # noqa: PERF203 - the others go on
                 failures.append(
                     Failure(f"user {user['name']} of object store {user['store']}", error)
                 )
@@ -321,7 +319,7 @@ def _keep_account(
         elif account.get("record"):
             record.write(account["record"])
             _note_sync(client, account, check=check)
-    except (CephError, HostError) as error:
+    except ANY_ERROR as error:
         yield Failure(subject, error)
 
 
@@ -426,7 +424,7 @@ def _remove_user(
         if not check:
             made_objects.delete_record(client, KIND, f"{store}/{name}")
             tenant_users.note(client, user)
-    except (CephError, HostError) as error:
+    except ANY_ERROR as error:
         yield Failure(f"user {name} of object store {store}", error)
 
 

@@ -200,9 +200,8 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure
 from ..module_utils.common.managed_file import HostError
 from ..module_utils.s3.signing import Keys
 from ..module_utils.shared.stored import RGW_ROOT_POOL
@@ -273,7 +272,7 @@ class _Task:
             zones.ensure_zone(admin, self._records, zone, self._keys(zone))
         if len(self.failures) == before:
             return
-        with suppress(HostError):  # a zone that was there before the failure still serves
+        with suppress(ANY_ERROR):  # a zone that was there before the failure still serves
             joined = zones.has_joined(admin)
         if not joined:
             self.missing.append(zone["name"])
@@ -297,7 +296,7 @@ class _Task:
     def _attempt(self, realm: str, zonegroup: str = "", zone: str = "") -> Iterator[Admin]:
         try:
             yield Admin(realm, zonegroup, zone, check=self._records.check, log=self.done)
-        except (CephError, HostError) as error:
+        except ANY_ERROR as error:
             noun = "zone" if zone else "zone group" if zonegroup else "realm"
             self.failures.append(Failure(f"{noun} {zone or zonegroup or realm}", error))
 

@@ -177,8 +177,7 @@ from ..module_utils.cluster.pool import (
     pools,
 )
 from ..module_utils.common import program
-from ..module_utils.common.failure import Failure, NotEmptyError
-from ..module_utils.common.managed_file import HostError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError, alone
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -230,21 +229,21 @@ def send_batch(
     return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
 
 
-def _init_rbd_pools(pools: Sequence[str]) -> list[HostError | None]:
+def _init_rbd_pools(pools: Sequence[str]) -> list[Exception | None]:
     if not pools:
         return []
     with ThreadPoolExecutor(min(len(pools), _PROGRAMS_AT_ONCE)) as threads:
         return list(threads.map(_init_rbd_pool, pools))
 
 
-def _init_rbd_pool(pool: str) -> HostError | None:
+def _init_rbd_pool(pool: str) -> Exception | None:
     """Run `rbd pool init`. Return the error if it fails, otherwise None.
 
     The command spends most of its time waiting for the mons.
     """
     try:
         program.run(["rbd", "pool", "init", pool], _INIT_SECONDS)
-    except HostError as error:
+    except ANY_ERROR as error:
         return error
     return None
 
@@ -259,15 +258,18 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         found, rules = observe(client)
         owned = any(pool["owner"] for pool in wanted)
         begun = client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
-        due = {
-            pool["name"]: list(pool_setup.commands(pool, found.get(pool["name"]), rules, begun))
-            for pool in wanted
-        }
+        due: dict[str, list[commands.Command]] = {}
+        failures: list[Failure] = []
+        for pool in wanted:
+            name = pool["name"]
+            with alone(f"pool {name}", failures):
+                due[name] = list(pool_setup.commands(pool, found.get(name), rules, begun))
+        wanted = [pool for pool in wanted if pool["name"] in due]
         recorded = bool(wanted) and module.params["record"] and not module.check_mode
         if recorded:
             _record_earlier_values(client, wanted, found)
         steps = {name: {command.shown for command in due[name]} for name in due}
-        failures = list(_add_crush_rules(client, due, done, check=module.check_mode))
+        failures += _add_crush_rules(client, due, done, check=module.check_mode)
         failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
         failures += _send_commands(client, due, done, check=module.check_mode)
         if recorded:
@@ -303,7 +305,7 @@ def _record_pools(client: CephClient, finished: Iterable[Mapping[str, Any]]) -> 
         stored, (existing_pools, __) = earlier_values.read(client), observe(client)
         records = pool_records.after_changes(stored, finished, existing_pools)
         earlier_values.write(client, stored, records)
-    except CephError as error:
+    except ANY_ERROR as error:
         yield Failure("the record of the pools", error)
 
 
@@ -331,7 +333,7 @@ def _add_crush_rules(
                     crush_text.add_rule(client, **rule.arguments)
                 command_log.append(rule.shown)
             pending_commands[pool] = [one for one in found if one not in rules]
-        except (CephError, HostError) as error:
+        except ANY_ERROR as error:
             pending_commands[pool] = []
             yield Failure(f"pool {pool}", error)
 
@@ -350,7 +352,7 @@ def _set_roots(
                 if not check:
                     crush_text.set_root(client, name, root)
                 command_log.append(f"CRUSH rule {name}: take {root}")
-            except (CephError, HostError) as error:
+            except ANY_ERROR as error:
                 yield Failure(f"CRUSH rule {name}", error)
 
 
@@ -359,7 +361,7 @@ def _start_emptying_pools(client: CephClient, names: Iterable[str]) -> Iterator[
     for name in names:
         try:
             pool_emptying.start_for_pool(client, name)
-        except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
             yield Failure(f"pool {name}", error)
 
 
@@ -376,7 +378,7 @@ def _remove_pools(
         used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] != name}
         try:
             left = _rbd_contents(existing_pools[name]) if name in existing_pools else ""
-        except (CephError, HostError) as error:
+        except ANY_ERROR as error:
             yield Failure(f"pool {name}", error)
             continue
         if left:

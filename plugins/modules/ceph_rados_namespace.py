@@ -79,11 +79,10 @@ from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.pool import pool_emptying, pool_removal
 from ..module_utils.common import program
-from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
 from ..module_utils.common.managed_file import HostError
 
 if TYPE_CHECKING:
@@ -182,7 +181,7 @@ def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Fa
     for one in namespaces:
         try:
             action(one["pool"], one["name"])
-        except (CephError, HostError) as error:  # noqa: PERF203 - the others go on
+        except ANY_ERROR as error:  # noqa: PERF203 - the others go on
             yield Failure(f"namespace {one['name']} of pool {one['pool']}", error)
 
 

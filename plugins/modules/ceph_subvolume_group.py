@@ -114,7 +114,7 @@ from ..module_utils.ceph.ceph_client import CephError
 from ..module_utils.cluster import cluster, commands, made_objects
 from ..module_utils.cluster.cephfs import subvolume_groups
 from ..module_utils.cluster.pool import pool_removal
-from ..module_utils.common.failure import Failure, NotEmptyError
+from ..module_utils.common.failure import ANY_ERROR, Failure, NotEmptyError
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -216,7 +216,7 @@ def _ensure_group(
             command_log.append(command.shown)
         if group["record"]:
             record.write(group["record"])
-    except (CephError, made_objects.ForeignError) as error:
+    except ANY_ERROR as error:
         yield Failure(f"group {group['name']} of filesystem {group['filesystem']}", error)
 
 
@@ -244,7 +244,7 @@ def _remove_group(
             command_log.append(removal.shown)
         if not check:
             made_objects.delete_record(client, KIND, f"{filesystem}/{name}")
-    except CephError as error:
+    except ANY_ERROR as error:
         yield Failure(f"group {name} of filesystem {filesystem}", error)
 
 

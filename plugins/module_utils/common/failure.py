@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from ..shared import redact
 from .managed_file import HostError
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterator, Sequence
+
+ANY_ERROR = Exception
+"""What ends the work on one object, and on no other. A list of causes would always lack one."""
+_LONGEST = 2000
 
 
 class NotEmptyError(HostError):
@@ -21,11 +27,29 @@ class Failure:
     """`name` is the object as plans name it, such as `pool images`. Programs read only `code`."""
 
     def __init__(self, name: str, why: Exception | str, code: str = "Failed") -> None:
-        self.object, self.message = name, str(why)
+        self.object, self.message = name, describe(why)
         self.code = "NotEmpty" if isinstance(why, NotEmptyError) else code
 
     def __str__(self) -> str:
         return f"{self.object}: {self.message}"
+
+
+def describe(why: Exception | str) -> str:
+    """Return an error as a message. One of Python's own, such as a KeyError, needs its name."""
+    text = str(why)
+    if isinstance(why, Exception) and "module_utils" not in type(why).__module__:
+        text = redact.redact(f"{type(why).__name__}: {text}")
+    half = _LONGEST // 2  # the cause comes after a program's arguments
+    return text if len(text) <= _LONGEST else f"{text[:half]} … {text[3 - half :]}"
+
+
+@contextmanager
+def alone(name: str, failures: list[Failure]) -> Iterator[None]:
+    """Add an error of the block to `failures`, as that of this object, and go on."""
+    try:
+        yield
+    except ANY_ERROR as error:
+        failures.append(Failure(name, error))
 
 
 def report(failures: Sequence[Failure]) -> dict[str, Any]:

@@ -93,13 +93,7 @@ def run(
     Raise HostError if it fails. The error has the last lines of output, with Ceph keys hidden.
     """
     require(argv[:1])
-    with subprocess.Popen(
-        list(argv),
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        **start_options(argv[0], environment),
-    ) as done:
+    with _start(argv, environment) as done:
         try:
             out, errors = (text.decode("utf-8", "replace") for text in _wait(done, argv, seconds))
         finally:
@@ -108,6 +102,19 @@ def run(
         said = last_output_lines(errors or out)
         raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {said}", out + errors)
     return out
+
+
+def _start(argv: Sequence[str], environment: Mapping[str, str] | None) -> subprocess.Popen[bytes]:
+    try:
+        return subprocess.Popen(
+            list(argv),
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            **start_options(argv[0], environment),
+        )
+    except (OSError, ValueError) as error:  # such as for an argument with NUL, or a very long one
+        raise HostError(f"{argv[0]} could not be started: {error}") from error
 
 
 def _wait(

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 from ..ceph import ceph_client, owned
 from ..cluster import made_objects, turns
 from ..cluster.rgw import object_users
+from ..common.failure import ANY_ERROR, Failure, report
 from ..host import bucket_files
 from . import topics, zone_reader
 
@@ -31,6 +32,7 @@ SYNC_SECONDS = 300
 """The time that a change of a user gets to come back from the master zone."""
 _UNAVAILABLE_SECONDS = 1.0
 _AT_ONCE = 8
+_NAMED = 5
 _NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names": "zone"}
 
 
@@ -86,7 +88,7 @@ def _by_store(
         stores[name].names["buckets"].add(bucket)
         stores[name].names["users"].add(user)
     for key, text in records.items():
-        with suppress(LookupError, TypeError, ValueError):  # a broken record names nothing
+        with suppress(ANY_ERROR):  # a broken record names nothing
             _add_record(stores, key, text)
     return {name: store for name, store in stores.items() if store.names}
 
@@ -120,7 +122,7 @@ def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool
     in_root = [name.partition(".") for name in pools.names(zone_reader.ROOT)]
     layouts = {}
     for zone in (name for noun, __, name in in_root if noun == "zone_names"):
-        with suppress(LookupError, ValueError):  # then it is unknown
+        with suppress(ArithmeticError, LookupError, TypeError, ValueError):  # then it is unknown
             layouts[zone] = zone_reader.ZoneReader(pools, zone).layout()
     return {
         "layouts": layouts,
@@ -135,13 +137,26 @@ def _read(stores: Mapping[str, _Recorded], connection: object, *, thorough: bool
 def _read_store(
     pools: zone_reader.Pools, store: str, recorded: _Recorded, *, thorough: bool
 ) -> Raw:
+    unread: list[Failure] = []
+
+    def read_alone(read: Callable[[str], Raw | None], name: str) -> dict[str, Raw | None]:
+        """What cannot be decoded is left out: it is unknown, like what is not in this turn."""
+        try:
+            return {name: read(name)}
+        except ANY_ERROR as error:
+            if getattr(error, "errno", None):
+                raise  # the pool does not answer, for the others neither
+            unread.append(Failure(name, error))
+            return {}
+
     def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
         names = recorded.names[title]
         due = turns.due(names, IN_ONE_TURN, thorough=thorough)
         # If this turn reads them all, the list is needless. It may have millions of other names.
         gone = names - zone.names(title) if len(due) < len(names) else ()
         with ThreadPoolExecutor(_AT_ONCE) as threads:
-            return {**dict.fromkeys(gone), **dict(zip(due, threads.map(read, due)))}
+            parts = threads.map(partial(read_alone, read), due)
+            return {**dict.fromkeys(gone), **{name: part[name] for part in parts for name in part}}
 
     try:
         zone = zone_reader.ZoneReader(pools, recorded.zone or store)
@@ -159,6 +174,7 @@ def _read_store(
                 for claim, binding in recorded.claims.items()
                 if (user := users.get(binding["user"])) and _is_revoked(binding, user)
             ],
+            **({"error": report(unread[:_NAMED])["msg"]} if unread else {}),
         }
     except (LookupError, ValueError) as error:
         return {"error": str(error)}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from ..ceph.ceph_client import CephError
 from ..cluster import made_objects
-from ..common.managed_file import HostError
+from ..common.failure import ANY_ERROR
 from ..shared.stored import RGW_ROOT_POOL
 from . import periods, realm_keys, sources
 from .admin import Admin
@@ -42,7 +42,7 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
     def describe(name: str) -> dict[str, Any]:
         try:
             return _realm(Admin(name, deadline=deadline), keys[name], pools)
-        except (HostError, *_ODD):
+        except ANY_ERROR:
             return {}
 
     with ThreadPoolExecutor(_AT_ONCE) as threads:

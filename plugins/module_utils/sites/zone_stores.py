@@ -9,57 +9,58 @@ from typing import TYPE_CHECKING, Any
 
 from ..cluster import made_objects
 from ..cluster.rgw import gateway_options, object_users
-from ..common.failure import Failure
-from ..common.managed_file import HostError
+from ..common.failure import Failure, alone
 from ..shared.stored import RGW_ROOT_POOL, ZONE_STORE
 from . import removal
 from .admin import Admin
 from .records import ZONE, Records
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Mapping
 
     from ..ceph.ceph_client import CephClient
 
 
-def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> Iterator[Failure]:
+def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> list[Failure]:
     """Record in the config-key store which RGW zone each object store uses.
 
-    Also check the object stores that the caller wants to remove. Yield an error message for each
+    Also check the object stores that the caller wants to remove. Return a failure for each
     one that is still needed. The Ansible module `ceph_object_store` calls this function for
     object stores that refer to a CephObjectZone.
     """
+    failures: list[Failure] = []
     for name in () if check else parameters["forgotten"]:
-        gateway_options.forget(client, name)
-        for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
-            made_objects.delete_record(client, kind, name)
+        with alone(f"object store {name}", failures):
+            gateway_options.forget(client, name)
+            for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
+                made_objects.delete_record(client, kind, name)
     wanted, removed = (
         [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
     )
     pools = removal.read_pools(client) if wanted or removed else {}
     if RGW_ROOT_POOL not in pools:
-        return
+        return failures
     records = Records(client, pools[RGW_ROOT_POOL]["id"], check)
     for store in wanted:
-        if records.text(ZONE, store["zone"]):
-            record = made_objects.OwnerMark(
-                client, ZONE_STORE, store["name"], records.root, check=check
-            )
-            record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
+        with alone(f"object store {store['name']}", failures):
+            if records.text(ZONE, store["zone"]):
+                record = made_objects.OwnerMark(
+                    client, ZONE_STORE, store["name"], records.root, check=check
+                )
+                record.write("/".join(store[part] for part in ("realm", "zonegroup", "zone")))
     leaving = {store["name"] for store in removed}
     for store in removed:
-        if set(records.stores_of(store["zone"])) <= leaving:
-            yield from _refusal(store, pools)
+        with alone(f"object store {store['name']}", failures):
+            if set(records.stores_of(store["zone"])) <= leaving:
+                _refuse_if_needed(store, pools)
+    return failures
 
 
-def _refusal(store: Mapping[str, Any], pools: Mapping[str, Any]) -> Iterator[Failure]:
-    """Yield an error message if the last object store of a zone is still needed.
+def _refuse_if_needed(store: Mapping[str, Any], pools: Mapping[str, Any]) -> None:
+    """Raise HostError if the last object store of a zone is still needed.
 
     Its gateways are needed if the zone is the master of other zones. They are also needed if the
     zone has the only copy of some buckets, because users must be able to empty these buckets.
     """
-    try:
-        admin = Admin(store["realm"], store["zonegroup"], store["zone"])
-        removal.refuse_if_needed(admin, pools, buckets=True)
-    except HostError as error:
-        yield Failure(f"object store {store['name']}", error)
+    admin = Admin(store["realm"], store["zonegroup"], store["zone"])
+    removal.refuse_if_needed(admin, pools, buckets=True)

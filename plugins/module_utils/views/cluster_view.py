@@ -31,6 +31,7 @@ from ..cluster.osds import grown_osds, osd_usage, retirement_checks, spare_osds,
 from ..cluster.pool import pools, rados_namespaces
 from ..cluster.rgw import gateway_options, zone_peers
 from ..common.crush_rules import named_steps
+from ..common.failure import ANY_ERROR, describe
 from ..mon import own_mon
 from ..s3 import store_view
 from ..sites import realm_view
@@ -198,6 +199,8 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
             errors.append(error.message)
             if error.errno in _LOST:
                 until = 0.0
+        except ANY_ERROR as error:
+            errors.append(f"{command}: odd answer ({describe(error)})")
     if USAGE not in answers and "df" in answers:  # unknown room must not look like empty pools
         answers[USAGE] = osd_usage.query(client, answers["df"], {"available": False})
     if MADE in answers:  # this needs no mgr, and has its own time
@@ -240,8 +243,8 @@ def build_sections(
         if all(command in answers for command in commands):
             try:
                 sections[section] = make(*(answers[command] for command in commands))
-            except (ArithmeticError, LookupError, TypeError, ValueError, AttributeError) as error:
-                errors.append(f"{section}: odd answer ({type(error).__name__}: {error})")
+            except ANY_ERROR as error:
+                errors.append(f"{section}: odd answer ({describe(error)})")
     return sections
 
 

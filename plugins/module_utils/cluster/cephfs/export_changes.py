@@ -12,7 +12,7 @@ from operator import methodcaller
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError
-from ...common.failure import Failure
+from ...common.failure import ANY_ERROR, Failure, describe
 from ...nfs import exports, ganesha_conf, rados_objects
 from ...shared.nfs_root import ROOT, Root
 from ...shared.stored import NFS_EXPORT, TAKEN_PREFIX
@@ -70,8 +70,8 @@ class Exports:
         for export in given:
             try:
                 change(export)
-            except (CephError, made_objects.ForeignError) as error:  # noqa: PERF203 - the others go on
-                yield export["pseudo_path"], str(error)
+            except ANY_ERROR as error:  # noqa: PERF203 - the others go on
+                yield export["pseudo_path"], describe(error)
 
     def _ensure(self, export: Export) -> None:
         path, wanted = export["pseudo_path"], exports.document(export)

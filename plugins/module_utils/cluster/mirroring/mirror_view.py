@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from ...ceph import failed_modules, owned
 from ...ceph.ceph_client import CephError
+from ...common.failure import ANY_ERROR, describe
 from ...common.managed_file import HostError
 from ...shared.stored import FS_MIRROR_USER, RBD_PEER_USER
 from .. import intents
@@ -232,5 +233,5 @@ def _or_error(read: Callable[[Entry], dict[str, Any]], record: Entry) -> dict[st
         return read(record)
     except (CephError, HostError) as error:
         return {"error": str(error)}
-    except _ODD as error:
-        return {"error": f"odd answer ({type(error).__name__}: {error})"}
+    except ANY_ERROR as error:
+        return {"error": f"odd answer ({describe(error)})"}

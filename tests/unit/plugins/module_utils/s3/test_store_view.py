@@ -95,7 +95,9 @@ def test_a_user_on_the_way_from_the_master_zone_is_not_lost(places):
 @pytest.mark.parametrize("data", [b"\3\3\0\0\0\0", b"\2\1\xff\0\0\0"])
 def test_an_unknown_encoding_is_not_a_missing_thing(places, data):
     places["laws.rgw.meta:accounts"][f"account.{ACCOUNT}"]["data"] = base64.b64encode(data)
-    assert list(look(places)) == ["error"]
+    store = look(places)
+    assert (store["accounts"], store["error"].startswith(ACCOUNT)) == ({}, True)
+    assert any(store["users"].values())
 
 
 def test_buckets_and_topics_are_read(places):
