@@ -1,17 +1,24 @@
 """Makes self-signed certificates, as the values of a Secret."""
 
 from datetime import UTC, datetime, timedelta
+from ipaddress import ip_address
 
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
 
 
-def secret(days: int) -> dict[str, str]:
+def secret(days: int, *names: str, subject: str = "CN=ceph") -> dict[str, str]:
     """It is valid for 90 days, of which these are left."""
-    key, name = rsa.generate_private_key(65537, 2048), x509.Name.from_rfc4514_string("CN=ceph")
+    key, name = rsa.generate_private_key(65537, 2048), x509.Name.from_rfc4514_string(subject)
     end, pem = datetime.now(UTC) + timedelta(days, hours=12), serialization.Encoding.PEM
     draft = x509.CertificateBuilder(name, name, key.public_key(), 1, end - timedelta(90), end)
+    listed = [
+        x509.IPAddress(ip_address(text[3:])) if text.startswith("IP:") else x509.DNSName(text)
+        for text in names
+    ]
+    if listed:
+        draft = draft.add_extension(x509.SubjectAlternativeName(listed), critical=False)
     private = key.private_bytes(
         pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )

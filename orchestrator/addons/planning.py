@@ -188,12 +188,13 @@ def _change(addon: Addon) -> Change | None:
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
+    news = addon.news and f"; {addon.news}"
     if found is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
-        return replace(change, reason=f"{addon.reason}{packages}")
+        return replace(change, reason=f"{addon.reason}{packages}{news}")
     if found.record != addon.record:
         text, differs = records.compare(addon.record, found.described)
-        return replace(change, action=Action.UPDATE, reason=text, differs=differs)
+        return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
     if found.drifted:
         return replace(change, action=Action.REPAIR, reason="; ".join(found.drifted))
     if addon.unit and not (found.running and found.enabled):

@@ -15,7 +15,7 @@ from orchestrator.addons import wanted
 from orchestrator.addons.wanted import Addon, Group
 from orchestrator.kinds.nfs import servers
 from orchestrator.kinds.object_stores import gateways, options
-from orchestrator.model import addon_requests, adoption, certificates
+from orchestrator.model import addon_requests, adoption, certificates, consent
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child, Objects
@@ -175,6 +175,9 @@ class _Address:
                 yield Reason(
                     code="SecretMissing", message=f"{where}: HTTPS needs the Secret {name}"
                 )
+            served = certificates.names_of_store(self.child.key.name, self.facts)
+            confirmed = consent.names_to_lose(self.child.annotations)
+            yield from certificates.lost_names(name, user, served, confirmed, self.facts)
 
     def _mistakes(self, others: Sequence["_Address"]) -> Iterator[str]:
         for other in (other for other in others if other.router == self.router):
@@ -283,6 +286,11 @@ class _Address:
                 confined=confined,
             ),
             files={conf: text},
+            news=certificates.describe_if_new(
+                spec.gateway.ssl_certificate_ref if ports["secure_port"] else "",
+                host.served_certificates.get(name, ""),
+                self.facts,
+            ),
             given_files={pem: tuple(parts)} if ports["secure_port"] else {},
             check=("/usr/sbin/haproxy", "-c", "-f", conf),
             probe=f"http://{wanted.endpoint(self._proxies[host.name], ports['port'])}/",

@@ -19,6 +19,7 @@ class Addon:
     """Most fields are options of the module `ceph_addon`.
 
     - `shown`: the settings that a plan names when they change
+    - `news`: what a plan adds about the content of its Secrets, if that changes
     - `late`: it waits until the others of its group need no work
     """
 
@@ -26,6 +27,7 @@ class Addon:
     host: Host
     reason: str
     shown: Mapping[str, object] = field(default_factory=dict)
+    news: str = ""
     late: bool = False
     packages: Sequence[str] = ()
     unit: str = ""

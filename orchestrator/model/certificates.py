@@ -1,17 +1,20 @@
 """What the facts say about the certificates in Secrets."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from functools import lru_cache
 
-from orchestrator.model import unreadable_secrets
+from orchestrator.model import consent, unreadable_secrets
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Certificate, DaemonType, Facts
 from orchestrator.model.plan import Reason, SecretKey
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.shared.certificates import identity
 
 DASHBOARD = "rook-ceph-dashboard-certificate"
 """The dashboard's Secret, unless the manifest names another. Only this one may be missing."""
 OF_GATEWAY = "given_files.certificate.name"
 """Where the description of a gateway on a host names its Secret."""
+_SHOWN_NAMES = 8
 METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 
 
@@ -35,7 +38,23 @@ def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
         for pair in sorted(by_secret(facts).items())
         if pair[1].expires and (pair[0] == dashboard or _is_used(pair[0], facts))
     )
-    return {name: "1970-01-01T00:00:00Z" if one.problem else one.expires for name, one in dated}
+    ends = {name: "1970-01-01T00:00:00Z" if one.problem else one.expires for name, one in dated}
+    return dict(sorted({**dict(_ends_of_unreadable(facts, dashboard)), **ends}.items()))
+
+
+def _ends_of_unreadable(facts: Facts, dashboard: str) -> Iterator[tuple[str, str]]:
+    """Take these from what is served, so that no alert depends on the workstation."""
+    served = [
+        (daemon.described.get(OF_GATEWAY, ""), host.served_certificates.get(daemon.name, ""))
+        for host, daemon in facts.daemons(DaemonType.RGW)
+    ]
+    for name, pem in (*served, (dashboard, _served_by_dashboard(facts))):
+        if unreadable_secrets.find(name, facts) and (end := read(pem).expires):
+            yield name, end
+
+
+def _served_by_dashboard(facts: Facts) -> str:
+    return facts.cluster.dashboard.served if facts.cluster and facts.cluster.dashboard else ""
 
 
 def _is_used(name: str, facts: Facts) -> bool:
@@ -58,3 +77,72 @@ def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
         place = facts.platform.place_of_secrets(facts.namespace)
         text = f"{user} stays as it is: the Secret {name} in {place} {problem}; replace it"
         yield Reason(code="CertificateRefused", message=text)
+
+
+@lru_cache(maxsize=64)
+def read(pem: str) -> Certificate:
+    """Return what a served certificate says. One that cannot be read serves no name."""
+    try:
+        fields = identity(pem) if pem else {}
+    except Exception:  # noqa: BLE001 - cryptography's errors share no class
+        fields = {}
+    return Certificate(**{**fields, "names": tuple(fields.get("names", ()))})
+
+
+def names_of_dashboard(facts: Facts) -> tuple[str, ...]:
+    """The certificate that Ceph makes by itself is for a name that nobody uses."""
+    names = read(_served_by_dashboard(facts)).names
+    return () if names == ("ceph-dashboard",) else names
+
+
+def names_of_store(store: str, facts: Facts) -> set[str]:
+    """Return the names that the gateways and proxies of an object store on hosts serve now."""
+    return {
+        name
+        for host in facts.hosts.values()
+        for server, pem in host.served_certificates.items()
+        if server == f"haproxy.rgw.{store}" or server.rpartition(".")[0] == f"rgw.{store}"
+        for name in read(pem).names
+    }
+
+
+def _covers(names: Collection[str], name: str) -> bool:
+    """A wildcard stands for exactly one label, and never for an address."""
+    parent = "" if name.startswith("IP:") else name.partition(".")[2]
+    return name in names or (bool(parent) and f"*.{parent}" in names)
+
+
+def lost_names(
+    secret: str, user: str, served: Iterable[str], confirmed: Collection[str], facts: Facts
+) -> Iterator[Reason]:
+    """Refuse a certificate that lacks a name which is served now, unless that is `confirmed`."""
+    new = by_secret(facts).get(secret)
+    if new is None or new.problem:
+        return
+    lost = sorted(name for name in served if not _covers(new.names, name))
+    if any(name.lower() not in confirmed for name in lost):
+        text = (
+            f"{user} stays as it is: clients of {', '.join(lost)} would refuse the Secret "
+            f"{secret}, a {describe(secret, facts)}. Replace it, or confirm the loss with the "
+            f'annotation `{consent.LOSE_NAMES}: "{",".join(lost)}"`'
+        )
+        yield Reason(code="CertificateNameLost", message=text)
+
+
+def describe(secret: str, facts: Facts) -> str:
+    """Return the names, the subject and the issuer of a Secret's certificate, or ""."""
+    new = by_secret(facts).get(secret)
+    if not (new and (new.issuer or new.names)):
+        return ""
+    more = len(new.names) - _SHOWN_NAMES
+    names = ", ".join(new.names[:_SHOWN_NAMES]) + (f" and {more} more" if more > 0 else "")
+    return (
+        f"certificate for {names or 'no name'} (subject {new.subject or 'empty'}, "
+        f"issuer {new.issuer}, until {new.expires[:10]})"
+    )
+
+
+def describe_if_new(secret: str, served: str, facts: Facts) -> str:
+    """Describe the Secret's certificate, unless it says the same as the PEM that is `served`."""
+    is_new = secret in by_secret(facts) and by_secret(facts)[secret] != read(served)
+    return describe(secret, facts) if is_new else ""

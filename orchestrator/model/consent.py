@@ -1,7 +1,4 @@
-"""Reads the annotation `new-cluster-despite`.
-
-With it, the user allows a new cluster on hosts that still have data or daemons of an old cluster.
-"""
+"""Reads the annotations with which a user names what the orchestrator would otherwise protect."""
 
 import re
 import uuid
@@ -14,6 +11,13 @@ DESPITE = "ceph-orchestrator/new-cluster-despite"
 
 Its value lists the fsids of these other clusters.
 """
+
+LOSE_NAMES = "ceph-orchestrator/lose-names"
+"""The names that the next certificate of an object store, or of the dashboard, need not have."""
+
+
+def names_to_lose(annotations: Mapping[str, str]) -> frozenset[str]:
+    return frozenset(word.lower() for word in _annotation_words(annotations, LOSE_NAMES))
 
 
 def tolerated_fsids(annotations: Mapping[str, str]) -> frozenset[Fsid]:
@@ -31,8 +35,8 @@ def invalid_fsids(annotations: Mapping[str, str]) -> Iterator[str]:
     return (word for word in _annotation_words(annotations) if not _is_fsid(word))
 
 
-def _annotation_words(annotations: Mapping[str, str]) -> list[str]:
-    return [word for word in re.split(r"[,\s]+", annotations.get(DESPITE, "")) if word]
+def _annotation_words(annotations: Mapping[str, str], name: str = DESPITE) -> list[str]:
+    return [word for word in re.split(r"[,\s]+", annotations.get(name, "")) if word]
 
 
 def _is_fsid(word: str) -> bool:

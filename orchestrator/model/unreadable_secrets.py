@@ -18,13 +18,13 @@ def _by_name(facts: Facts) -> Mapping[str, UnreadableSecret]:
 
 
 def find(name: str, facts: Facts) -> UnreadableSecret | None:
-    return _by_name(facts).get(name) or _by_name(facts).get(ALL) if name else None
+    return (_by_name(facts).get(name) or _by_name(facts).get(ALL)) if name else None
 
 
 def refusal(name: str, user: str, facts: Facts) -> Reason | None:
     """Return why `user` cannot have this Secret, or None if it is sound or does not exist."""
     unreadable = find(name, facts)
-    return unreadable and reason(name, user, unreadable)
+    return reason(name, user, unreadable) if unreadable else None
 
 
 def reason(name: str, user: str, unreadable: UnreadableSecret) -> Reason:

@@ -103,7 +103,12 @@ def plan(
 
 
 def propose(
-    spec: CephClusterSpec, facts: Facts, *, deleting: bool, despite: Collection[Fsid]
+    spec: CephClusterSpec,
+    facts: Facts,
+    *,
+    deleting: bool,
+    despite: Collection[Fsid],
+    names_to_lose: frozenset[str] = frozenset(),
 ) -> Plan:
     """Like `plan`, for a caller that adds steps and asks the gate afterwards."""
     stop = tuple(_refusal_reasons(spec, facts, deleting=deleting))
@@ -125,7 +130,9 @@ def propose(
     spec = host_names.resolve_in_spec(spec, facts)
     usable, excluded = foreign_hosts.exclude(facts)
     known = frozenset(reason.host for reason in excluded)
-    found = _plan_create_or_update(spec, in_service.without_leavers(usable), known, despite)
+    found = _plan_create_or_update(
+        spec, in_service.without_leavers(usable), known, despite, names_to_lose
+    )
     found = stretch.add_to_plan(spec, found, usable)
     found = retirement_plan.add_to_plan(spec, found, usable)
     found = upgrade_restarts.mark_plain_restarts(found, usable)
@@ -170,6 +177,7 @@ def _plan_create_or_update(
     facts: Facts,
     excluded: Collection[HostName | None],
     tolerated_fsids: Collection[Fsid],
+    names_to_lose: frozenset[str],
 ) -> Plan:
     """Return the plan that creates or updates the cluster.
 
@@ -197,7 +205,7 @@ def _plan_create_or_update(
         return Plan(blocked=(*found.blocked, *unreachable_host_reasons(facts)), fsid=identity.fsid)
     if not mons.reachable_hosts(facts, found.contacts):
         return Plan(blocked=(NO_MON_HOST, *unreachable_host_reasons(facts)), fsid=identity.fsid)
-    return _plan_steps_in_order(spec, facts, identity.fsid, found)
+    return _plan_steps_in_order(spec, facts, identity.fsid, found, names_to_lose)
 
 
 def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
@@ -222,7 +230,11 @@ def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> 
 
 
 def _plan_steps_in_order(
-    spec: CephClusterSpec, gathered_facts: Facts, fsid: Fsid | None, mon_layout: mon_places.Mons
+    spec: CephClusterSpec,
+    gathered_facts: Facts,
+    fsid: Fsid | None,
+    mon_layout: mon_places.Mons,
+    names_to_lose: frozenset[str],
 ) -> Plan:
     facts = mon_stores.without_damaged_mons(gathered_facts)
     context = Context(
@@ -231,6 +243,7 @@ def _plan_steps_in_order(
         fsid=fsid,
         mons=mon_layout.wanted,
         admin_host=mons.admin_host(facts, mon_layout.contacts),
+        names_to_lose=names_to_lose,
     )
     context = replace(
         context, mgrs=mgr_ports.mgrs_on_host_network(spec, facts, mgrs.hosts_by_mgr_id(context))

@@ -23,6 +23,7 @@ class Context:
     - `mons`: all mons that the cluster should have
     - `admin_host`: the host on which `ceph` commands run
     - `mgrs`: the host of each mgr, by mgr id; omits pods with their own IP address
+    - `names_to_lose`: the names that the dashboard's next certificate need not have
     """
 
     spec: CephClusterSpec
@@ -31,6 +32,7 @@ class Context:
     mons: tuple[PlacedMon, ...]
     admin_host: HostName
     mgrs: Mapping[str, HostName] = field(default_factory=lambda: MappingProxyType({}))
+    names_to_lose: frozenset[str] = frozenset()
 
     @cached_property
     def survey(self) -> Survey:

@@ -14,7 +14,7 @@ from orchestrator.addons import planning as addons
 from orchestrator.kinds import all_resources as resources
 from orchestrator.kinds import leaving, upgrading
 from orchestrator.kinds.table import CHILDREN
-from orchestrator.model import consent, defects
+from orchestrator.model import consent, defects, unreadable_secrets
 from orchestrator.model.facts import Facts, StoredIdentity
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Children, Objects
@@ -164,7 +164,13 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     cluster = objects.cluster
 
     despite = consent.tolerated_fsids(cluster.annotations)
-    whole = planning.propose(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
+    whole = planning.propose(
+        cluster.spec,
+        facts,
+        deleting=cluster.deleting,
+        despite=despite,
+        names_to_lose=consent.names_to_lose(cluster.annotations),
+    )
     whole = packages.prepend_to(pulls.prepend_to(whole))
     if not cluster.deleting:
         whole = _with_resources(whole, objects, facts, memory)
@@ -274,4 +280,6 @@ def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: 
     whole = addons.add_to_plan(whole, objects, facts)
     whole = requested_restarts.add_to_plan(objects.cluster.spec, whole, facts)
     whole = from_cephadm.prepend_to(conversions.add_to_plan(whole, facts), facts)
+    unused = unreadable_secrets.notices(whole.blocked, facts)
+    whole = replace(whole, notices=(*whole.notices, *unused))
     return leaving.add_not_in_manifest_notices(whole, objects, facts)

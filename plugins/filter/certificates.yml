@@ -19,7 +19,7 @@ EXAMPLES: |
 
 RETURN:
   _value:
-    description: For each such secret, when its certificate expires and why no server can use it.
+    description: For each such secret, the subject, names, issuer and end of its certificate, and why it is unfit.
     type: dict
     sample:
       store: {expires: "", problem: has no certificate in the format PEM}

@@ -259,6 +259,10 @@ host:
       description: The value of O(certificates).
       type: dict
       sample: {}
+    served_certificates:
+      description: The certificate of each RGW and haproxy with HTTPS, as PEM, by their names.
+      type: dict
+      sample: {}
     unreadable_secrets:
       description: The Secrets that cannot be used, each with the cause, from O(secret_facts).
       type: dict
@@ -675,6 +679,7 @@ from ..module_utils.daemon import (
     container_services,
     found_daemons,
     running_options,
+    served_certificates,
 )
 from ..module_utils.disk import devices, lvm_list
 from ..module_utils.host import (
@@ -740,6 +745,7 @@ def observe(
         "secrets": secret_digests or {},
         "certificates": {},
         "unreadable_secrets": {},
+        "served_certificates": served_certificates.collect(found),
         "conf": conf,
         "conf_mark": shared_files.mark(ceph_install.CONF),
         "running_options": running_options.collect(

@@ -29,7 +29,7 @@ from orchestrator.kinds.object_stores.zone_pools import DATA
 from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
-from orchestrator.model import adoption
+from orchestrator.model import adoption, consent
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
@@ -134,6 +134,7 @@ class ComparedStore:
         if self._has_own_zone:
             yield from self._own_zone_obstacles()
         yield from self.secrets.missing()
+        yield from self.secrets.lost_names(consent.names_to_lose(self._child.annotations))
         if self.gateways.plan.work:  # else an expired certificate would also hold up new users
             yield from self.secrets.certificate_refusals()
         if self.gateways.lacking >= self.gateways.count:
@@ -148,7 +149,8 @@ class ComparedStore:
 
     @property
     def changes(self) -> tuple[Change, ...]:
-        return (*self.stored.changes, *self._creation(), *self.gateways.plan.changes)
+        gateways = map(self.secrets.with_new_certificate, self.gateways.plan.changes)
+        return (*self.stored.changes, *self._creation(), *gateways)
 
     def _creation(self) -> Iterator[Change]:
         on_silent_hosts = self.gateways.all_ids and not self.gateways.plan.changes

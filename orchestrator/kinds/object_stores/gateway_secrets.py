@@ -1,7 +1,7 @@
 """What the gateways of a store take from Secrets: options and files. A plan has only digests."""
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any
 
@@ -9,8 +9,8 @@ from orchestrator.kinds import known, takeover
 from orchestrator.kinds.object_stores import external, options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
 from orchestrator.model import certificates, unreadable_secrets
-from orchestrator.model.facts import DaemonType, Facts
-from orchestrator.model.formats.raw import mapping_at, text_at
+from orchestrator.model.facts import Certificate, DaemonType, Facts
+from orchestrator.model.formats.raw import Raw, mapping_at, text_at
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
@@ -124,21 +124,52 @@ class GatewaySecrets:
         return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
 
     @property
-    def _first_certificate(self) -> str:
+    def _noted(self) -> Raw:
+        """What the mons know of the certificates of pods, whose files no look reads."""
         intents = (self.facts.cluster.intents if self.facts.cluster else None) or {}
-        return self._certificate_name and text_at(intents, f"certificate/{self.store}", "digest")
+        return mapping_at(intents, f"certificate/{self.store}") if self._certificate_name else {}
 
-    def plan_first_certificate(self) -> ObjectPlan:
-        """Only a later one changes the pods. So those of Rook or of 0.1 need no restart."""
-        if self._first_certificate or not self._mounted_certificate:
+    @property
+    def _first_certificate(self) -> str:
+        return text_at(self._noted, "digest")
+
+    def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
+        """Note the first certificate of the pods, and the names that they serve.
+
+        Only a later one changes the pods. So those of Rook or of 0.1 need no restart.
+        """
+        names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
+        note = {"digest": self._first_certificate or self._mounted_certificate}
+        note |= {"names": " ".join(names)} if names else {}
+        is_due = not self._first_certificate or (is_served and note != self._noted)
+        if not (is_due and self._mounted_certificate):
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
         why = "it is noted, so that a renewed one restarts the RGWs"
-        stored = {f"certificate/{self.store}": {"digest": self._mounted_certificate}}
+        why = "its names are noted, so that none gets lost" if self._first_certificate else why
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),
-            roles={"intents": {"intents_stored": [stored]}},
+            roles={"intents": {"intents_stored": [{f"certificate/{self.store}": note}]}},
         )
+
+    def with_new_certificate(self, change: Change) -> Change:
+        """Add to a gateway's change which certificate it gets, if that is another one."""
+        host = self.facts.hosts.get(change.host) if change.host else None
+        served = host.served_certificates.get(change.subject, "") if host else ""
+        is_new = change.action is Action.CREATE or any(
+            delta.name.endswith(("GIVEN_SECRETS", "certificate")) for delta in change.differs
+        )
+        about = is_new and certificates.describe_if_new(self._certificate_name, served, self.facts)
+        return replace(change, reason=f"{change.reason}; {about}") if about else change
+
+    def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
+        if self._certificate_name:
+            served = certificates.names_of_store(self.store, self.facts)
+            served.update(text_at(self._noted, "names").split())
+            user = f"object store {self.store}"
+            yield from certificates.lost_names(
+                self._certificate_name, user, served, confirmed, self.facts
+            )
 
     def certificate_refusals(self) -> Iterator[Reason]:
         """Say why no gateway may start with the certificate."""

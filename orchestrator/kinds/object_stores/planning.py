@@ -20,7 +20,7 @@ from orchestrator.kinds.pools import planning as pools
 from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import ObjectPlan, about
+from orchestrator.model.plan import ObjectPlan, Reason, about
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 KIND = "CephObjectStore"
@@ -61,7 +61,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     local = {store.key for store in found}
     others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
     noted = (
-        one.secrets.plan_first_certificate().about(one.key)
+        one.secrets.plan_certificate_note(is_served=not one.gateways.plan.work).about(one.key)
         for one in found
         if not one.blocked and not any(one.secrets.certificate_refusals())
     )
@@ -96,11 +96,15 @@ def _usability(store: ComparedStore) -> Usability:
     blocked = [
         reason
         for reason in store.blocked
-        if not (store.gateways.present and unreadable_secrets.is_about_secret(reason))
+        if not (store.gateways.present and _concerns_only_gateways(reason))
     ]
     if not blocked:
         return Usability.USABLE
     return Usability.COMING if any(one.transient for one in blocked) else Usability.REFUSED
+
+
+def _concerns_only_gateways(reason: Reason) -> bool:
+    return unreadable_secrets.is_about_secret(reason) or reason.code == "CertificateNameLost"
 
 
 def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> str:

@@ -247,11 +247,12 @@ class HealthMute:
 class Dashboard:
     """The present setup of Ceph's dashboard.
 
-    `password` is a digest of the password that we have set.
+    `password` is a digest of the password that we have set. `served` is its certificate, as PEM.
     """
 
     certificate: bool = False
     certificate_digest: str = ""
+    served: str = ""
     users: tuple[str, ...] = ()
     password: str = ""
 

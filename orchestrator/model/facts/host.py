@@ -63,6 +63,9 @@ class Certificate:
 
     expires: str = ""
     problem: str = ""
+    subject: str = ""
+    issuer: str = ""
+    names: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -173,6 +176,7 @@ class Host:
     - `running_options`: for each running daemon, the options that override the mon config database
     - `mgr_modules`: the installed mgr modules
     - `secrets`: digests of secrets in the inventory, by name and key
+    - `served_certificates`: the certificates of its gateways and proxies, as PEM, by their names
     - `crash_dumps`: the number of dumps from crashed daemons
     - `firewalls`: which of `firewalld` and `ufw` are turned on
     - `closed_ports`: all TCP ports that they close, as ranges such as `1-3299/tcp`
@@ -262,6 +266,7 @@ class Host:
     interfaces: Mapping[str, str] = field(default_factory=dict)
     certificates: Mapping[str, Certificate] = field(default_factory=dict)
     secrets: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    served_certificates: Mapping[str, str] = field(default_factory=dict)
     unreadable_secrets: Mapping[str, UnreadableSecret] = field(default_factory=dict)
 
     @property

@@ -71,7 +71,10 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     if given := _given_certificate(context):
         if given != current.certificate_digest:
             name = certificates.of_dashboard(context.spec)
-            reason = f"that of {name}; mgrs with another one restart in turns"
+            about = certificates.describe(name, context.facts)
+            reason = (
+                f"that of {name}{about and f', a {about}'}; mgrs with another one restart in turns"
+            )
             yield Change(action=Action.SET, subject=subject, reason=reason)
     elif _needs_certificate(context) and not current.certificate and not files:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
@@ -115,6 +118,11 @@ def certificate_refusals(context: Context) -> Iterator[Reason]:
         )
         yield Reason(
             code="SecretMissing", message=text, transient=facts.platform.objects_may_follow
+        )
+    elif name in certificates.by_secret(facts):
+        served = certificates.names_of_dashboard(facts)
+        yield from certificates.lost_names(
+            name, "the dashboard", served, context.names_to_lose, facts
         )
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ..shared import redact
+from ..shared import certificates, redact
 from . import config_keys, owned
 
 if TYPE_CHECKING:
@@ -78,7 +78,7 @@ def describe_dashboard(dashboard_state: Mapping[str, Any] | None) -> dict[str, A
     return {
         "certificate": bool(dashboard_state["certificate"]),
         **(
-            {"certificate_digest": owned.digest(chain)}
+            {"certificate_digest": owned.digest(chain), "served": certificates.first_in(chain)}
             if (chain := dashboard_state.get("chain"))
             else {}
         ),

@@ -25,6 +25,10 @@ def _path(entry: Mapping[str, Any], name: str) -> str:
     return f"{entry['data_dir']}/{_PREFIX}{flat}"
 
 
+def certificate_path(data_dir: Path) -> Path:
+    return data_dir / f"{_PREFIX}certificate"
+
+
 def mounts(entry: Mapping[str, Any]) -> dict[str, str]:
     """Return the host's path for each path that the daemon sees."""
     own = {name: _path(entry, name) for name in entry.get("given_files") or () if "/" in name}

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime, timezone
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+_BEGIN, _END = "-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----"
+_HOST = re.compile(r"[A-Za-z0-9*._-]+")
 _STAMP = "%Y-%m-%dT%H:%M:%SZ"
 
 
-def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:
-    """Say of each secret with a certificate when that expires, and why no server can use it."""
+def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
+    """Say of each secret's certificate whom it names, when it ends, and why it is unfit."""
     return {
         str(name): _judge(
             *(str(keys.get("cert") or keys.get(key)) for key in ("tls.crt", "tls.key"))
@@ -22,15 +25,49 @@ def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str
     }
 
 
-def _judge(chain: str, key: str) -> dict[str, str]:
+def _judge(chain: str, key: str) -> dict[str, Any]:
     # Most clusters have no certificate, and each look would pay for these imports.
-    from cryptography import exceptions, x509  # noqa: PLC0415
-    from cryptography.hazmat.primitives import serialization  # noqa: PLC0415
+    from cryptography import x509  # noqa: PLC0415
 
     try:
         leaf = x509.load_pem_x509_certificate(chain.encode())
-    except ValueError:
+        return {**identity(chain), **_fitness(leaf, key)}
+    except Exception:  # noqa: BLE001 - cryptography's errors share no class
         return {"expires": "", "problem": "has no certificate in the format PEM"}
+
+
+def first_in(text: str) -> str:
+    """Return the first certificate of a PEM file, or "". Unlike the file's key, it is public."""
+    inside, end, __ = text.partition(_BEGIN)[2].partition(_END)
+    return f"{_BEGIN}{inside}{end}\n" if end and "-----" not in inside else ""
+
+
+def identity(chain: str) -> dict[str, Any]:
+    """Return whom the first certificate is for and from. An address is named `IP:ADDRESS`.
+
+    Without a name among the alternatives, clients such as curl take the common name.
+    """
+    from cryptography import x509  # noqa: PLC0415
+
+    leaf = x509.load_pem_x509_certificate(chain.encode())
+    extensions = (extension.value for extension in leaf.extensions)
+    listed = next((ext for ext in extensions if isinstance(ext, x509.SubjectAlternativeName)), ())
+    hosts = [name.value for name in listed if isinstance(name, x509.DNSName)]
+    common = leaf.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+    hosts = hosts or [str(name.value) for name in common if _HOST.fullmatch(str(name.value))]
+    addresses = (f"IP:{name.value}" for name in listed if isinstance(name, x509.IPAddress))
+    return {
+        "subject": leaf.subject.rfc4514_string(),
+        "issuer": leaf.issuer.rfc4514_string(),
+        "names": sorted({*(host.lower().rstrip(".") for host in hosts), *addresses}),
+        "expires": _time(leaf, "not_valid_after"),
+    }
+
+
+def _fitness(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 - hosts lack its class
+    from cryptography import exceptions  # noqa: PLC0415
+    from cryptography.hazmat.primitives import serialization  # noqa: PLC0415
+
     start, end = (_time(leaf, name) for name in ("not_valid_before", "not_valid_after"))
     try:
         private = serialization.load_pem_private_key(key.encode(), None)

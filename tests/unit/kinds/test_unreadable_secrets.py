@@ -1,0 +1,149 @@
+"""A Secret that cannot be used holds up what uses it, by name, and is never taken for absent."""
+
+import base64
+from dataclasses import replace
+
+import pytest
+
+from orchestrator.addons import monitoring
+from orchestrator.kinds.object_stores import given_secrets
+from orchestrator.model import addon_requests, certificates
+from orchestrator.model.facts import Dashboard, UnreadableSecret
+from orchestrator.model.objects import Objects
+from orchestrator.model.platform import Platform
+from orchestrator.planning.mgrs import dashboard
+from orchestrator.reconcile import planner
+from orchestrator.shared.secret_values import ALL, Secrets
+from tests.fakes import facts
+from tests.fakes.clusters import cluster
+from tests.unit.kinds import test_site_planning as sites
+from tests.unit.kinds.mirroring import test_pool_mirroring as mirroring
+from tests.unit.kinds.object_stores.test_pod_gateways import pods
+from tests.unit.planning.mgrs import test_dashboard
+
+FAILS = UnreadableSecret(problem="its key k has a lookup that fails")
+OPTIONAL = {"name": "mine", "key": "k", "optional": True}
+POOLS = {name: {"replicated": {"size": 3}} for name in ("metadataPool", "dataPool")}
+
+
+def with_unreadable(seen, name, cause=FAILS):
+    hosts = (replace(host, unreadable_secrets={name: cause}) for host in seen.hosts.values())
+    return facts.changed(seen, *hosts)
+
+
+def resource(kind, name, **spec):
+    metadata = {"name": name, "namespace": "rook-ceph"}
+    return {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def store(**gateway):
+    return resource("CephObjectStore", "s3", **POOLS, gateway={"port": 80, **gateway})
+
+
+def wish(*documents, annotations=(), **spec):
+    own = replace(cluster(), spec=facts.spec(**spec), annotations=dict(annotations))
+    return Objects(cluster=own, children=sites.objects(list(documents)).children)
+
+
+MOUNT = {"subPath": "a", "volumeSource": {"secret": {"secretName": "mine", "optional": True}}}
+KEYS = ({"accessKeyRef": OPTIONAL, "secretKeyRef": OPTIONAL},)
+USER = resource("CephObjectStoreUser", "u", store="s3", keys=KEYS)
+KAFKA = {"kafka": {"uri": "kafka://k:9093", "useSSL": True, "passwordSecretRef": OPTIONAL}}
+TOPIC = {"objectStoreName": "s3", "objectStoreNamespace": "rook-ceph", "endpoint": KAFKA}
+USES = {
+    "option": ("mine", wish(cephConfigFromSecret={"global": {"a": OPTIONAL}}), "config global/a"),
+    "password": (dashboard.PASSWORD.name, wish(dashboard={"enabled": True}), "dashboard user"),
+    "dashboard": (
+        certificates.DASHBOARD,
+        wish(dashboard={"enabled": True, "ssl": True}),
+        "dashboard certificate",
+    ),
+    "alertmanager": (
+        monitoring.ROUTES.name,
+        wish(annotations={addon_requests.PROMETHEUS_HOSTS: "store-a"}),
+        "alertmanager",
+    ),
+    "https": ("mine", wish(store(securePort=443, sslCertificateRef="mine")), "rgw."),
+    "authorities": ("mine", wish(store(caBundleRef="mine")), "rgw."),
+    "gateway option": ("mine", wish(store(rgwConfigFromSecret={"a": OPTIONAL})), "rgw."),
+    "mount": ("mine", wish(store(additionalVolumeMounts=(MOUNT,))), "rgw."),
+    "user": ("mine", wish(store(), USER), "user u"),
+    "topic": ("mine", wish(store(), resource("CephBucketTopic", "t", **TOPIC)), "topic"),
+    "realm": ("world-keys", wish(resource("CephObjectRealm", "world")), "realm world"),
+}  # fmt: skip
+OTHER = sites.objects([resource("CephBlockPool", "other", replicated={"size": 3})]).children
+
+
+@pytest.mark.parametrize("use", USES)
+@pytest.mark.parametrize("whole", [False, True])
+def test_only_what_uses_the_secret_waits(use, whole):
+    name, objects, subject = USES[use]
+    objects = replace(objects, children=(*objects.children, *OTHER))
+    seen = with_unreadable(sites.seen(), ALL if whole else name)
+    plan = planner.plan(objects, seen, planner.Memory())
+
+    reasons = [reason for reason in plan.blocked if reason.code.startswith("Secret")]
+    assert {reason.code for reason in reasons} == {"SecretUnreadable"}
+    assert any(f"{name} cannot be used: {FAILS.problem}" in reason.message for reason in reasons)
+    subjects = [change.subject for change in (*plan.changes, *plan.later)]
+    assert "pool other" in subjects
+    assert not [changed for changed in subjects if changed.startswith(subject)]
+    assert "SecretUnreadable" not in [notice.code for notice in plan.notices]
+
+
+def test_a_secret_that_nothing_uses_is_only_named():
+    plan = planner.plan(wish(), with_unreadable(facts.healthy(), "mine"), planner.Memory())
+    assert plan.blocked == ()
+    assert [notice.message for notice in plan.notices if notice.code == "SecretUnreadable"] == [
+        f"the Secret mine cannot be used: {FAILS.problem}; correct it in ceph_secrets"
+    ]
+
+
+def test_no_password_is_invented_for_a_certificate_s_sake():
+    seen = with_unreadable(test_dashboard.seen(Dashboard()), dashboard.PASSWORD.name)
+    context = facts.context(seen, dashboard=test_dashboard.SSL)
+    assert dashboard.plan_setup(context) == (None, ())
+    assert not list(dashboard.still_starting_reasons(context))
+
+
+def test_the_peer_of_a_mirror_daemon_stays():
+    spec = {"count": 1, "peers": {"secretNames": ("west",)}}
+    daemon = mirroring.child("CephRBDMirror", mirroring.RbdMirrorSpec, "mirror", spec)
+    record = {"peers": [{"secret": "west", "digest": "d", "kept": True}]}
+    seen = with_unreadable(mirroring.known(record), "west")
+    plan = mirroring.planned(seen, mirroring.pool(mirroring.ON), daemon)
+    assert not [change for change in plan.changes if "peer" in change.subject]
+    reasons = mirroring.peers.daemon_reasons(daemon, mirroring.objects(daemon), seen)
+    assert [reason.code for reason in reasons] == ["SecretUnreadable"]
+
+
+CIPHERTEXTS = {
+    "ENC[AES256_GCM,data:aA==,iv:aA==,tag:aA==,type:str]": "SOPS",
+    "route:\n  receiver: ENC[AES256_GCM,data:aA==]\n": "SOPS",
+    "$ANSIBLE_VAULT;1.2;AES256;work\n6162\n": "Ansible Vault",
+    "-----BEGIN AGE ENCRYPTED FILE-----\nYQ==\n": "age",
+    "age-encryption.org/v1\n-> X25519 a\n\udcff": "age",
+    "-----BEGIN PGP MESSAGE-----\n\nYQ==\n": "PGP",
+    "\0GITCRYPT\0\udcff": "git-crypt",
+    "ENC[PKCS7,YQ==]": "eyaml",
+}
+
+
+@pytest.mark.parametrize("text", CIPHERTEXTS, ids=CIPHERTEXTS.values())
+def test_ciphertext_is_no_value(text):
+    secrets = Secrets({"mine": {"k": text}, "plain": {"k": "ENC[ is no mark"}})
+    problem = f"its key k is still encrypted with {CIPHERTEXTS[text]}"
+    assert secrets.unreadable == {"mine": {"problem": problem, "encrypted": True}}
+    assert list(secrets.values) == ["plain"]
+
+
+def test_the_secret_of_a_tenant_is_judged_by_the_same_rule():
+    class Around:
+        platform = Platform.KUBERNETES
+
+        def get(self, *_place):
+            return {"data": {"k": base64.b64encode(b"ENC[AES256_GCM,data:aA==]").decode()}}
+
+    seen = given_secrets.read({"metadata": {"namespace": "app"}}, OPTIONAL, Around())
+    reason = given_secrets.refusal("mine", seen, "user u", pods())
+    assert (reason.code, "still encrypted with SOPS" in reason.message) == ("SecretEncrypted", True)

@@ -1,0 +1,166 @@
+"""A new certificate is shown, and waits for a confirmation if it lacks a name that is served."""
+
+from dataclasses import replace
+from functools import cache
+
+import pytest
+from cryptography.hazmat.primitives.asymmetric import rsa
+
+from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
+from orchestrator.model import addon_requests, certificates, consent
+from orchestrator.model.facts import DaemonType, Dashboard
+from orchestrator.reconcile import planner
+from orchestrator.shared.certificates import first_in
+from orchestrator.shared.secret_values import Secrets
+from tests import pem
+from tests.fakes import facts
+from tests.unit.addons import test_planning as addons
+from tests.unit.kinds import test_unreadable_secrets as wishes
+from tests.unit.kinds.object_stores import test_pod_gateways as pods
+from tests.unit.planning.mgrs import test_dashboard
+
+ABOUT = "certificate for wiki.example.test (subject CN=ceph, issuer CN=ceph, until "
+S3, WIKI = "s3.example.test", "wiki.example.test"
+HTTPS = {"securePort": 8443, "sslCertificateRef": "web"}
+_one_key = cache(rsa.generate_private_key)
+
+
+@pytest.fixture(autouse=True)
+def _quick_keys(monkeypatch):
+    monkeypatch.setattr(rsa, "generate_private_key", _one_key)
+
+
+@cache
+def given(*names, subject="CN=ceph"):
+    return pem.secret(30, *names, subject=subject)
+
+
+def with_secret(seen, *names, **more):
+    known = Secrets({"web": given(*names)}).facts()
+    judged = {"web": certificates.read(given(*names)["tls.crt"])}
+    assert list(judged["web"].names) == known["certificates"]["web"]["names"]
+    hosts = (
+        replace(host, secrets=known["secrets"], certificates=judged, **more)
+        for host in seen.hosts.values()
+    )
+    return facts.changed(seen, *hosts)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "lost"),
+    [
+        ([S3], [S3, WIKI], ""),
+        ([S3], [WIKI], S3),
+        (["S3.Example.Test"], [S3], ""),
+        ([f"{S3}."], ["S3.EXAMPLE.TEST"], ""),
+        ([S3], ["*.example.test"], ""),
+        (["example.test"], ["*.example.test"], "example.test"),
+        ([f"a.{S3}"], ["*.example.test"], f"a.{S3}"),
+        ([f"*.{S3}"], ["*.example.test", f"a.{S3}"], f"*.{S3}"),
+        ([S3, "IP:192.0.2.1"], [S3, "192.0.2.1", "*.0.2.1"], "IP:192.0.2.1"),
+        (["IP:2001:db8:0::1"], ["IP:2001:DB8::1"], ""),
+        ([], [S3], "ceph"),
+    ],
+)
+def test_which_names_are_lost(old, new, lost):
+    served, seen = (
+        certificates.read(given(*old)["tls.crt"]).names,
+        with_secret(facts.healthy(), *new),
+    )
+    reasons = list(certificates.lost_names("web", "it", served, (), seen))
+    assert [reason.message.rpartition("lose-names: ")[2] for reason in reasons] == (
+        [f'"{lost}"`'] if lost else []
+    )
+    confirmed = consent.names_to_lose({consent.LOSE_NAMES: f"other, {lost}"})
+    assert not list(certificates.lost_names("web", "it", served, confirmed, seen))
+
+
+def of_dashboard(annotations):
+    state = replace(test_dashboard.DONE, served=given(S3)["tls.crt"])
+    asked = {**test_dashboard.SSL, "sslCertificateRef": "web"}
+    seen = with_secret(test_dashboard.seen(state), WIKI)
+    return planner.plan(
+        wishes.wish(annotations=annotations, dashboard=asked), seen, planner.Memory()
+    )
+
+
+def of_gateways(annotations):
+    objects = wishes.wish(wishes.store(**HTTPS))
+    objects = replace(objects, children=(replace(objects.children[0], annotations=annotations),))
+    old = {"environment.GIVEN_SECRETS": "old"}
+    seen = wishes.sites.seen()
+    host = seen.hosts["store-a"]
+    gateway = facts.daemon(DaemonType.RGW, "s3.a", record="old", described=old)
+    seen = facts.changed(seen, replace(host, daemons=(*host.daemons, gateway)))
+    seen = with_secret(seen, WIKI, served_certificates={"rgw.s3.a": given(S3)["tls.crt"]})
+    return planner.plan(objects, seen, planner.Memory())
+
+
+def of_proxies(annotations):
+    objects = addons.wish()
+    (store,) = objects.children
+    store = replace(
+        store,
+        spec=ObjectStoreSpec.model_validate({"gateway": {"port": 8080, **HTTPS}}),
+        annotations={addon_requests.ADDRESS: addons.ADDRESS, **annotations},
+    )
+    objects = replace(objects, children=(store,))
+    served = {"haproxy.rgw.s3": given(S3)["tls.crt"]}
+    seen = with_secret(addons.converged(addons.wish()), WIKI, served_certificates=served)
+    return addons.plan(objects, seen)
+
+
+SECURE = pods.with_gateway(**HTTPS)
+
+
+def in_pods(name, intents, annotations=()):
+    seen = with_secret(
+        pods.pods(*pods.POOLS, daemons=[pods.served(SECURE)], config=pods.OPTIONS), name
+    )
+    seen = replace(seen, cluster=replace(seen.cluster, intents=intents))
+    store = replace(pods.child(SECURE), annotations=dict(annotations))
+    return pods.planning.plan(replace(wishes.wish(), children=(store,)), seen)
+
+
+def of_pods(annotations):
+    (noted,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
+    return in_pods(WIKI, noted, annotations)
+
+
+@pytest.mark.parametrize("plan_with", [of_dashboard, of_gateways, of_proxies, of_pods])
+def test_every_server_shows_its_certificate_and_waits_for_the_lost_name(plan_with):
+    for annotations in ({}, {consent.LOSE_NAMES: "another.example.test"}):
+        waiting = plan_with(annotations)
+        (reason,) = (reason for reason in waiting.blocked if reason.code == "CertificateNameLost")
+        assert (f"clients of {S3} " in reason.message, ABOUT in reason.message) == (True, True)
+        servers = ("rgw.", "haproxy", "dashboard")
+        assert not [change for change in waiting.changes if change.subject.startswith(servers)]
+
+    confirmed = plan_with({consent.LOSE_NAMES: S3})
+    assert "CertificateNameLost" not in [reason.code for reason in confirmed.blocked]
+    assert any(ABOUT in change.reason for change in confirmed.changes)
+
+
+def test_the_note_of_an_earlier_release_gets_its_names_without_a_restart():
+    (noted,) = in_pods(S3, {}).roles["intents"]["intents_stored"]
+    earlier = {key: {"digest": note["digest"]} for key, note in noted.items()}
+    plan = in_pods(S3, earlier)
+    assert (plan.hosts, plan.roles) == ({}, {"intents": {"intents_stored": [noted]}})
+    assert in_pods(S3, noted).changes == ()
+
+
+def test_the_certificate_that_ceph_made_may_go():
+    own = given(subject="O=IT,CN=ceph-dashboard")["tls.crt"]
+    assert certificates.names_of_dashboard(test_dashboard.seen(Dashboard(served=own))) == ()
+
+
+def test_the_end_of_an_unreadable_secret_is_that_of_what_is_served():
+    seen = test_dashboard.seen(Dashboard(served=given(S3)["tls.crt"]))
+    ends = certificates.expiries(wishes.with_unreadable(seen, "web"), "web")
+    assert ends == certificates.expiries(with_secret(seen, S3), "web") != {}
+
+
+def test_no_key_leaves_the_host():
+    chain, key = given(S3).values()
+    assert [first_in(text) for text in (key + chain, chain + key, key)] == [chain, chain, ""]
+    assert first_in(chain[:100] + key + chain) == ""
