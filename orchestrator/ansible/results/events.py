@@ -29,6 +29,9 @@ _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILUR
 _WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
 LONGEST_MESSAGE = 2000
 NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
+_ODD_RESULT = "its answer is not understood; see whether a login there prints something"
+_LISTED = frozenset({"conf", "daemons", "devices"})
+"""Every answer of a host has these. Without them it would look like an empty machine."""
 ARGUMENT_CHECK = "Validating arguments against arg spec"
 """The task that Ansible runs at the start of each role to check the role's arguments.
 
@@ -79,6 +82,7 @@ class Fold:
     changed: int = 0
     lost: frozenset[str] = frozenset()
     dark: frozenset[str] = frozenset()
+    odd: set[HostName] = field(default_factory=set)
     holder: Lock | None = None
     differences: list[Difference] = field(default_factory=list)
     told: Counter[str] = field(default_factory=Counter)
@@ -86,8 +90,21 @@ class Fold:
     """The hosts that owe a result, each with the task that it has begun."""
 
     def feed(self, event: Mapping[str, Any]) -> Progress | None:
-        """Add one event of the run. Returns the progress to show, or None if there is none."""
+        """Add one event of the run. Returns the progress to show, or None if there is none.
+
+        A host has written its task's result. One of an odd shape is a failure of that host alone.
+        """
         data = event.get("event_data") or {}
+        try:
+            return self._feed(event, data)
+        except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+            host, task = HostName(str(data.get("host"))), str(data.get("task", ""))
+            self.reports.pop(host, None)
+            self.failures[host] = Failure(host=host, task=task, message=_ODD_RESULT)
+            self.odd.add(host)
+            return None
+
+    def _feed(self, event: Mapping[str, Any], data: Mapping[str, Any]) -> Progress | None:
         kind = KINDS.get(str(event.get("event")))
         if kind == "start":
             self.awaited[HostName(str(data.get("host")))] = str(data.get("task", ""))
@@ -141,7 +158,7 @@ class Fold:
     def _record_facts(
         self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]
     ) -> None:
-        if isinstance(result.get("host"), Mapping):
+        if isinstance(result.get("host"), Mapping) and result["host"].keys() >= _LISTED:
             self.reports[host] = {"host": result["host"], "cluster": result.get("cluster")}
         else:
             self.reports.pop(host, None)
@@ -186,7 +203,7 @@ class Fold:
         failures = [
             failure
             for host, failure in self.failures.items()
-            if host in self.lost or host not in self.reports
+            if host in self.lost or host in self.odd or host not in self.reports
         ]
         if rc == 0 and not canceled:  # Ansible's exit code only says that no result was a failure
             failures += [

@@ -42,6 +42,8 @@ SAID = (
 
 ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
 
+_LONGEST = 300
+
 _HOST = TypeAdapter(Host)
 _CLUSTER = TypeAdapter(Cluster)
 
@@ -138,7 +140,7 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     if not host.reachable or not names or any(names_match(name, one) for one in names):
         return host
     text = (
-        f"the machine calls itself {host.hostname} and the inventory calls it {name}; "
+        f"the machine calls itself {host.hostname[:_LONGEST]} and the inventory calls it {name}; "
         "if they are the same, give it one name in both places"
     )
     return Host(name=name, reachable=False, error=text, refusal="HostnameMismatch")
@@ -168,12 +170,22 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     except ValidationError as error:
         first = error.errors()[0]
         where = ".".join(str(part) for part in first["loc"])
-        text = f"its facts are not understood: {where}: {first['msg']}"
+        text = f"its facts are not understood: {where[:_LONGEST]}: {first['msg'][:_LONGEST]}"
         return Host(name=name, reachable=False, error=text)
 
 
 def reporting_host(outcome: Outcome) -> HostName | None:
-    return next((name for name, report in outcome.reports.items() if report.get("cluster")), None)
+    """Return the first host whose word on the cluster can be read. An odd one hides no other."""
+    speakers = (
+        name for name, report in outcome.reports.items() if _has_mons(report.get("cluster"))
+    )
+    return next(speakers, None)
+
+
+def _has_mons(cluster: object) -> bool:
+    if not isinstance(cluster, Mapping):
+        return False
+    return parse_cluster({key: cluster.get(key) for key in ESSENTIAL}) is not None
 
 
 def fallback_reporting_host(outcome: Outcome) -> HostName | None:

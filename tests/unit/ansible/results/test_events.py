@@ -7,7 +7,8 @@ import pytest
 
 from orchestrator.ansible.results.events import LONGEST_MESSAGE, Fold, failure_message
 
-REPORT = {"host": {"hostname": "store-a", "devices": []}, "cluster": None, "changed": False}
+HOST = {"hostname": "store-a", "conf": {}, "daemons": [], "devices": []}
+REPORT = {"host": HOST, "cluster": None, "changed": False}
 CENSORED = {"censored": "the output has been hidden due to the fact that 'no_log: true' was set"}
 FACTS = "ceph_orchestrator.ceph.ceph_host_info"
 

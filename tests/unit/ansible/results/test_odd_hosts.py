@@ -1,0 +1,47 @@
+"""Whatever one host answers, it alone is unknown, and the others are read."""
+
+import pytest
+
+from orchestrator.ansible.results.events import Fold
+from orchestrator.ansible.results.facts import Member, build_facts
+from tests.properties.test_odd_answers import REPORT, SEEN
+
+MODULE = "ceph_orchestrator.ceph.ceph_host_info"
+ODD = {"host": {**REPORT, "hostname": "odd", "fqdn": "odd"}}
+UNKNOWN = {
+    "no result": ("ok", {}),
+    "text": ("ok", "garbage"),
+    "host is a list": ("ok", {"host": [1]}),
+    "empty host": ("ok", {"host": {}}),
+    "no daemons": ("ok", {"host": {"hostname": "odd", "conf": {}, "devices": []}}),
+    "wrong type": ("ok", {"host": {**ODD["host"], "daemons": 7}}),
+    "huge name": ("ok", {"host": {**REPORT, "hostname": "x" * 10**6, "fqdn": ""}}),
+    "huge key": ("ok", {"host": {**ODD["host"], "interfaces": {"x" * 10**6: 1}}}),
+    "odd facts": ("ok", {**ODD, "ansible_facts": [1]}),
+    "odd failures": ("ok", {**ODD, "failures": [{"object": "a"}]}),
+    "odd loop": ("failed", {"results": 7}),
+    "crash": ("failed", {"msg": "MODULE FAILURE", "module_stdout": "\udcff" * 10**6}),
+}
+
+
+def look(kind, result):
+    fold = Fold(run="1", playbook="facts.yml")
+    answers = {"odd": (kind, result), "store-a": ("ok", {"host": REPORT, "cluster": SEEN})}
+    for host, (event, answer) in answers.items():
+        data = {"host": host, "task": "look", "task_action": MODULE, "res": answer}
+        fold.feed({"event": f"runner_on_{event}", "event_data": data})
+    outcome = fold.outcome(rc=0, canceled=False, seconds=1, output="")
+    return build_facts([Member(name=host) for host in answers], outcome)
+
+
+@pytest.mark.parametrize("case", UNKNOWN)
+def test_the_host_is_unknown_with_a_short_reason(case):
+    facts = look(*UNKNOWN[case])
+    assert [host.reachable for host in facts.hosts.values()] == [False, True]
+    assert 20 < len(facts.hosts["odd"].error) < 1000
+    assert facts.cluster.fsid == SEEN["fsid"]
+
+
+@pytest.mark.parametrize("cluster", ["text", [1], 7, {"fsid": 1}, {**SEEN, "mons": [{}]}])
+def test_its_odd_word_on_the_cluster_hides_no_other(cluster):
+    assert look("ok", {**ODD, "cluster": cluster}).cluster.fsid == SEEN["fsid"]
