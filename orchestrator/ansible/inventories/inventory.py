@@ -16,6 +16,7 @@ from orchestrator.ansible.inventories.host_labels import LabelError, labels, tai
 from orchestrator.ansible.results.facts import Member
 from orchestrator.model.daemons.inventory_groups import GROUPS, alias
 from orchestrator.model.names import HostName
+from orchestrator.shared import ciphertext
 
 T = TypeVar("T")
 
@@ -53,6 +54,8 @@ def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
         raise InventoryError(NO_HOST)
     _reject_unprintable_names(names)
     _reject_case_duplicates(names)
+    for name, own in variables.items():
+        _reject_ciphertext(name, own)
     return tuple(
         Member(
             name=HostName(name),
@@ -132,6 +135,20 @@ def _reject_unprintable_names(names: Iterable[str]) -> None:
                 f"the inventory names a host {name!a}, which is no text; "
                 "give a file of plain text in UTF-8 with -i"
             )
+
+
+def _reject_ciphertext(host: str, variables: Mapping[str, Any]) -> None:
+    """Refuse such a value of a variable that we use. An entry of `ceph_secrets` fails alone.
+
+    What a template or the tag `!vault` gives, only Ansible knows.
+    """
+    for name, value in variables.items():
+        is_used = name.startswith(("ansible_", "ceph_")) and name != "ceph_secrets"
+        text = _resolve_template(value, variables) if is_used else ""
+        is_literal = "{{" not in text and "__ansible_vault" not in text
+        if is_literal and (encrypted := ciphertext.problem(text)):
+            remedy = "let Ansible decrypt it, as docs/configuration.md shows"
+            raise InventoryError(f"{host}: {name} {encrypted}; remedy: {remedy}")
 
 
 def _reject_case_duplicates(names: Iterable[str]) -> None:

@@ -17,6 +17,7 @@ import click
 
 from orchestrator.ansible.passwords import Passwords
 from orchestrator.console import escaping
+from orchestrator.shared import ciphertext
 
 if TYPE_CHECKING:
     from orchestrator.ansible.config_file import Config
@@ -141,6 +142,9 @@ def prompt_for_passwords(options: Asked) -> Passwords:
         BECOME: options.become_password_file,
         VAULT: options.vault_password_files,
     }
+    files = (options.connection_password_file, options.become_password_file)
+    for path in filter(None, (*files, *options.vault_password_files)):
+        _refuse_ciphertext(path)
     reasons = {
         kind: _prompting_setting(kind, options, config) for kind, file in given.items() if not file
     }
@@ -161,6 +165,14 @@ def prompt_for_passwords(options: Asked) -> Passwords:
         become_file=options.become_password_file,
         vault_files=options.vault_password_files,
     )
+
+
+def _refuse_ciphertext(path: Path) -> None:
+    """A program or a pipe is left to Ansible, which alone may run or read it."""
+    is_plain_file = path.is_file() and not os.access(path, os.X_OK)
+    text = path.read_text("utf-8", "replace") if is_plain_file else ""
+    if encrypted := ciphertext.problem(text):
+        raise click.UsageError(f"{path}: {encrypted}; remedy: name a program that decrypts it")
 
 
 def _prompt_password(prompt: str) -> str:

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import click
 
+from orchestrator.shared import ciphertext
+
 STANDARD_INPUT = Path("-")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
@@ -48,6 +50,8 @@ def _read_text(path: Path) -> str:
         decoded = found.decode(encoding_of(found))
     except UnicodeDecodeError as error:
         words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
+        if encrypted := ciphertext.problem_of_file(found.decode(errors="replace")):
+            words = f"{encrypted}; remedy: {ciphertext.REMEDY}"
         raise click.UsageError(f"{source_name(path)}: {words}") from error
     return decoded.replace("\r\n", "\n").replace("\r", "\n")
 

@@ -10,6 +10,7 @@ from orchestrator.model.manifest.mistakes.place import Place, for_yaml_document
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path, Problem
 from orchestrator.model.manifest.text import nodes, traces, tree
 from orchestrator.model.spec import API_VERSION, KIND
+from orchestrator.shared import ciphertext
 
 EXPECTED = f"apiVersion: {API_VERSION} and kind: {KIND}"
 GROUP = API_VERSION.partition("/")[0]
@@ -101,6 +102,12 @@ def read(files: Mapping[str, str]) -> tuple[list[Document], list[Problem]]:
     """Return the objects and the errors in the texts of files, which are given by name."""
     results: list[Document | Problem] = []
     for source, text in files.items():
+        if encrypted := ciphertext.problem_of_file(text):
+            remedy = ciphertext.REMEDY
+            results.append(
+                Problem(source=source, line=1, column=1, message=encrypted, remedy=remedy)
+            )
+            continue
         reading = tree.read(text, source)
         results.extend(reading.problems)
         for node in reading.documents:
@@ -117,7 +124,9 @@ def _objects(node: nodes.Node, raw: object, source: str) -> Iterator[Document | 
         document = Document(node, raw, source)
         items = node.values.get("items") if isinstance(node, nodes.Fields) else None
         nameless = document.kind and not document.key.name  # kubectl does not ask for a kind List
-        if (nameless or document.kind.endswith("List")) and isinstance(items, nodes.Items):
+        if encrypted := ciphertext.problem(document.kind):  # it may be one of ours
+            yield document.problem(encrypted, ciphertext.REMEDY, ("kind",))
+        elif (nameless or document.kind.endswith("List")) and isinstance(items, nodes.Items):
             for item, value in zip(items.items, raw["items"], strict=True):
                 yield from _objects(item, _with_kind_of_list(value, document), source)
         else:

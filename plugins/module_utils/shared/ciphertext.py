@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+REMEDY = "decrypt it first"
 _MARKS = {
     "ENC[AES256_GCM,": "SOPS",
     "$ANSIBLE_VAULT;1.": "Ansible Vault",
@@ -19,3 +20,8 @@ def problem(text: str) -> str:
     """Return such as "is still encrypted with SOPS", or "" for a plain text."""
     tool = next((tool for mark, tool in _MARKS.items() if mark in text), "")
     return tool and f"is still encrypted with {tool}"
+
+
+def problem_of_file(text: str) -> str:
+    """Like `problem`, for a file that is encrypted as a whole. Others may hold any text."""
+    return problem(text) if text.startswith(tuple(_MARKS)) else ""

@@ -44,7 +44,7 @@ def test_a_bad_certificate_restarts_nothing(admin, login):
         assert (done.code, words in done.err) == (BLOCKED, True), done.text
     assert "s3: EXPIRED, or refused" in admin("status")
     (admin.folder / "s3.tls.crt").unlink()
-    assert "File not found; remedy: correct it" in admin.tries("plan").err
+    assert "its key tls.crt has a lookup that fails" in admin.tries("plan").text
     assert "rgw.objects.a" in admin.daemons()
     admin.give("s3", good)
     assert "rgw." not in admin("run")

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from orchestrator.model.manifest.mistakes.problems import ABSENT, Finding, Path
 from orchestrator.model.manifest.text import traces, unfilled, unfit
+from orchestrator.shared import ciphertext
 
 _UNREAD = (("metadata", "managedFields"), ("status",))
 _ANNOTATIONS, _OUR_PREFIX = ("metadata", "annotations"), "ceph-orchestrator/"
@@ -91,7 +92,9 @@ def _is_foreign_annotation(path: Path) -> bool:
 
 
 def _check_string(text: str, path: Path, unfitness: unfilled.Words | None) -> Iterator[Finding]:
-    if wrong := unfitness or _find_mistake(text, path):
+    if encrypted := ciphertext.problem(text):
+        yield Finding(path, encrypted, ciphertext.REMEDY)
+    elif wrong := unfitness or _find_mistake(text, path):
         yield Finding(path, *wrong, ABSENT if _is_below(path, _OPTIONS) else text)
 
 
