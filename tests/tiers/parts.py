@@ -81,7 +81,7 @@ SHARED = {
             mirroring="mirror_daemons mirroring mirroring_faults",
             nfs="nfs",
             sites="sites",
-            stores="gateway_options stores",
+            stores="gateway_options secrets stores",
         ),
         **_laws("laws", "e2e/small"),
     },
@@ -158,7 +158,7 @@ ALONE = {
     "simulation": Part(files("simulation", "honesty lives")),
     "without-ceph": Part(
         [
-            *files("integration", "key_stores"),
+            *files("integration", "key_stores sops"),
             *files("integration/apiserver", "validate"),
             *files("integration/apiserver", "indirect_deletions"),
             *files("kubernetes", "chart_drivers control_plane deploy objects pruner rights"),

@@ -1,4 +1,7 @@
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
+    HostError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.sites import zone_stores
 
 MASTER = "east is the master of the zones west"
@@ -10,7 +13,7 @@ MASTER = "east is the master of the zones west"
 )
 def test_a_zone_that_is_needed_keeps_one_of_its_two_stores(monkeypatch, names, refused):
     def refuse(*_arguments, buckets):
-        raise zone_stores.HostError(MASTER)
+        raise HostError(MASTER)
 
     monkeypatch.setattr(zone_stores.removal, "read_pools", lambda _: {".rgw.root": {"id": 1}})
     monkeypatch.setattr(zone_stores.removal, "refuse_if_needed", refuse)

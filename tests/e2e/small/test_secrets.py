@@ -1,0 +1,89 @@
+"""Certificates and Secrets that are wrong, on a real cluster. The tests follow each other."""
+
+import json
+import ssl
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from tests import pem
+from tests.e2e.site import BIN, BLOCKED, call, checked
+from tests.e2e.small_clusters import SmallCluster
+from tests.laws.cases import document
+from tests.laws.rows.object_stores import POOL
+
+pytestmark = pytest.mark.long
+
+PORT = 8445
+S3, WIKI = pem.secret(60, "s3.example.test"), pem.secret(60, "wiki.example.test")
+ALICE = document("CephObjectStoreUser", "alice", store="https")
+
+
+def manifests(**annotations: str) -> list[dict[str, Any]]:
+    store = document(
+        "CephObjectStore",
+        "https",
+        sharedPools={"metadataPoolName": "https", "dataPoolName": "https"},
+        gateway={"port": 8083, "securePort": PORT, "sslCertificateRef": "s3"},
+    )
+    store["metadata"]["annotations"] = annotations
+    return [document("CephBlockPool", "https", application="rgw", **POOL), store]
+
+
+@pytest.fixture(scope="module")
+def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
+    east.write_inventory(ceph_secrets={"s3": S3})
+    east.run(manifests())
+    yield east
+    east.write_inventory()
+    for name in ("CephObjectStoreUser/alice", "CephObjectStore/https", "CephBlockPool/https"):
+        checked(east.orchestrator("delete", "--yes", name))
+
+
+def served(cluster: SmallCluster) -> str:
+    return ssl.get_server_certificate((cluster.address, PORT))
+
+
+def test_without_the_key_file_all_else_works_and_the_gateway_stays(cluster):
+    lost = {**S3, "tls.key": "{{ lookup('file', '/on/another/workstation') }}"}
+    cluster.write_inventory(ceph_secrets={"s3": lost})
+    gateway = cluster.ssh("pidof radosgw")
+    documents = [*manifests(), ALICE]
+
+    done = cluster.orchestrator("run", "--output", "plain", documents=documents)
+
+    assert done.code == BLOCKED, done.text
+    assert "its key tls.key has a lookup that fails" in " ".join(done.text.split())
+    assert "alice" in cluster.ssh("radosgw-admin user list --rgw-realm=https")
+    assert (cluster.ssh("pidof radosgw"), served(cluster)) == (gateway, S3["tls.crt"])
+    assert "HEALTH_" in checked(cluster.orchestrator("status", documents=documents))
+
+
+def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
+    cluster.write_inventory(ceph_secrets={"s3": WIKI})
+    waiting = cluster.orchestrator("run", documents=[*manifests(), ALICE])
+    assert (waiting.code, served(cluster)) == (BLOCKED, S3["tls.crt"]), waiting.text
+    assert "clients of s3.example.test would refuse" in " ".join(waiting.text.split())
+
+    confirmed = cluster.run(
+        [*manifests(**{"ceph-orchestrator/lose-names": "s3.example.test"}), ALICE]
+    )
+
+    assert "certificate for wiki.example.test (subject CN=ceph" in " ".join(confirmed.split())
+    assert served(cluster) == WIKI["tls.crt"]
+
+
+def test_a_user_that_no_program_takes_holds_up_no_other_and_no_deletion(cluster):
+    users = [
+        {"name": name, "store": "https", "display_name": text}
+        for name, text in (("nul", "a\0b"), ("bob", "Bob"))
+    ]
+    arguments = {"users": users, "removed": [{"name": "bob", "store": "https"}]}
+    module = ("-m", "ceph_orchestrator.ceph.ceph_object_user", "-a", json.dumps(arguments))
+
+    done = call([str(BIN / "ansible"), cluster.host, "-i", str(cluster.inventory), "-b", *module])
+
+    assert "user nul of object store https: radosgw-admin could not be started" in done.text
+    assert "user create --uid=bob" in done.text
+    assert "user rm --uid=bob" in done.text
