@@ -28,6 +28,7 @@ _NFS_PATIENCE = 8
 _HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """Red Hat's policy of SELinux lets haproxy listen on these, and connect to them."""
 _CONFINED = {"selinux": "confined"}
+_PEERS_ONLY = {"VRRP from": "peers"}
 _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
 """Under that policy, only a program in keepalived's own folder may restart a server."""
 
@@ -66,6 +67,18 @@ def _is_confined(host: Host, name: str) -> bool:
     """
     described = next((one.described for one in host.addons if one.name == name), None)
     return "selinux" in described if described else host.system.selinux
+
+
+def _uses_multicast(host: Host, name: str) -> bool:
+    """Return whether an earlier release has set keepalived up without a peer.
+
+    It stays so while it is alone: the change to unicast would drop the address for some seconds,
+    and restart the NFS server.
+    """
+    return any(
+        addon.name == name and len(addon.peers) == 1 and _PEERS_ONLY.keys() - addon.described.keys()
+        for addon in host.addons
+    )
 
 
 @dataclass(frozen=True)
@@ -325,6 +338,7 @@ class _Address:
         conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
         reason, files = f"one host of {self.service} has the address {self.address}", {}
         confined, follow = _is_confined(host, name), ""
+        multicast = len(self._peers) == 1 and _uses_multicast(host, name)
         if not self.is_store:
             reason += "; the servers then restart, and all but one stand by"
             text = wanted.render("follow.sh", unit=watched, run=run, cluster=self.child.key.name)
@@ -340,6 +354,7 @@ class _Address:
             router=self.router,
             own=self._peers[host.name],
             peers=self._peers,
+            multicast=multicast,
             sign=sign,
             patience=3 if self.is_store else _NFS_PATIENCE,
         )
@@ -365,7 +380,7 @@ class _Address:
             reason=reason,
             shown={
                 "address": self.address,
-                "VRRP from": "peers",
+                **({} if multicast else _PEERS_ONLY),
                 **(_CONFINED if confined else {}),
             },
             packages=("keepalived",),

@@ -107,6 +107,19 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     assert words[words.index("check_unicast_src") :][1:5] == ["unicast_peer", "{", peer, "}"]
 
 
+@pytest.mark.parametrize(
+    ("hosts", "described", "is_unicast"),
+    [("a", {}, False), ("ab", {}, True), ("a", {"VRRP from": "peers"}, True)],
+)
+def test_a_lone_keepalived_of_an_earlier_release_keeps_its_address(hosts, described, is_unicast):
+    seen = with_gateways(facts.healthy(), hosts)
+    lone = FoundAddon(name="keepalived.rgw.s3", peers={"store-a": "192.0.2.1"}, described=described)
+    seen = facts.changed(seen, replace(seen.hosts["store-a"], addons=(lone,)))
+    (group,) = virtual_addresses.groups(wish(), seen)
+    (conf,) = next(addon for addon in group.addons if addon.protocol).files.values()
+    assert ("unicast_peer" in conf) == is_unicast
+
+
 def test_a_silent_host_stays_a_peer():
     seen = facts.changed(converged(wish()), facts.host("store-b", reachable=False))
     assert plan(wish(), seen).steps == ()
