@@ -14,7 +14,7 @@ from tests.laws.rows.object_stores import POOL
 pytestmark = pytest.mark.long
 
 OPTIONS = {
-    "rgw_ldap_uri": "ab;cd",
+    "rgw_keystone_admin_project": "ab;cd",
     "rgw_ldap_searchfilter": "(memberOf=cn=s3#eu,dc=x)",
     "rgw_ldap_binddn": "cn=Doe\\, J",
     "rgw_ldap_searchdn": "'tis",
