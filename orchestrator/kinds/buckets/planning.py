@@ -284,7 +284,12 @@ def _store_obstacles(
         )
         for text, is_coming in placements.obstacles(placement, storage_class, store, facts):
             code = "BucketClaimWaits" if is_coming else "BucketClaimImpossible"
-            yield Reason(code=code, message=f"{names.subject(claim)}: {text}", transient=is_coming)
+            yield Reason(
+                code=code,
+                message=f"{names.subject(claim)}: {text}",
+                transient=is_coming,
+                dangling=True,
+            )
 
 
 def _impossible(claim: Claim, text: str) -> Reason:

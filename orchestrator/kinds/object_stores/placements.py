@@ -19,13 +19,16 @@ def obstacles(
 
     An empty name fits all. If the zone was not read, the gateway decides.
     """
-    if not (placement or storage_class) or is_external(store.spec) or facts.cluster is None:
+    if not (placement or storage_class) or is_external(store.spec):
         return
-    layout = facts.cluster.object_stores.layouts.get(store.spec.zone.name or store.key.name, ())
+    layouts = facts.cluster.object_stores.layouts if facts.cluster else {}
+    layout = layouts.get(store.spec.zone.name or store.key.name, ())
     classes = (part.removeprefix("class ") for part in layout if part.startswith("class "))
     present = [(place, name) for name, _, place in (part.partition(" of ") for part in classes)]
     planned = shared_pools.layout("", store.spec.shared_pools).get("placements", {})
     coming = [(place, name) for place, parts in planned.items() for name in parts["classes"]]
+    if facts.cluster is None and not store.spec.zone.name:
+        present = list({(shared_pools.DEFAULT, shared_pools.STANDARD), *coming})
 
     def fits(pair: tuple[str, str]) -> bool:
         return placement in {"", pair[0]} and storage_class in {"", pair[1]}

@@ -238,7 +238,7 @@ def _blocking_reasons(
         asked = spec.default_placement or "", spec.default_storage_class or ""
         for text, is_coming in placements.obstacles(*asked, store, facts):
             code = "ObjectUserWaits" if is_coming else "ObjectUserImpossible"
-            yield Reason(code=code, message=f"{user}: {text}", transient=is_coming)
+            yield Reason(code=code, message=f"{user}: {text}", transient=is_coming, dangling=True)
     yield from user_keys.missing(child, facts)
     if spec.op_mask == ():
         text = f"{user}: spec.opMask: [] is not built yet, so the user is not made. "

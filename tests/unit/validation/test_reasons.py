@@ -284,6 +284,7 @@ CASES = [
     Case("ObjectStoreIncomplete", WARNING, [store(securePort=443)]),
     Case("ObjectStoreNotBuilt", MISTAKE, [store(port=0, **HTTPS)]),
     Case("ObjectUserImpossible", WARNING, [user()]),
+    Case("ObjectUserImpossible", WARNING, [store(), user(defaultPlacement="cold")]),
     Case("ObjectUserImpossible", WARNING, [store(), user(accountRef={"name": "team"})]),
     Case("ObjectUserImpossible", WARNING, [document("CephObjectStoreAccount", "team", store="s3")]),
     Case(
