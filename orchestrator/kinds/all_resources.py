@@ -40,7 +40,7 @@ def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
         planned = [
             replace(part, changes=(), later=(*part.changes, *part.later)) for part in planned
         ]
-    elif facts.cluster is None:
+    elif facts.cluster is None and not facts.platform.examines_disks_late:
         planned = _without_impossible_pools(planned, wanted, facts, cluster)
     return _add_to_plan(planned, wanted, facts, cluster)
 

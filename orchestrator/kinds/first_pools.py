@@ -10,7 +10,7 @@ from orchestrator.kinds.pools import crush_roots, feasible
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model.disks.decisions import Decision
-from orchestrator.model.facts import NO_FSID, Cluster, Facts, Osd
+from orchestrator.model.facts import NO_FSID, Cluster, Facts, Host, Osd
 from orchestrator.model.names import ObjectKey, OsdId
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import ObjectPlan, about
@@ -54,11 +54,17 @@ def crush_map(wanted: Objects, facts: Facts, osds: Sequence[Osd]) -> Cluster:
     """Return a cluster that has only these OSDs, on hosts that are placed by their labels."""
     root, names = crush_roots.of_cluster(wanted), {osd.host for osd in osds}
     places = {
-        str(name): {feasible.ROOT: root, **topology.location_from_labels(host)}
+        str(name): {feasible.ROOT: root, **_location(host)}
         for name, host in facts.hosts.items()
         if name in names
     }
     return Cluster(fsid=NO_FSID, quorum_names=(), mons=(), osds=tuple(osds), crush_hosts=places)
+
+
+def _location(host: Host) -> dict[str, str]:
+    """Return the buckets above a host. Without labels, a line in its ceph.conf stays in force."""
+    given = host.conf.crush_location or ""
+    return topology.location_from_labels(host) or topology.parse_location(given)
 
 
 def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:

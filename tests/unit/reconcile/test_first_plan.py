@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.model.daemons.containers import Runtime
-from orchestrator.model.facts import HeldPort, System
+from orchestrator.model.facts import Conf, HeldPort, System
 from orchestrator.planning import new_daemons
 from orchestrator.reconcile import planner
 from tests.fakes import facts
@@ -168,6 +168,13 @@ def test_a_pool_may_have_each_class_that_ceph_may_give_a_disk():
     flash = [empty_host(name, devices=(facts.disk("sdb", rotational=False),)) for name in NAMES]
     pools = (pool(name, replicated={"size": 3}, deviceClass=name) for name in ("ssd", "nvme"))
     assert first_plan(cluster(), *pools, hosts=flash).blocked == ()
+
+
+def test_racks_in_the_hosts_own_ceph_conf_count():
+    lines = {name: f"root=default rack=of-{name} host={name}" for name in NAMES}
+    hosts = [empty_host(name, conf=Conf(crush_location=lines[name])) for name in NAMES]
+    in_racks = pool(replicated={"size": 3}, failureDomain="rack")
+    assert first_plan(cluster(), in_racks, hosts=hosts).blocked == ()
 
 
 def test_the_resources_of_a_stretch_cluster_are_listed():
