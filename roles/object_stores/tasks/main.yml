@@ -1,48 +1,51 @@
 ---
-- name: Keep object stores, and go on with the others if one fails
+# A store that fails holds up no other. The last task reports it.
+- name: Keep the realms and zones of the object stores
+  ceph_orchestrator.ceph.ceph_object_store:
+    fsid: "{{ ceph_fsid | default('') }}"
+    stores: "{{ object_stores_wanted }}"
+    external: "{{ object_stores_external }}"
+    secrets: >-
+      {{ object_stores_external | ceph_orchestrator.ceph.named_secrets(
+           lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_external)) }}
+    forgotten: "{{ object_stores_forgotten }}"
+  register: _object_stores_made
+  ignore_errors: true
+  delegate_to: "{{ _cluster_admin_host }}"
+  run_once: true
+  when: (object_stores_wanted + object_stores_external + object_stores_forgotten) | length > 0
+  tags: object_stores_run
+
+- name: Set the options that RGWs get from secrets
+  when: object_stores_secret_settings | length > 0
+  tags: object_stores_run
   block:
-    - name: Keep the realms and zones of the object stores
-      ceph_orchestrator.ceph.ceph_object_store:
+    - name: Set the secret options
+      ceph_orchestrator.ceph.ceph_config:
         fsid: "{{ ceph_fsid | default('') }}"
-        stores: "{{ object_stores_wanted }}"
-        external: "{{ object_stores_external }}"
-        secrets: >-
-          {{ object_stores_external | ceph_orchestrator.ceph.named_secrets(
-               lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_external)) }}
-        forgotten: "{{ object_stores_forgotten }}"
+        settings: >-
+          {{ object_stores_secret_settings | ceph_orchestrator.ceph.with_secrets(
+               lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_secret_settings, required=true)) }}
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
-      when: (object_stores_wanted + object_stores_external + object_stores_forgotten) | length > 0
-      tags: object_stores_run
-  always:
-    - name: Set the options that RGWs get from secrets
-      tags: object_stores_run
-      block:
-        - name: Set the secret options
-          ceph_orchestrator.ceph.ceph_config:
-            fsid: "{{ ceph_fsid | default('') }}"
-            settings: >-
-              {{ object_stores_secret_settings | ceph_orchestrator.ceph.with_secrets(
-                   lookup('ceph_orchestrator.ceph.secrets', named_in=object_stores_secret_settings, required=true)) }}
-          delegate_to: "{{ _cluster_admin_host }}"
-          run_once: true
-          no_log: true
-          when: object_stores_secret_settings | length > 0
-      rescue:
-        - name: Report what could not be set
-          ansible.builtin.fail:
-            msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
-      always:
-        - name: Remove object stores
-          ansible.builtin.include_tasks: absent.yml
-          loop: "{{ object_stores_removed }}"
-          loop_control:
-            loop_var: _object_stores_one
-            label: "{{ _object_stores_one.name }}"
-          tags: object_stores_run
+      no_log: true
+  rescue:
+    - name: Note what could not be set
+      ansible.builtin.set_fact:
+        _object_stores_kept: ["{{ ansible_failed_result.msg | default('a task failed on another host') }}"]
 
-        - name: Report what keeps object stores
-          ansible.builtin.fail:
-            msg: "{{ _object_stores_kept | unique | join('; ') }}"
-          when: _object_stores_kept | default([]) | length > 0
-          tags: object_stores_run
+- name: Remove object stores
+  ansible.builtin.include_tasks: absent.yml
+  loop: "{{ object_stores_removed }}"
+  loop_control:
+    loop_var: _object_stores_one
+    label: "{{ _object_stores_one.name }}"
+  tags: object_stores_run
+
+- name: Report what has failed, and what keeps object stores
+  ansible.builtin.fail:
+    msg: "{{ _object_stores_problems | select | unique | join('; ') }}"
+  vars:
+    _object_stores_problems: "{{ [_object_stores_made.msg | default('')] + _object_stores_kept | default([]) }}"
+  when: _object_stores_made is failed or _object_stores_kept | default([]) | length > 0
+  tags: object_stores_run

@@ -1,0 +1,85 @@
+"""With the real Ansible, an odd host or a failing role holds up no other."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import yaml
+
+from orchestrator.ansible.results.facts import build_facts
+from orchestrator.ansible.run import Runner
+from tests.contract.paths import ROOT
+
+PYTHONS = {
+    "noise": f'echo Welcome; {sys.executable} "$@"; echo Goodbye',
+    "garbage": "echo garbage",
+    "bytes": r"printf '{\"host\": {\"hostname\": \"\377\376\"}}\n'".replace('\\"', '"'),
+    "huge": "head -c 3000000 /dev/zero | tr '\\0' x",
+    "list": "echo '[1]'",
+    "empty": """echo '{"host": {}, "cluster": "all is well"}'""",
+    "types": """echo '{"host": {"conf": 1, "daemons": 2, "devices": 3}, "failures": [{}]}'""",
+    "crash": "kill -SEGV $$",
+}
+"""What stands in the place of each host's Python."""
+
+
+def test_each_odd_host_is_unknown_and_the_others_are_read(tmp_path: Path) -> None:
+    hosts = {}
+    for number, (name, script) in enumerate(PYTHONS.items(), 1):
+        (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
+        (tmp_path / name).chmod(0o755)
+        hosts[f"127.0.0.{number}"] = {"ansible_python_interpreter": str(tmp_path / name)}
+    inventory = {"all": {"vars": {"ansible_connection": "local"}, "hosts": hosts}}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump(inventory))
+    runner = Runner(
+        inventories=(tmp_path / "inventory.yml",),
+        artifacts=tmp_path / "runs",
+        on_progress=lambda _progress: None,
+        canceled=lambda: False,
+    )
+
+    outcome = runner.observe()
+    seen = dict(zip(PYTHONS, build_facts(runner.members(), outcome).hosts.values(), strict=True))
+
+    assert [name for name, host in seen.items() if host.reachable] == ["noise"]
+    assert all(
+        20 < len(host.error.encode()) < 2100 for name, host in seen.items() if name != "noise"
+    )
+
+
+def test_each_role_and_each_deletion_has_its_turn_after_a_failure(tmp_path: Path) -> None:
+    """Without a cluster every module fails. The Secret that nobody needs cannot be read."""
+    variables = {
+        "ansible_python_interpreter": sys.executable,
+        "ceph_secrets": {"lost": {"key": "{{ undefined }}"}},
+        "object_stores_wanted": [{"name": "new"}],
+        "object_stores_removed": [{"name": "old"}],
+        "object_users_wanted": [{"name": "alice", "store": "new"}],
+    }
+    task = {
+        "ansible.builtin.include_tasks": str(ROOT / "playbooks" / "tasks" / "object_role.yml"),
+        "loop": ["object_stores", "object_users"],
+        "loop_control": {"loop_var": "object_role"},
+    }
+    play = {"hosts": "all", "gather_facts": False, "vars": variables, "tasks": [task]}
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    program = Path(sys.executable).with_name("ansible-playbook")
+    environment = {
+        "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".venv" / "collections"),
+        "ANSIBLE_STDOUT_CALLBACK": "default",
+        "CEPH_CONF": str(tmp_path / "none"),
+    }
+
+    output = subprocess.run(
+        [program, "-c", "local", "-i", "a,b", tmp_path / "play.yml"],
+        env={**os.environ, **environment},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    ).stdout
+
+    tasks = ("Keep the realms and zones", "absent.yml for a, b", "Keep the users of the object")
+    assert [task in output for task in tasks] == [True] * 3, output
+    assert "undefined" not in output
