@@ -28,7 +28,7 @@ from contextlib import suppress
 from typing import NoReturn
 
 _GO, _READY = "orchestrator-go", "orchestrator-ready"
-_ANY_PROMPT = re.compile(b"(?::|\xef\xbc\x9a) ?$")  # su translates its own
+_COLONS = (b":", "\N{FULLWIDTH COLON}".encode())  # su translates its prompt
 _SILENT_SECONDS = 60
 _CHUNK = 1 << 16
 _REMEDY = (
@@ -61,7 +61,7 @@ def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dic
     received = dict.fromkeys(sources, b"")
     password, success = become["password"].encode(), become["success"].encode()
     is_answered = False
-    while not re.search(re.escape(success) + rb"\r?\n", received[sources[0]]):
+    while b"\n" not in received[sources[0]].partition(success)[2]:
         source = _receive(received, become)
         if success not in received[sources[0]] and _is_prompt(received[source], become["prompt"]):
             if is_answered or not password:
@@ -79,7 +79,7 @@ def _log_in(become: Mapping[str, str], sink: int, sources: Sequence[int]) -> dic
 def _is_prompt(text: bytes, prompt: str) -> bool:
     if prompt:
         return prompt.encode() in text
-    return not text.endswith(b"\n") and bool(_ANY_PROMPT.search(text))
+    return text.removesuffix(b" ").endswith(_COLONS)
 
 
 def _receive(received: dict[int, bytes], become: Mapping[str, str]) -> int:
