@@ -5,9 +5,10 @@ import json
 import pytest
 from kubernetes import client, config
 
-from orchestrator.kinds.table import KINDS
+from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model.crd import structural
 from orchestrator.model.crd.validations import BY_KIND
+from orchestrator.model.manifest import Platform, SpecError, parse_manifest
 from tests.fakes.refused_in_kubernetes import BY_SERVER, cluster, validate
 from tests.integration.apiserver.test_definitions import needs_cel
 from tests.laws.rows import ROWS
@@ -83,13 +84,29 @@ def variants(schema, value, tried):
         yield from ([new] for new in variants(schema["items"], next(iter(value), None), tried))
 
 
+def is_parsed(manifest):
+    """Sort out cheaply what each command refuses."""
+    documents = [manifest] if manifest["kind"] == "CephCluster" else [cluster(), manifest]
+    text = "\n---\n".join(map(json.dumps, documents))
+    try:
+        parse_manifest(text, source="", platform=Platform.KUBERNETES, kinds=CHILDREN)
+    except SpecError:
+        return False
+    return True
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.kind)
-def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path, row):
-    (kind,) = (kind for kind in KINDS if kind.name == row.kind)
-    whole = cluster() if row.kind == "CephCluster" else row.manifest
-    specs = variants(structural.schema(kind.spec, kind.opened), whole["spec"], set())
-    refused = [manifest for spec in specs if error_of(manifest := whole | {"spec": spec})]
-    results = ((manifest, validate(tmp_path, *row.needs, manifest)) for manifest in refused)
+def test_the_server_takes_each_variant_that_is_valid(error_of, tmp_path):
+    sound = {row.kind: row.manifest for row in ROWS} | {"CephCluster": cluster()}
+    tried = set()
+    edited = (
+        sound[kind.name] | {"spec": spec}
+        for kind in KINDS
+        for spec in variants(
+            structural.schema(kind.spec, kind.opened), sound[kind.name]["spec"], tried
+        )
+    )
+    refused = [manifest for manifest in edited if is_parsed(manifest) and error_of(manifest)]
+    results = ((manifest, validate(tmp_path, manifest)) for manifest in refused)
     assert refused
     assert [doc for doc, done in results if done.exit_code != 2 and OTHERS not in done.stderr] == []
