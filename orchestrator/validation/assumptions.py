@@ -33,8 +33,8 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
     """Return hosts that stand in for an inventory: all that annotations name, and many more."""
     named = (
         name
-        for owner in (objects.cluster, *objects.children)
-        for key, value in owner.annotations.items()
+        for annotations in (objects.cluster.annotations, *(x.annotations for x in objects.children))
+        for key, value in annotations.items()
         if _NAMES_HOSTS.fullmatch(key)
         for name in value.replace(",", " ").split()
     )
