@@ -66,20 +66,21 @@ def test_a_certificate_for_another_name_waits_for_its_confirmation(cluster):
     assert (waiting.code, served(cluster)) == (BLOCKED, S3["tls.crt"]), waiting.text
     assert "clients of s3.example.test would refuse" in " ".join(waiting.text.split())
 
-    confirmed = cluster.run(
-        [*manifests(**{"ceph-orchestrator/lose-names": "s3.example.test"}), ALICE]
-    )
+    confirmed = [*manifests(**{"ceph-orchestrator/lose-names": "s3.example.test"}), ALICE]
+    planned = cluster.orchestrator("plan", documents=confirmed).text
+    assert "certificate for wiki.example.test (subject CN=ceph" in " ".join(planned.split())
 
-    assert "certificate for wiki.example.test (subject CN=ceph" in " ".join(confirmed.split())
+    cluster.run(confirmed)
     assert served(cluster) == WIKI["tls.crt"]
 
 
 def test_a_user_that_no_program_takes_holds_up_no_other_and_no_deletion(cluster):
+    place = dict.fromkeys(("store", "realm", "zonegroup", "zone"), "https")
     users = [
-        {"name": name, "store": "https", "display_name": text}
+        {"name": name, **place, "display_name": text}
         for name, text in (("nul", "a\0b"), ("bob", "Bob"))
     ]
-    arguments = {"users": users, "removed": [{"name": "bob", "store": "https"}]}
+    arguments = {"users": users, "removed": [{"name": "bob", **place}]}
     module = ("-m", "ceph_orchestrator.ceph.ceph_object_user", "-a", json.dumps(arguments))
 
     done = call([str(BIN / "ansible"), cluster.host, "-i", str(cluster.inventory), "-b", *module])
