@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 import yaml
 
-from lab.kubernetes import demo
+from lab.kubernetes import demo, kubectl
 from lab.kubernetes.cluster import Cluster
 from lab.proc import LabError
 from orchestrator.kinds.table import KINDS
@@ -132,7 +132,7 @@ def test_without_the_policies_all_crds_go_and_no_daemon_stops(built: Site, find_
     until(all_wait, 120, "each object says why it waits")
     built.kubectl("delete", "pods", "--selector", OPERATORS)
     keep = ("--all", "--all-namespaces", "ceph-orchestrator/deletion=keep-data")
-    built.kubectl("annotate", ",".join(used), *keep)
+    kubectl.run(built.kubeconfig, "annotate", ",".join(used), *keep)
     until(lambda: not built.kubectl("get", *CRDS, "--ignore-not-found"), 180, "the CRDs are gone")
     install(built)
     apply_all(built)

@@ -2,9 +2,11 @@
 
 import json
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+import helm_python as helm
 import pytest
 import yaml
 
@@ -14,6 +16,8 @@ from lab.kubernetes.where import Where
 from lab.proc import LabError
 from tests import rook_examples
 from tests.contract.paths import ROOT
+from tests.contract.test_chart import CHART
+from tests.waiting import eventually
 
 pytestmark = pytest.mark.kubernetes
 
@@ -128,3 +132,28 @@ def test_a_wrong_type_is_refused_by_the_server(server: Path):
     manifest["spec"] = {**manifest["spec"], "mon": {"count": "three"}}
     with pytest.raises(LabError, match=r"spec\.mon\.count"):
         applied(server, manifest)
+
+
+@pytest.mark.long
+def test_after_helm_uninstall_a_cluster_keeps_its_accounts_and_its_guards(new_control_plane):
+    config = new_control_plane().kubeconfig
+    call = partial(kubectl.run, config, "--namespace=storage")
+    releases = helm.Config(kubeconfig_path=config, namespace="storage")
+    call("create", "namespace", "storage")
+    releases.install(CHART, "ceph", namespace="storage")
+    cluster = cephclusters(ROOT / "examples" / "cluster-kubernetes.yaml")[0]
+    call("create", "--filename=-", stdin=json.dumps(cluster | {"metadata": {"name": "ceph"}}))
+
+    releases.uninstall("ceph")
+
+    def refusal(*words: str) -> str:
+        try:
+            call("delete", "--dry-run=server", *words)
+        except LabError as error:
+            return str(error)
+        return ""
+
+    assert call("get", "deployments", "--output=name") == ""
+    for name in ("namespace/storage", "crd/cephfilesystems.ceph.rook.io", "sa/rook-ceph-osd"):
+        assert "ValidatingAdmissionPolicy" in eventually(partial(refusal, name), pause=1)
+    releases.install(CHART, "ceph", namespace="storage")

@@ -9,7 +9,6 @@ from orchestrator.kinds.buckets import context
 from orchestrator.kinds.buckets.names import FINALIZER, GROUP, VERSION, object_bucket_name
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
-    is_being_deleted,
     key_of,
     metadata,
     uid_of,
@@ -33,14 +32,14 @@ def release(connection: Connection, claim: Object, *, keep: bool = False) -> Non
 
     Delete its ObjectBucket, and remove the finalizers from its Secret and ConfigMap.
     Kubernetes then deletes the Secret and the ConfigMap, because the claim owns them.
-    With `keep`, the ObjectBucket stays for the next claim of this name, unless it is deleted too.
+    With `keep`, the ObjectBucket only loses its finalizer, and stays for the next claim.
     """
     for kind in DELIVERED.values():
         change_finalizers(connection, kind, partial(_delivered, connection, kind, claim), _without)
     read = partial(_object_bucket, connection, claim)
-    if (found := read()) and (not keep or is_being_deleted(found)):
+    if (found := read()) and not keep:
         connection.delete(OBJECT_BUCKET, "", key_of(found).name, uid=uid_of(found))
-        change_finalizers(connection, OBJECT_BUCKET, read, _without)
+    change_finalizers(connection, OBJECT_BUCKET, read, _without)
 
 
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:

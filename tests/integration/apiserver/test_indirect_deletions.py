@@ -4,8 +4,8 @@ The API server is this file's own, because the tests delete CRDs. It has no cont
 tests delete what the controllers of namespaces and of garbage would.
 """
 
-from collections.abc import Callable, Iterator
-from contextlib import suppress
+import operator
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import count
@@ -56,7 +56,6 @@ SPECS = {
     "ObjectBucketClaim": {"storageClassName": "a", "generateBucketName": "a"},
     "CephBucketTopic": {
         "objectStoreName": "a",
-        "objectStoreNamespace": "a",
         "endpoint": {"http": {"uri": "http://127.0.0.1"}},
     },
     "CephBucketNotification": {"topic": "a"},
@@ -81,7 +80,8 @@ class Scene:
         for kind in kinds:
             own = {"name": "a", "namespace": self.namespace, "finalizers": [kind.finalizer]}
             own["annotations"] = {"ceph-orchestrator/cluster-namespace": self.namespace}
-            body = {"metadata": own | metadata, "spec": SPECS.get(kind.name, {})}
+            place = {"objectStoreNamespace": self.namespace} if "Topic" in kind.name else {}
+            body = {"metadata": own | metadata, "spec": SPECS.get(kind.name, {}) | place}
             self.api.create(asked(kind), {"apiVersion": kind.api_version, "kind": kind.name} | body)
 
     def delete(self) -> None:
@@ -250,17 +250,12 @@ def test_each_installation_refuses_them_while_there_is_a_cluster(scene, example)
     eventually(lambda: not refuses(scene, *guarded[-1]))
 
 
-def delete_crd(scene: Scene, name: str) -> Callable[[], None]:
-    """Return a function that removes the CRD's finalizer, as people do, and applies it again."""
-    scene.api.delete(CRD, "", name)
-
-    def force_and_apply() -> None:
-        with suppress(StoreError):
-            scene.api.patch(CRD, "", name, {"metadata": {"finalizers": None}})
-        eventually(lambda: not scene.api.get(CRD, "", name))
-        with_crd(scene.api)
-
-    return force_and_apply
+def force_away_and_apply(scene: Scene, *names: str) -> None:
+    """Remove the finalizers of deleted CRDs, as people do, and create the CRDs again."""
+    for name in names:
+        scene.api.patch(CRD, "", name, {"metadata": {"finalizers": None}})
+    scene.kubectl("create", *(f"--filename={demo.DEPLOY}/crds/{name}.yaml" for name in names))
+    scene.kubectl("wait", "--for=condition=Established", "--timeout=90s", "crd", *names)
 
 
 def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
@@ -272,12 +267,13 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     )
     scene.delete()
 
-    force_and_apply = delete_crd(scene, "objectbuckets.objectbucket.io")
+    scene.api.delete(CRD, "", "objectbuckets.objectbucket.io")
     expect(scene, accounts, INDIRECT)
-    force_and_apply()
+    force_away_and_apply(scene, "objectbuckets.objectbucket.io")
     expect(scene, accounts, AIMED)
 
-    delete_crd(scene, table.pools.BLOCK_POOL.crd)()
+    scene.api.delete(CRD, "", table.pools.BLOCK_POOL.crd)
+    force_away_and_apply(scene, table.pools.BLOCK_POOL.crd)
     pool = eventually(lambda: scene.get(table.pools.BLOCK_POOL))
     answer = Intents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
     assert (answer.intent, answer.reason) == INDIRECT
@@ -294,9 +290,9 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
         live = (scene.api.get(SECRET, scene.namespace, secrets[kind.name]) for kind in owning)
         return [[o["uid"] for o in raw["metadata"].get("ownerReferences", ())] for raw in live]
 
-    def reasons() -> set[object]:
-        statuses = (scene.get(kind).get("status") or {} for kind in KINDS)
-        return {find_condition(status, DELETION_IS_BLOCKED).get("reason") for status in statuses}
+    def is_silent(kind: TableKind) -> bool:
+        blocked = find_condition(scene.get(kind).get("status") or {}, DELETION_IS_BLOCKED)
+        return blocked.get("reason") != "IndirectDeletion"
 
     with site.managed():
         eventually(lambda: site.ready("a"))
@@ -310,15 +306,16 @@ def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_
         scene.api.create(SECRET, {"metadata": metadata | {"ownerReferences": references}})
     runs = len(machines.runs)
 
-    again = [delete_crd(scene, kind.crd) for kind in KINDS]
+    for kind in KINDS:
+        scene.api.delete(CRD, "", kind.crd)
     scene.delete()  # the API server would take a minute for each five CRDs
     with site.managed():
-        eventually(reasons, good=lambda found: found == {"IndirectDeletion"})
+        eventually(
+            lambda: [kind.name for kind in filter(is_silent, KINDS)], good=operator.not_, pause=0.3
+        )
         eventually(lambda: not any(owners()))
     assert "ceph-orchestrator/deletion=keep-data" in site.status("a")["message"]
-    for kind in KINDS:
-        scene.api.patch(CRD, "", kind.crd, {"metadata": {"finalizers": None}})
-    again[0]()
+    force_away_and_apply(scene, *(kind.crd for kind in KINDS))
     eventually(lambda: all(map(scene.get, KINDS)))
 
     with site.managed():

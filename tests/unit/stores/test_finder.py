@@ -96,6 +96,15 @@ def test_a_deleted_claim_without_a_cluster_goes_with_its_parts():
     assert [given[kind]["metadata"]["finalizers"] for kind in parts] == [[], [], []]
 
 
+def test_a_claim_that_keeps_its_data_leaves_its_parts_and_blocks_no_deletion_of_theirs():
+    given = bound_by_rook()
+    keep = {"ceph-orchestrator/deletion": "keep-data"}
+    given["ObjectBucketClaim"]["metadata"] |= {"deletionTimestamp": "now", "annotations": keep}
+    store_of(given).release_orphans("rook-ceph")
+    parts = [given[kind]["metadata"] for kind in ("ObjectBucket", "Secret", "ConfigMap")]
+    assert not any(part["finalizers"] or part.get("ownerReferences") for part in parts)
+
+
 def test_only_what_has_changed_is_validated_again():
     given = bound_by_rook()
     store = store_of(given)

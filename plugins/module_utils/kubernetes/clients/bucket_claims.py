@@ -147,7 +147,11 @@ class Delivery:
             "additionalConfig": self._entry["config"],
         }
         spec = {**spec, "claimRef": {**theirs, **reference}, "endpoint": endpoint}
-        if _set_phase(self._api, self._save(live, {**base, "spec": spec}), "Bound"):
+        metadata = base["metadata"]
+        if not (metadata.get("finalizers") or metadata.get("deletionTimestamp")):
+            metadata = {**metadata, "finalizers": [FINALIZER]}  # it went with an earlier claim
+        saved = self._save(live, {**base, "metadata": metadata, "spec": spec})
+        if _set_phase(self._api, saved, "Bound"):
             self.written.append(f"phase of {OBJECT_BUCKET}")
 
     def _new_object_bucket(self, name: str, variables: Mapping[str, str]) -> Object:
