@@ -30,15 +30,17 @@ class IndirectDeletions:
             if self.alone(resource, partial(self._is_aimed, resource, intents, orphans))
         ]
 
-    def adopt(self, resources: Sequence[Found]) -> bool:
-        """Give new resources what their predecessors left. Return whether there was anything."""
-        orphans = Orphans(self.objects.connection)
-        adopted = [
-            self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
-            for resource in resources
-            if resource.kind.has_finalizer and not (resource.held or resource.problems)
-        ]
-        return any(adopted)
+    def adopt(self, resources: Sequence[Found]) -> list[Found]:
+        """Give new resources what their predecessors left. Return those that may be planned now."""
+        orphans, earlier = Orphans(self.objects.connection), set(self.retry)
+        for resource in resources:
+            is_new = not (resource.held or (resource.problems and resource.phase))
+            if resource.kind.has_finalizer and is_new:
+                adopted = self.try_write(resource, lambda new: orphans.adopt(new.kind, new.raw))
+                if adopted and resource.kind.context:  # its Secret was read as a stranger's
+                    self.retry.add(resource.child.key)
+        postponed = self.retry - earlier
+        return [resource for resource in resources if resource.child.key not in postponed]
 
     def _is_aimed(self, resource: Found, intents: Intents, orphans: Orphans) -> bool:
         kind, raw = resource.kind, resource.raw

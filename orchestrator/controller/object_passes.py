@@ -222,8 +222,7 @@ class ObjectPasses:
         staying = [one for one in found if not one.deleting and not cluster.deleting]
         leaving = [one for one in found if one.deleting and one.held and one.kind.remove]
         leaving = self._indirect.aimed(leaving)
-        if self._indirect.adopt(staying):
-            return NEXT_PART_SECONDS  # what they own now was read as a stranger's
+        staying = self._indirect.adopt(staying)
         going = {one.child.key for one in leaving}
         keepers = [
             one for one in every if one.child.key not in going and (one.held or not one.deleting)
