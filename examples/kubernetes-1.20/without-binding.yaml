@@ -1,5 +1,4 @@
 ---
-- {op: replace, path: /apiVersion, value: v1}
-- {op: replace, path: /kind, value: SecretList}
+- {op: replace, path: /kind, value: List}
 - {op: remove, path: /spec}
 - {op: add, path: /items, value: []}

@@ -1,5 +1,5 @@
 ---
 - {op: replace, path: /apiVersion, value: v1}
-- {op: replace, path: /kind, value: ConfigMapList}
+- {op: replace, path: /kind, value: List}
 - {op: remove, path: /spec}
 - {op: add, path: /items, value: []}
