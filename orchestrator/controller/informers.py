@@ -171,6 +171,7 @@ class Informer:
     _expired: float = -math.inf
     _expiries: int = 0
     _stream: Any = None
+    _was_served: bool = False
 
     def __post_init__(self) -> None:
         self._seen_objects = SeenObjects(self.subject.view)
@@ -209,7 +210,7 @@ class Informer:
                 raise
             return self._simulate_empty_list(watching=watching)
         if watching:
-            self._stream = found
+            self._stream, self._was_served = found, True
         if self._stopped.is_set():
             _shut_down_stream(self._stream)
         return found
@@ -219,10 +220,12 @@ class Informer:
 
         This is used if the kind is not installed, or if access to it is forbidden. A list request
         gets an empty list. A watch request waits until the next resync and then raises 410 Gone.
-        This error makes the informer send a new list request.
+        This error makes the informer send a new list request. A kind that was there is looked for
+        sooner, because its definition is probably about to be applied again.
         """
         if watching:
-            self._stopped.wait(self.resync_seconds)
+            pause = LONGEST_PAUSE if self._was_served else self.resync_seconds
+            self._stopped.wait(min(pause, self.resync_seconds))
             raise ApiException(status=GONE, reason="the kind is looked for once more")
         return Listing(items=[], metadata=Version("0"))
 

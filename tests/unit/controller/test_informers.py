@@ -347,6 +347,18 @@ def test_an_optional_kind_may_be_missing_and_appear_later(error):
     assert [kind for kind, _ in server.asked] == ["list", "watch", "list", "watch", "watch"]
 
 
+def test_a_kind_that_comes_back_is_noticed_long_before_the_next_resync(monkeypatch):
+    monkeypatch.setattr(informers, "LONGEST_PAUSE", 0.01)
+    missing = ApiException(status=404, reason="Not Found")
+    script = [a_list("95"), Answer(), missing, a_list("99", item("m1", "u1", "98"))]
+    informer, _, news, _ = of_monitors(script, resync_seconds=600)
+    informer.start()
+    try:
+        assert eventually(lambda: news, SECONDS) == [("added", "m1")]
+    finally:
+        informer.stop()
+
+
 def test_a_kind_that_may_not_be_watched_is_listed_again_and_again():
     refused = ApiException(status=403, reason="Forbidden")
     script = [a_list("95", item("m1", "u1", "90")), refused, a_list("99")]
