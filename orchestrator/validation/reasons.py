@@ -37,8 +37,8 @@ def judge(objects: Objects, platform: Platform, inventory: Inventory | None) -> 
         known = {Input.MANIFESTS, Input.INVENTORY, *inventory.tells}
         facts = assumptions.facts(objects, inventory.hosts)
         plans = [*_plans(objects, facts), *osds.check(objects, facts)]
-        refused = (why for plan in plans for why in plan.blocked)
-        plans.append(Plan(notices=tuple(unreadable_secrets.notices(refused, facts))))
+        named = (why for plan in plans for why in (*plan.blocked, *plan.notices))
+        plans.append(Plan(notices=tuple(unreadable_secrets.notices(named, facts))))
     blocked = [why for plan in plans for why in plan.blocked if _is_decided(why, known)]
     notices = [why for plan in plans for why in plan.notices if _is_decided(why, known)]
     mistakes = (*filter(_is_sure, blocked), *(why for why in notices if why.code in codes.GRAVE))
