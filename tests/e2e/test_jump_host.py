@@ -78,7 +78,7 @@ def running(relay: Relay) -> Iterator[Relay]:
 @pytest.fixture(scope="module")
 def fleet() -> Iterator[Site]:
     with thrown_away("jump-host", "--hosts", "61", "--disks", "0") as site:
-        limits = site.ssh(JUMP, "sshd -T").splitlines()
+        limits = site.ssh(JUMP, "sshd -T").lower().splitlines()
         assert {"maxstartups 10:30:100", "maxsessions 10"} <= set(limits)
         yield site
 
