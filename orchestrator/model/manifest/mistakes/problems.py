@@ -13,6 +13,7 @@ Path = tuple[str | int, ...]
 
 _SHOWN = 60
 _LONG_WORD = re.compile(r"(?<!\S)\S{300,}")
+_CONTROL = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
 _PLAIN_KEY = re.compile(r"[A-Za-z0-9_-]{1,253}|\*")
 # Messages never show values below these paths. They may be secrets, and messages appear in logs and
 # in the status.
@@ -107,8 +108,9 @@ def from_finding(
 
 
 def _shortened(words: str) -> str:
-    """Cut a value of thousands of characters that a rule has repeated in its own words."""
-    return _LONG_WORD.sub(lambda word: f"{word[0][:_SHOWN]}…", words)
+    """Cut and escape a value that a rule has repeated in its own words."""
+    short = _LONG_WORD.sub(lambda word: f"{word[0][:_SHOWN]}…", words)
+    return _CONTROL.sub(lambda control: f"\\u{ord(control[0]):04x}", short)
 
 
 def path_text(path: Path) -> str:
