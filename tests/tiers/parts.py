@@ -155,6 +155,9 @@ ALONE = {
     "k8s-recovery": Part(files("kubernetes", "recovery"), "::(?!.*are_rebuilt)"),
     "k8s-rebuild": Part(files("kubernetes", "recovery"), "are_rebuilt"),
     "tenants": Part(files("integration/apiserver", "bad_objects large_objects")),
+    "foreign-text": Part(
+        [*files("properties/foreign_text", "facts manifests"), *files("integration", "ceph_conf")]
+    ),
     "simulation": Part(files("simulation", "honesty lives")),
     "without-ceph": Part(
         [

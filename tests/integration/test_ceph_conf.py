@@ -1,0 +1,74 @@
+"""Ceph's own `ceph-conf` reads from our ceph.conf what the manifest says.
+
+Each value takes the way of `tests/properties/foreign_text`, from the manifest to the file's text.
+"""
+
+import json
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+import pytest
+
+from lab import images, podman, settings
+from orchestrator.model.platform import Platform
+from tests import awkward
+from tests.properties.foreign_text import journey, scenes, verdicts
+from tests.properties.foreign_text.slots import Slot
+from tests.properties.foreign_text.values import HEAD, PLAIN, TAIL, TEXTS
+
+STORE = "CephObjectStore"
+SYNTAX = [text for text in awkward.PRINTABLE if not re.search(r"\$\{|\{\{", text)]
+"""Parsing refuses the others as templates that no tool has filled."""
+LIMITS = ("--ulimit", "nofile=1024:1024", "--ulimit", "nproc=1024:1024", "--timeout", "280")
+READER = """
+import json, subprocess
+def ask(text, *words):
+    open("/tmp/ceph.conf", "w", encoding="utf-8").write(text)
+    done = subprocess.run(["ceph-conf", "--conf", "/tmp/ceph.conf", *words], capture_output=True)
+    return (done.stdout + done.stderr).decode().removesuffix("\\n")
+print(json.dumps([ask(*question) for question in json.load(open("/questions.json"))]))
+"""
+
+
+def confs(kind: str, slot: Slot, value: str) -> list[tuple[str, dict[str, dict[str, str]]]]:
+    odd = verdicts.odd_object(kind, slot, value)
+    return journey.travel(odd, kind, Platform.HOSTS).sent.confs
+
+
+def read_back(cases: Iterable[tuple[str, Slot, str]], folder: Path) -> int:
+    """Compare each option that has an awkward value, and return their number."""
+    wanted = {
+        (text, f"--section={section}", f"--lookup={name}"): given.strip()
+        for case in cases
+        for text, sections in confs(*case)
+        for section, options in sections.items()
+        for name, given in options.items()
+        if HEAD in name + given
+    }
+    (folder / "questions.json").write_text(json.dumps(list(wanted)))
+    mount = f"--volume={folder / 'questions.json'}:/questions.json:ro"
+    start = ("run", "--rm", "--network=none", *LIMITS, mount, "--entrypoint=python3")
+    done = podman.attempt(*start, images.ensure(settings.SUITES[20]), "-c", READER)
+
+    assert done.returncode == 0, done.stderr
+    assert json.loads(done.stdout) == list(wanted.values())
+    return len(wanted)
+
+
+def test_the_value_of_a_gateways_option(tmp_path):
+    slots = {slot.name: slot for slot in scenes.schema(STORE).slots()}
+    option = slots["spec.gateway.rgwConfig.rgw_ldap_binddn"]
+
+    cases = ((STORE, option, value) for value in (*TEXTS, f"{HEAD}{' '.join(SYNTAX)}{TAIL}"))
+
+    assert read_back(cases, tmp_path) >= 8
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", [scenes.CLUSTER, STORE])
+def test_each_field_that_reaches_the_file(kind, tmp_path):
+    texts = {slot.field: slot for slot in scenes.schema(kind).slots() if not slot.is_list}
+    reaching = [slot for slot in texts.values() if HEAD in str(confs(kind, slot, PLAIN))]
+
+    assert read_back(((kind, slot, value) for slot in reaching for value in TEXTS), tmp_path)

@@ -1,0 +1,202 @@
+"""Follows one value from a manifest to the modules, and says what became of it."""
+
+import json
+import re
+from collections.abc import Iterator
+from dataclasses import asdict, dataclass, field
+from functools import cache
+from typing import Any
+
+from orchestrator.ansible.arguments import unsafe, variables
+from orchestrator.ansible.kubernetes import inventory
+from orchestrator.console import escaping, plans
+from orchestrator.kinds import states
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import Facts
+from orchestrator.model.manifest import Manifest, SpecError, children, parse_files, parse_object
+from orchestrator.model.manifest.mistakes.problems import Problem
+from orchestrator.model.manifest.surroundings import Surroundings
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.operator_settings import OperatorSettings
+from orchestrator.model.plan import Plan, Step
+from orchestrator.model.platform import Platform
+from orchestrator.reconcile import planner
+from tests.fakes import facts
+from tests.fakes.stores import NOW
+from tests.properties.foreign_text import roles, scenes, targets
+from tests.properties.foreign_text.scenes import CLUSTER, SOUND
+from tests.properties.foreign_text.values import HEAD, shown
+
+CONTROL = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
+
+
+@dataclass
+class Journey:
+    """All that came of some manifests."""
+
+    errors: list[Problem] = field(default_factory=list)
+    warnings: list[Problem] = field(default_factory=list)
+    refused: list[Child] = field(default_factory=list)
+    plans: list[Plan] = field(default_factory=list)
+    sent: targets.Sent = field(default_factory=targets.Sent)
+
+    @property
+    def work_for_sound(self) -> set[str]:
+        changes = (change for plan in self.plans for change in plan.changes)
+        return {f"{c.action} {c.subject}" for c in changes if SOUND in str(c.subject)}
+
+
+def travel(odd: dict, kind: str, platform: Platform, *, mark: str = HEAD) -> Journey:
+    """Parse and plan an object with its neighbours. Follow each step that has the mark."""
+    journey, others = Journey(), _neighbours(kind)
+    cluster, resources = (odd, others) if kind == CLUSTER else (usual_cluster(), [odd, *others])
+    parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
+    try:
+        objects = parse(cluster, resources, journey)
+    except SpecError as error:  # files are taken as a whole, and nothing is without its cluster
+        return Journey(errors=list(error.problems))
+    if journey.errors:
+        _remove_refused(journey)
+        assert objects == _left(kind)[0], "another object is refused or changed with it"
+        return Journey(errors=journey.errors, plans=[_left(kind)[1]])
+    if platform is Platform.KUBERNETES and (profile := scenes.BY_NAME[kind].profile):
+        journey.sent.objects.append(asdict(profile(objects.children[0])))
+    for seen, mode in _scenes(kind, platform):
+        plan = planner.plan(objects, seen, planner.Memory(mode=mode))
+        journey.plans.append(plan)
+        check_output(objects, seen, plan)
+        for step in plan.steps:
+            follow(step, seen, cluster, mark, journey)
+    return journey
+
+
+def _remove_refused(journey: Journey) -> None:
+    """The operator also plans the removal of an invalid object, when somebody deletes it."""
+    for child in journey.refused:
+        kind = scenes.BY_NAME[child.key.kind]
+        states.deleting_state(kind, child)
+        if kind.remove:
+            kind.remove(child, running(Platform.KUBERNETES))
+
+
+@cache
+def _left(kind: str) -> tuple[Objects, Plan]:
+    """Return the objects that stay when the odd one is refused, and their plan."""
+    objects, seen = parsed(_neighbours(kind), Platform.KUBERNETES), running(Platform.KUBERNETES)
+    return objects, planner.plan(objects, seen, planner.Memory(mode=planner.Resources()))
+
+
+def parsed(resources: list[dict], platform: Platform) -> Objects:
+    parse = _parse_objects if platform is Platform.KUBERNETES else _parse_files
+    return parse(usual_cluster(), [without_word(raw) for raw in resources], Journey())
+
+
+def errors_of(odd: dict, kind: str) -> list[Problem]:
+    """Only parse an object, as the operator does."""
+    journey = Journey()
+    try:
+        _parse_objects(*((odd, []) if kind == CLUSTER else (usual_cluster(), [odd])), journey)
+    except SpecError as error:
+        return list(error.problems)
+    return journey.errors
+
+
+def _scenes(kind: str, platform: Platform) -> Iterator[tuple[Facts, Any]]:
+    if kind == CLUSTER:
+        yield scenes.new_hosts(platform), None
+    is_lane = platform is Platform.KUBERNETES and kind != CLUSTER
+    yield running(platform), planner.Resources() if is_lane else None
+
+
+@cache
+def running(platform: Platform) -> Facts:
+    """Return the healthy cluster, in which the topic of the notifications is as its object says."""
+    objects = parsed(_neighbours("CephBucketNotification"), Platform.KUBERNETES)
+    planned = scenes.BY_NAME["CephBucketTopic"].plan(objects, scenes.running(platform))
+    (topic,) = planned.roles["notifications"]["notifications_topics"]
+    return scenes.running(platform, topic["record"])
+
+
+def without_word(document: dict) -> dict:
+    return json.loads(json.dumps(document).replace(scenes.TEXT, "some"))
+
+
+@cache
+def _neighbours(kind: str) -> list[dict]:
+    return [without_word(document) for document in scenes.neighbours(kind)]
+
+
+@cache
+def usual_cluster() -> dict:
+    return without_word(scenes.document(CLUSTER, "c"))
+
+
+@cache
+def _usual_manifest() -> Manifest:
+    return parse_object(usual_cluster(), source="c")
+
+
+def _parse_files(cluster: dict, resources: list[dict], journey: Journey) -> Objects:
+    listed = (cluster, scenes.STORAGE_CLASS, *resources)
+    files = {f"{number}.json": json.dumps(document) for number, document in enumerate(listed)}
+    manifest = parse_files(files, source="all", kinds=CHILDREN)
+    journey.warnings += manifest.warnings
+    return Objects(cluster=manifest.cluster, children=manifest.children)
+
+
+def _parse_objects(cluster: dict, resources: list[dict], journey: Journey) -> Objects:
+    """Read as the operator does: an invalid resource is left out, and the others go on."""
+    manifest = (
+        _usual_manifest() if cluster is usual_cluster() else parse_object(cluster, source="c")
+    )
+    valid = []
+    journey.warnings += manifest.warnings
+    known = {
+        (raw["kind"], raw["metadata"]["name"]): raw for raw in (*resources, scenes.STORAGE_CLASS)
+    }
+    secret = {"metadata": {"uid": "1"}, "data": {"some": "c29tZQ=="}}
+    around = Surroundings(
+        get=lambda kind, _, name: (
+            secret if (kind, name) == ("Secret", "some") else known.get((kind, name))
+        ),
+        settings=OperatorSettings(claim_config=None),
+    )
+    for raw in resources:
+        prepared = children.from_api_object(raw, scenes.BY_NAME[raw["kind"]], around)
+        child, errors, warnings = children.parse_one(prepared, manifest.cluster)
+        journey.errors += errors
+        journey.warnings += warnings
+        (journey.refused if errors else valid).append(child)
+    return Objects(cluster=manifest.cluster, children=tuple(valid))
+
+
+def check_output(objects: Objects, seen: Facts, plan: Plan) -> None:
+    """Print the plan and make every status. No control character may reach a terminal."""
+    text = escaping.paragraph(plans.plan_text(objects.cluster.key, plan))
+    assert "the orchestrator has failed on it" not in text, shown(text.partition("failed on it")[2])
+    assert "\n[global]" not in text, "a value has its own line in the plan"
+    assert not CONTROL.search(text), (
+        f"the plan prints {shown(text[CONTROL.search(text).start() - 60 :])}"
+    )
+    for child in (child for child in objects.children if child.key in plan.resources):
+        kind = scenes.BY_NAME[child.key.kind]
+        state = states.compute_after_run(kind, child, plan.resources[child.key], seen, ())
+        json.dumps(states.build_status(state, {}, 1, NOW))
+
+
+def follow(step: Step, seen: Facts, cluster: dict, mark: str, journey: Journey) -> None:
+    """Make a step's variables, and give them to the roles on the first host that gets the mark."""
+    run = variables.for_step(step, seen, facts.OURS)
+    common, extra = {}, run.extra
+    if seen.platform is Platform.KUBERNETES:
+        common = inventory.step_inventory(run, cluster, {})["all"]["vars"]
+        extra = inventory.extra_variables(run, [])
+    marked = (name for name, own in run.hosts.items() if mark in str(own))
+    host = next(marked, run.targets[0])
+    given = {**common, **run.hosts.get(host, {}), **extra}
+    # Each daemon of a new cluster gets the CephCluster, so the later steps need not show that.
+    if mark not in str({**given, "daemon_cluster": ""} if seen.cluster else given):
+        return
+    for name, arguments in roles.calls(run.playbook, host, unsafe.mark_strings(given)):
+        if mark in str(arguments):
+            targets.deliver(name, arguments, journey.sent)

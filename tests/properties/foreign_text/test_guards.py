@@ -1,0 +1,30 @@
+"""Without one of the product's guards, the generated tests notice that a value is changed."""
+
+import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.shared import conf_syntax
+
+from orchestrator.ansible.arguments import unsafe
+from orchestrator.model.platform import Platform
+from tests.properties.foreign_text import scenes, verdicts
+from tests.properties.foreign_text.values import HEAD, TAIL
+
+KIND, FIELD = "CephObjectStore", "spec.gateway.rgwConfig.rgw_ldap_binddn"
+
+
+@pytest.mark.parametrize(
+    ("text", "guard", "complaint"),
+    [
+        ("#", (conf_syntax, "option", lambda name, value: f"{name} = {value}"), "ceph.conf has"),
+        ("{# x #}", (unsafe, "Unsafe", str), "arrives as"),
+    ],
+    ids=["escapes of ceph.conf", "unsafe for Ansible"],
+)
+def test_a_missing_guard_is_noticed(text, guard, complaint, monkeypatch):
+    (slot,) = (slot for slot in scenes.schema(KIND).slots() if slot.name == FIELD)
+    case = (KIND, slot, f"{HEAD}{text}{TAIL}", Platform.HOSTS)
+    assert verdicts.judge(*case) is verdicts.Verdict.ARRIVED
+
+    monkeypatch.setattr(*guard)
+
+    with pytest.raises(AssertionError, match=complaint):
+        verdicts.judge(*case)

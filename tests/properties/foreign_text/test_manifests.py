@@ -1,0 +1,145 @@
+"""Each string, map and list of each kind is refused by name, or arrives unchanged.
+
+The fields come from the schemas, so a new field needs no line here. If a test says that one has
+no effect, `scenes.py` lacks what it needs. `TEXTS_SEED` chooses other values for the short tests.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from functools import cache
+from itertools import cycle
+
+import pytest
+
+from handbook.fields import fields
+from orchestrator.model.derived import grouped
+from orchestrator.model.platform import Platform
+from tests.properties.foreign_text import journey, scenes, values, verdicts
+from tests.properties.foreign_text.slots import Slot
+from tests.properties.foreign_text.values import PLAIN, TEXTS, UNFIT
+from tests.properties.foreign_text.verdicts import Verdict
+
+Case = tuple[Slot, object, Platform]
+KINDS = tuple(scenes.BY_NAME)
+PLATFORMS = tuple(Platform)
+
+IDLE = {
+    r"metadata\.(name|labels\.|annotations\.(<key>|some))": "it is for other tools, or a name",
+    r"/(keep-name|lose-names|take-over|thorough)$": "it is only compared with known words",
+    r"hosts spec.*([pP]lacement|labels)\.": "it is only compared with the labels of hosts",
+    r"hosts spec.*resources\.": "of the resources, a unit takes only memory and CPU",
+    r"(COSIDriver|NVMeOFGateway) hosts ": "a notice says that the kind needs Kubernetes",
+    r"allowUsersInNamespaces|trusted-namespaces": "it is only compared with namespaces",
+    r"Kubernetes .*/(adopted-daemons|credentials-hosts|virtual-hosts|keyring-path)": "for hosts",
+    r"pgHealthyRegex": "it is only matched against the states of placement groups",
+    r"Probe\.<key>$": "the key chooses daemons, and this one none",
+    r"Kubernetes spec\.(csi\.|monitoring\.externalMgr)": "the operator writes it without a plan",
+}
+"""Why a plain word in these fields rightly changes nothing. A key fits `kind platform field`."""
+
+
+def twice(items: list) -> list:
+    return items * 2
+
+
+def empty(_items: list) -> list:
+    return []
+
+
+def with_null(items: list) -> list:
+    return [*items, None]
+
+
+SHAPES = (twice, empty, with_null)
+
+
+@cache
+def slots(kind: str) -> tuple[Slot, ...]:
+    return tuple(scenes.schema(kind).slots())
+
+
+@cache
+def uses() -> dict[str, list[tuple[str, Slot]]]:
+    """Return the places of each field. Those of Placement, for one, are in nine kinds."""
+    places = ((kind, slot) for kind in KINDS for slot in slots(kind))
+    return grouped(places, lambda place: place[1].field)
+
+
+def dealt(kind: str, *, whole: bool) -> Iterator[Case]:
+    """Deal out the values of each field among its places, and yield the cases of one kind.
+
+    With `whole`, each field gets every value on both platforms, and no place goes without.
+    Otherwise each field gets one value that parsing may let through.
+    """
+    for name, places in uses().items():
+        awkward = SHAPES if places[0][1].is_list else TEXTS if whole else TEXTS[len(UNFIT) :]
+        pairs = [(value, platform) for value in awkward for platform in PLATFORMS]
+        count = max(len(pairs), len(places)) if whole else 1
+        shuffled = (cycle(values.share(name, part, len(part))) for part in (places, pairs))
+        for _, (owner, slot), pair in zip(range(count), *shuffled, strict=False):
+            yield from [(slot, *pair)] if owner == kind else []
+
+
+def judge_all(kind: str, cases: Iterable[Case]) -> dict[Case, Verdict]:
+    judged = {}
+    with values.all_failures() as attempt:
+        for slot, value, platform in cases:
+            with attempt(f"{kind} {platform} {slot.name}", value):
+                judged[slot, value, platform] = verdicts.judge(kind, slot, value, platform)
+    return judged
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_the_slots_cover_each_field_of_the_manual_that_can_hold_text(kind):
+    names = {slot.name for slot in slots(kind)}
+    textual = (field for field in fields(scenes.BY_NAME[kind].spec) if not _is_number(field.type))
+    patterns = (re.escape(f"spec.{field.path}").replace(r"\*", "[^.]+") for field in textual)
+
+    assert [start for start in patterns if not any(re.match(start, name) for name in names)] == []
+
+
+def _is_number(words: str) -> bool:
+    return bool(re.match("integer|number|boolean", words)) and "string" not in words
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_no_string_and_no_key_takes_a_control_character(kind):
+    with values.all_failures() as attempt:
+        for slot in slots(kind):
+            if slot.is_list or re.match(
+                r"metadata\.annotations\.(?!ceph-orchestrator/)", slot.name
+            ):
+                continue
+            (value,) = values.share(slot.name, UNFIT, 1)
+            with attempt(f"{kind} {slot.name}", value):
+                errors = journey.errors_of(verdicts.odd_object(kind, slot, value), kind)
+                assert any(" holds " in error for error in map(str, errors)), "it is accepted"
+
+
+def test_each_field_with_one_awkward_value():
+    judged = [judge_all(kind, dealt(kind, whole=False)) for kind in KINDS]
+    counts = Counter(verdict for part in judged for verdict in part.values())
+
+    assert {slot.field for part in judged for slot, _, _ in part} == set(uses())
+    assert min(counts[Verdict.ARRIVED], counts[Verdict.REFUSED]) >= 20, counts
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", KINDS)
+def test_each_field_is_in_effect(kind):
+    """Without this, a value could pass only because nothing ever looks at it."""
+    texts = [slot for slot in slots(kind) if not slot.is_list]
+    judged = judge_all(kind, [(slot, PLAIN, platform) for slot in texts for platform in PLATFORMS])
+    idle = (case for case, verdict in judged.items() if verdict is Verdict.IDLE)
+    names = (f"{kind} {platform} {slot.name}" for slot, _, platform in idle)
+
+    assert [name for name in names if not any(re.search(why, name) for why in IDLE)] == []
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", KINDS)
+def test_each_field_with_every_awkward_value(kind):
+    judged = judge_all(kind, dealt(kind, whole=True))
+
+    assert {slot for slot, _, _ in judged} == set(slots(kind))

@@ -1,0 +1,147 @@
+"""Judges what became of a value. Each rule that is broken raises AssertionError."""
+
+import json
+import re
+import shlex
+from collections.abc import Iterator
+from contextlib import suppress
+from enum import StrEnum
+from functools import cache
+
+import yaml
+from ansible.parsing.dataloader import DataLoader
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.conf import ceph_conf
+
+from orchestrator.ansible.arguments import unsafe
+from orchestrator.model.platform import Platform
+from tests.properties.foreign_text import journey as journeys
+from tests.properties.foreign_text import scenes
+from tests.properties.foreign_text.journey import CONTROL, Journey
+from tests.properties.foreign_text.scenes import ODD, SOUND, TEXT
+from tests.properties.foreign_text.slots import ITEM, KEY, Slot
+from tests.properties.foreign_text.targets import Sent
+from tests.properties.foreign_text.values import HEAD, PLAIN, TAIL, shown, strings
+
+_ONLY_COMPARED = frozenset({"described", "descriptions", "restart_on", "cluster"})
+
+
+class Verdict(StrEnum):
+    REFUSED = "refused by name"
+    ARRIVED = "arrived unchanged"
+    WARNED = "named as having no effect"
+    USED = "changed the plan"
+    IDLE = "changed nothing"
+
+
+def odd_object(kind: str, slot: Slot, value: object) -> dict:
+    def filled(old: object) -> object:
+        return old.replace(TEXT, value) if isinstance(old, str) and TEXT in old else value
+
+    edit = value if callable(value) else filled
+    return journeys.without_word(scenes.schema(kind).put(scenes.odd(kind, slot.name), slot, edit))
+
+
+def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
+    """Put the value into the odd object, and follow it. A function as `value` edits a list."""
+    journey = journeys.travel(odd_object(kind, slot, value), kind, platform)
+    for problem in (*journey.errors, *journey.warnings):
+        assert not CONTROL.search(str(problem)), f"a message is {shown(str(problem))}"
+    if journey.errors:
+        assert journey.work_for_sound or not journey.plans, "the plan leaves the sound object out"
+        _check_refusal(journey, slot, exactly=value == PLAIN)
+        return Verdict.REFUSED
+    usual = _usual(kind, platform)
+    # All resources depend on their cluster, and its namespace says which they are.
+    if kind != scenes.CLUSTER or not (journey.plans[-1].blocked or slot.path[-1] == "namespace"):
+        _check_neighbour(journey, usual)
+    if isinstance(value, str) and HEAD in value and check_arrival(journey.sent, value):
+        return Verdict.ARRIVED
+    if any(HEAD in text for text in _refusals_of_plan(journey)):
+        return Verdict.REFUSED
+    if [w.message for w in journey.warnings] != [w.message for w in usual.warnings]:
+        return Verdict.WARNED
+    return Verdict.IDLE if journey.plans == usual.plans else Verdict.USED
+
+
+@cache
+def _usual(kind: str, platform: Platform) -> Journey:
+    odd = journeys.without_word(scenes.document(kind, ODD))
+    usual = journeys.travel(odd, kind, platform, mark="")
+    assert (usual.errors, usual.sent.failures) == ([], [])
+    assert usual.work_for_sound, "the sound object has nothing to lose"
+    return usual
+
+
+def _refusals_of_plan(journey: Journey) -> Iterator[str]:
+    yield from (reason.message for plan in journey.plans for reason in plan.blocked)
+    yield from journey.sent.failures
+
+
+def _check_refusal(journey: Journey, slot: Slot, *, exactly: bool) -> None:
+    """An error must name the slot. Unless `exactly`, it may name its section or a field in that."""
+    first = journey.errors[0].message
+    if "is not valid YAML" in first and (slot.path[-1] == KEY or "Unicode" in first):
+        return  # YAML has no surrogates and no keys over 1024 characters; the error has the line
+    steps = [step for step in slot.path if step != ITEM]
+    needed = steps if exactly else steps[:-1]
+    pattern = ".*".join(re.escape(step) for step in needed if step != KEY)
+    assert any(re.match(pattern, error.path) or HEAD in str(error) for error in journey.errors), (
+        f"refused, but not by name: {shown(str(journey.errors[0]))}"
+    )
+    longest = max(len(str(error)) - len(error.source) for error in journey.errors)
+    assert longest < 2_000, "the error repeats it all"
+
+
+def _check_neighbour(journey: Journey, usual: Journey) -> None:
+    assert journey.work_for_sound >= usual.work_for_sound, "the plan leaves the sound object out"
+    lacking = {
+        call
+        for module, calls in journey.sent.by_module(SOUND).items()
+        for call in usual.sent.by_module(SOUND).get(module, set()) - calls
+    }
+    assert not lacking, f"the sound object lacks {shown(lacking)}"
+
+
+def check_arrival(sent: Sent, value: str) -> bool:
+    """Return whether the value has reached a target. Where a part of it has, all of it must."""
+    for text, settings in sent.confs:
+        _check_conf(text, settings)
+    for argv in sent.programs:
+        assert value not in argv or not value.startswith("-"), f"an option: {shown(argv)}"
+    targets = (sent.arguments, sent.commands, sent.programs, sent.objects)
+    texts = [text for text in _decoded(targets) if HEAD in text or TAIL in text]
+    whole = value.rstrip("\n")
+    forms = (whole, shlex.quote(whole)[1:-1] if "'" in whole else whole)
+    for text in texts:
+        assert any(form in text for form in forms), f"arrives as {shown(_around_mark(text))}"
+    if texts:
+        assert _through_ansible(value) == value, "Ansible reads something else from its files"
+    return bool(texts)
+
+
+def _around_mark(text: str) -> str:
+    start = max(text.find(HEAD), 0)
+    return text[max(0, start - 40) : start + 100]
+
+
+def _decoded(value: object) -> Iterator[str]:
+    """Yield all strings, and for a JSON document the strings in it."""
+    for text in strings(value, _ONLY_COMPARED):
+        document = None
+        if text[:1] in '{["' and HEAD in text:
+            with suppress(ValueError):
+                document = json.loads(text)
+        yield from (text,) if document is None else _decoded(document)
+
+
+def _check_conf(text: str, settings: dict[str, dict[str, str]]) -> None:
+    read = ceph_conf.parse(text)
+    assert read.keys() <= settings.keys(), f"ceph.conf has the sections {list(read)}"
+    for section, options in settings.items():
+        given = {ceph_conf.option_name(name): v.strip() for name, v in options.items() if v}
+        assert read.get(section, {}) == given, f"ceph.conf has {shown(read.get(section))}"
+
+
+@cache
+def _through_ansible(value: str) -> str:
+    return DataLoader().load(yaml.safe_dump(unsafe.mark_strings({"name": value})))["name"]
