@@ -31,6 +31,7 @@ from orchestrator.model.spec import patterns
 _QUANTITY = re.compile(
     r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+))?"
 )
+_LONGEST_QUANTITY = 100  # Python does not print a number of thousands of digits
 _RE2_LACKS = "write it without look-around, back-references and possessive repetition"
 
 
@@ -135,7 +136,7 @@ def _validate_regex(value: str) -> str:
 
 def _validate_quantity(value: object) -> int | str:
     number = _validate_int_or_string(value)
-    if not _QUANTITY.fullmatch(str(number)):
+    if len(str(number)) > _LONGEST_QUANTITY or not _QUANTITY.fullmatch(str(number)):
         raise refuse("must be a quantity", "write a number with an optional suffix, such as 500M")
     return number
 
