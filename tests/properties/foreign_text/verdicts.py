@@ -45,7 +45,8 @@ def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
     """Put the value into the odd object, and follow it. A function as `value` edits a list."""
     journey = journeys.travel(odd_object(kind, slot, value), kind, platform)
     for problem in (*journey.errors, *journey.warnings):
-        assert not CONTROL.search(str(problem)), f"a message is {shown(str(problem))}"
+        message = str(problem).removeprefix(problem.source)
+        assert not CONTROL.search(message), f"a message is {shown(message)}"
     if journey.errors:
         assert journey.work_for_sound or not journey.plans, "the plan leaves the sound object out"
         _check_refusal(journey, slot, exactly=value == PLAIN)
@@ -54,7 +55,7 @@ def judge(kind: str, slot: Slot, value: object, platform: Platform) -> Verdict:
     # All resources depend on their cluster, and its namespace says which they are.
     if kind != scenes.CLUSTER or not (journey.plans[-1].blocked or slot.path[-1] == "namespace"):
         _check_neighbour(journey, usual)
-    if isinstance(value, str) and HEAD in value and check_arrival(journey.sent, value):
+    if isinstance(value, str) and HEAD in value and check_arrival(journey.sent, value, slot):
         return Verdict.ARRIVED
     if any(HEAD in text for text in _refusals_of_plan(journey)):
         return Verdict.REFUSED
@@ -102,7 +103,7 @@ def _check_neighbour(journey: Journey, usual: Journey) -> None:
     assert not lacking, f"the sound object lacks {shown(lacking)}"
 
 
-def check_arrival(sent: Sent, value: str) -> bool:
+def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
     """Return whether the value has reached a target. Where a part of it has, all of it must."""
     for text, settings in sent.confs:
         _check_conf(text, settings)
@@ -112,6 +113,8 @@ def check_arrival(sent: Sent, value: str) -> bool:
     texts = [text for text in _decoded(targets) if HEAD in text or TAIL in text]
     whole = value.rstrip("\n")
     forms = (whole, shlex.quote(whole)[1:-1] if "'" in whole else whole)
+    if slot.path[-1] == KEY:  # in the name of an option, Ceph reads dashes and spaces as `_`
+        forms += (re.sub("[- ]", "_", whole),)
     for text in texts:
         assert any(form in text for form in forms), f"arrives as {shown(_around_mark(text))}"
     if texts:
