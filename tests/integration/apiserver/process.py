@@ -2,7 +2,8 @@
 
 `python -m tests.integration.apiserver.process HOME KUBECONFIG NAMESPACE`
 
-While the file HOME/hold exists, each playbook waits.
+While the file HOME/hold exists, each playbook waits. The Lease is a short one, unless the
+environment has USUAL_LEASE.
 """
 
 import os
@@ -10,6 +11,7 @@ import sys
 from pathlib import Path
 
 from orchestrator.controller import operator
+from orchestrator.controller.lease import Times
 from orchestrator.stores import files
 from tests.fakes.operators import Runners, Scripted
 from tests.integration.apiserver.site import BRISK
@@ -27,7 +29,7 @@ def main(home: Path, kubeconfig: Path, namespace: str) -> None:
         kubeconfig=kubeconfig,
         namespace=namespace,
         listen=("127.0.0.1", int(os.environ["PORT"])),
-        times=BRISK,
+        times=Times() if os.environ.get("USUAL_LEASE") else BRISK,
     )
     operator.serve(settings, Runners(prepare=prepare))
 

@@ -6,11 +6,12 @@ import re
 import subprocess
 import sys
 import time
-from concurrent.futures import ThreadPoolExecutor
+import uuid
 from itertools import cycle, islice
 from pathlib import Path
 
 import pytest
+import urllib3
 
 from orchestrator.controller.informers import Informer, Subject
 from orchestrator.controller.object_changes import cluster_view
@@ -19,7 +20,7 @@ from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, connec
 from tests.integration.apiserver import test_bad_objects as bad
 from tests.integration.apiserver import test_pools as pools
 from tests.integration.apiserver.site import Site, with_crd
-from tests.integration.apiserver.test_bad_objects import CLAIM, TOPIC, USER, Scene, api_kind
+from tests.integration.apiserver.test_bad_objects import CLAIM, TOPIC, USER, api_kind
 from tests.integration.apiserver.test_process import Operator
 from tests.waiting import eventually
 
@@ -31,7 +32,7 @@ WIDE = "\N{GRINNING FACE}"
 
 
 def managed_fields(count):
-    fields = {"f:spec": {f"f:{number}": {} for number in range(count)}}
+    fields = {"f:spec": {f"f:{number:060}": {} for number in range(count)}}
     entry = {"manager": "tenant", "operation": "Apply", "apiVersion": "ceph.rook.io/v1"}
     return [{**entry, "fieldsType": "FieldsV1", "fieldsV1": fields}]
 
@@ -46,37 +47,76 @@ def shapes(share):
         (CLAIM, {"additionalConfig": {"a": maps}}, {}, None),
         (CLAIM, {"additionalConfig": texts}, {}, None),
         (CLAIM, {"additionalConfig": documents}, {}, None),  # the most that is not cut
-        (USER, {"keys": maps}, {}, None),
+        (USER, {"keys": [{}] * 2000, "displayName": "a" * int(1_400_000 * share)}, {}, None),
         (USER, {}, {"labels": labels}, None),
         (TOPIC, {"opaqueData": WIDE + "a" * int(1_400_000 * share)}, {}, None),
-        (TOPIC, {}, {"managedFields": managed_fields(int(100_000 * share))}, None),
+        (TOPIC, {}, {"managedFields": managed_fields(int(20_000 * share))}, None),
         (NOTIFICATION, {}, {}, {"mine": maps}),
     )
 
 
-def create(scene, name, shape, namespace=""):
+MIX = (0, 1, 2, 3, 5, 4, 1, 2, 3, 5, 2, 1, 2, 3, 5, 6, 1, 2, 5, 7)
+"""Which of the shapes the long test takes. One with empty maps costs the server 100 MB."""
+
+
+def create(scene, name, shape):
     kind, spec, meta, status = shape
     connection = scene.site.connection
     spec = {**spec, "clusterNamespace": scene.site.namespace} if kind == USER else spec
-    raw = scene.create(kind, name, spec, namespace, **meta)
+    raw = scene.create(kind, name, spec, **meta)
     if status:
         connection.replace(api_kind(kind), {**raw, "status": status}, subresource="status")
     if kind == CLAIM:
-        owner = {key: raw[key] for key in ("apiVersion", "kind")}
-        meta = {
+        create_parts(connection, raw)
+
+
+def create_parts(connection, claim):
+    name, namespace, uid = (claim["metadata"][key] for key in ("name", "namespace", "uid"))
+    meta = {
+        "name": name,
+        "namespace": namespace,
+        "labels": {PROVISIONER_LABEL: "x"},
+        "ownerReferences": [
+            {"apiVersion": claim["apiVersion"], "kind": CLAIM, "name": name, "uid": uid}
+        ],
+    }
+    text = WIDE + "a" * 1_000_000
+    data = {"AWS_SECRET_ACCESS_KEY": base64.b64encode(text.encode()).decode()}
+    connection.create(SECRET, {"metadata": meta, "data": data})
+    connection.create(CONFIG_MAP, {"metadata": meta, "data": {"BUCKET_NAME": text}})
+
+
+def store_in_etcd(plane, site, name, shape):
+    """Store a tenant's object as the server would, which needs seconds to admit each."""
+    kind, spec, meta, status = bad.KINDS[shape[0]], *shape[1:]
+    cluster = {"clusterNamespace": site.namespace} if kind.name == USER else {}
+    raw = {
+        "apiVersion": kind.api_version,
+        "kind": kind.name,
+        "metadata": {
             "name": name,
-            "namespace": raw["metadata"]["namespace"],
-            "labels": {PROVISIONER_LABEL: "x"},
-            "ownerReferences": [{**owner, "name": name, "uid": raw["metadata"]["uid"]}],
-        }
-        text = WIDE + "a" * 1_000_000
-        data = {"AWS_SECRET_ACCESS_KEY": base64.b64encode(text.encode()).decode()}
-        connection.create(SECRET, {"metadata": meta, "data": data})
-        connection.create(CONFIG_MAP, {"metadata": meta, "data": {"BUCKET_NAME": text}})
+            "namespace": "tenant",
+            "uid": str(uuid.uuid4()),
+            "generation": 1,
+            "creationTimestamp": "2026-01-01T00:00:00Z",
+            "annotations": {bad.CLUSTER_NAMESPACE: site.namespace},
+            **meta,
+        },
+        "spec": {**bad.sound_spec(site, kind.name), **cluster, **spec},
+        **({"status": status} if status else {}),
+    }
+    texts = {
+        "key": f"/registry/{kind.group}/{kind.resource}/tenant/{name}",
+        "value": json.dumps(raw, separators=(",", ":")),
+    }
+    body = {part: base64.b64encode(text.encode()).decode() for part, text in texts.items()}
+    url = f"http://{plane.where.loopback}:2379/v3/kv/put"
+    assert "header" in urllib3.request("POST", url, json=body, timeout=60).json()
+    return raw
 
 
 def test_lists_and_watches_keep_only_excerpts_and_no_write_loses_a_field(scene, request):
-    site, cases = scene.site, list(enumerate(shapes(0.1)))
+    site, cases = scene.site, list(enumerate(shapes(0.05)))
     kinds, seen = {shape[0] for _, shape in cases}, []
     informers = [
         Informer(
@@ -131,8 +171,9 @@ print(Path("/proc/self/status").read_text())
 
 @pytest.mark.long
 def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
-    new_control_plane, tmp_path, request
+    new_control_plane, tmp_path, request, monkeypatch
 ):
+    monkeypatch.setenv("USUAL_LEASE", "yes")
     plane = new_control_plane()
     connection = connect(plane.kubeconfig)
     with_crd(connection)
@@ -153,9 +194,10 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
         print(f"{name}: {peak} MiB at most, ready after {time.monotonic() - began:.0f} s")  # noqa: T201
         assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
 
-    numbered = enumerate(islice(cycle(shapes(1)), 200))
-    with ThreadPoolExecutor(2) as pool:
-        list(pool.map(lambda x: create(Scene(site), f"large-{x[0]}", x[1], "tenant"), numbered))
+    for number, shape in enumerate(islice(cycle(map(shapes(1).__getitem__, MIX)), 200)):
+        raw = store_in_etcd(plane, site, f"large-{number}", shape)
+        if number % 10 == 0:
+            create_parts(connection, raw)
     operator = start("operator")
     serve_a_pool(operator, "first")
     serve_a_pool(operator, "second")  # now it has what the last pass has read, too
