@@ -322,11 +322,8 @@ class ObjectPasses:
         )
         if untried or waits:
             return NEXT_PART_SECONDS if untried else WAITING_SECONDS
-        polls = (
-            self._alone(one, partial(one.kind.poll_seconds, one.child)) or RESYNC_SECONDS
-            for one in (*valid, *free)
-        )
-        again = min(polls, default=RESYNC_SECONDS)
+        polls = [self._alone(x, partial(x.kind.poll_seconds, x.child)) for x in (*valid, *free)]
+        again = min((seconds or RESYNC_SECONDS for seconds in polls), default=RESYNC_SECONDS)
         return again if phases <= {Phase.READY} and gone == [True] * deleted else None
 
     def _report(
