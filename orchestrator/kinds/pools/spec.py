@@ -12,6 +12,7 @@ from orchestrator.model.spec.base import (
     Int64,
     Section,
     StringMap,
+    limit_digits,
     matching,
     refuse,
     zero_means,
@@ -151,6 +152,7 @@ class Quotas(Section):
                 "must be a size",
                 "write a number with an optional unit, such as 10Gi",
             ),
+            AfterValidator(limit_digits),
         ]
         | None
     ) = None

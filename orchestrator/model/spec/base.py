@@ -31,7 +31,7 @@ from orchestrator.model.spec import patterns
 _QUANTITY = re.compile(
     r"[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+))?"
 )
-_LONGEST_QUANTITY = 100  # Python does not print a number of thousands of digits
+_LONGEST_QUANTITY = 100
 _RE2_LACKS = "write it without look-around, back-references and possessive repetition"
 
 
@@ -134,9 +134,16 @@ def _validate_regex(value: str) -> str:
     return value
 
 
+def limit_digits(amount: str) -> str:
+    """Refuse an amount so long that Python would not print it, and return any other."""
+    if len(amount) > _LONGEST_QUANTITY:
+        raise refuse("is too large", "write a number with an optional suffix, such as 500M")
+    return amount
+
+
 def _validate_quantity(value: object) -> int | str:
     number = _validate_int_or_string(value)
-    if len(str(number)) > _LONGEST_QUANTITY or not _QUANTITY.fullmatch(str(number)):
+    if not _QUANTITY.fullmatch(limit_digits(str(number))):
         raise refuse("must be a quantity", "write a number with an optional suffix, such as 500M")
     return number
 
