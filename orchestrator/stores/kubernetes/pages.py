@@ -9,6 +9,8 @@ from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any
 
+from urllib3.exceptions import MaxRetryError, ReadTimeoutError
+
 from orchestrator.shared import kube_requests
 from orchestrator.stores.kubernetes import answers
 
@@ -74,8 +76,14 @@ def _receive(ask: Ask, size: int, token: str | None) -> bytes | None:
                 response.release_conn()
                 return None
     except Exception as error:
-        # A server can take too long for a page of large objects that follows one of small ones.
-        if size <= FIRST_SIZE or kube_requests.http_status(error) == HTTPStatus.GONE:
+        if size == 1 or not _took_too_long(error):
             raise
         return None
     return bytes(data)
+
+
+def _took_too_long(error: Exception) -> bool:
+    """Return whether the server was reached, and may manage a page with fewer objects."""
+    cause = error.reason if isinstance(error, MaxRetryError) else error
+    is_late = kube_requests.http_status(error) == HTTPStatus.GATEWAY_TIMEOUT
+    return is_late or isinstance(cause, ReadTimeoutError)

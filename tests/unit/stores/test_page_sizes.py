@@ -53,6 +53,7 @@ def test_no_page_is_decoded_that_has_too_many_bytes(monkeypatch):
 
 def test_a_large_page_that_takes_the_server_too_long_is_made_smaller():
     assert Server([SMALL] * 100, {2: 504}).read() == [64, 500, 62]
+    assert Server([SMALL], {1: 504, 2: 504}).read() == [64, 8, 1]
 
 
 def test_an_expired_list_begins_again_in_pages():
