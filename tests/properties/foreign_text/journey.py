@@ -27,7 +27,7 @@ from tests.properties.foreign_text import roles, scenes, targets
 from tests.properties.foreign_text.scenes import CLUSTER, SOUND
 from tests.properties.foreign_text.values import HEAD, shown
 
-CONTROL = re.compile("[\x00-\x09\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
+CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")  # a tab steers nothing
 
 
 @dataclass

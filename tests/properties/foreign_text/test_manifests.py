@@ -32,6 +32,7 @@ IDLE = {
     r"(COSIDriver|NVMeOFGateway) hosts ": "a notice says that the kind needs Kubernetes",
     r"allowUsersInNamespaces|trusted-namespaces": "it is only compared with namespaces",
     r"Kubernetes .*/(adopted-daemons|credentials-hosts|virtual-hosts|keyring-path)": "for hosts",
+    r"objectBucketName": "the provisioner writes it, and ignores what a user wrote",
     r"pgHealthyRegex": "it is only matched against the states of placement groups",
     r"Probe\.<key>$": "the key chooses daemons, and this one none",
     r"Kubernetes spec\.(csi\.|monitoring\.externalMgr)": "the operator writes it without a plan",

@@ -115,6 +115,8 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
     forms = (whole, shlex.quote(whole)[1:-1] if "'" in whole else whole)
     if slot.path[-1] == KEY:  # in the name of an option, Ceph reads dashes and spaces as `_`
         forms += (re.sub("[- ]", "_", whole),)
+    if slot.name == "spec.generateBucketName":  # a prefix, which is cut to fit into a name
+        forms += (whole[:26],)
     for text in texts:
         assert any(form in text for form in forms), f"arrives as {shown(_around_mark(text))}"
     if texts:
