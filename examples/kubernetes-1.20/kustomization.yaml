@@ -13,19 +13,51 @@ patchesJson6902:
       name: cephclusters.ceph.rook.io
     path: without-rules.yaml
   # This kustomize cannot remove an object, so each admission policy becomes an empty list.
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicy, name: rook-ceph-daemons}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicy
+      name: rook-ceph-daemons
     path: without-policy.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicyBinding, name: rook-ceph-daemons}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicyBinding
+      name: rook-ceph-daemons
     path: without-binding.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicy, name: rook-ceph-deletions}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicy
+      name: rook-ceph-deletions
     path: without-policy.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicyBinding, name: rook-ceph-deletions}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicyBinding
+      name: rook-ceph-deletions
     path: without-binding.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicy, name: rook-ceph-installation}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicy
+      name: rook-ceph-installation
     path: without-policy.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicyBinding, name: rook-ceph-installation}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicyBinding
+      name: rook-ceph-installation
     path: without-binding.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicy, name: rook-ceph-namespaces}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicy
+      name: rook-ceph-namespaces
     path: without-policy.yaml
-  - target: {group: admissionregistration.k8s.io, version: v1, kind: ValidatingAdmissionPolicyBinding, name: rook-ceph-namespaces}
+  - target:
+      group: admissionregistration.k8s.io
+      version: v1
+      kind: ValidatingAdmissionPolicyBinding
+      name: rook-ceph-namespaces
     path: without-binding.yaml

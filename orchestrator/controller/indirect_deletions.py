@@ -52,10 +52,10 @@ class IndirectDeletions:
         if answer.intent is Intent.KEEP:
             self.try_write(resource, lambda _: self.objects.release_and_keep(kind, raw))
             return False
-        blocked = (DEPENDENTS, True, answer.reason, answer.message)
+        blocked = (DEPENDENTS, True, answer.code, answer.message)
         state = State(phase=Phase.DELETING, message=answer.message, held=(blocked,))
         self.write_status(resource, state)
-        if answer.reason == INDIRECT:  # now, as somebody may remove the finalizer by hand
+        if answer.code == INDIRECT:  # now, as somebody may remove the finalizer by hand
             self.try_write(resource, lambda _: orphans.disown(kind, raw))
         else:
             self.retry.add(resource.child.key)

@@ -126,12 +126,12 @@ class Passes:
             managed.source.release()
             return Verdict(ending=Ending.GONE)
         blocked = condition_times.deletion_condition(
-            blocked=True, reason=answer.reason, text=answer.message
+            blocked=True, reason=answer.code, text=answer.message
         )
         self._write_condition(managed, status.deleting_condition())
         self._write_condition(managed, blocked)
-        self.tell(raw, WARNING, answer.reason, answer.message)
-        if answer.reason == INDIRECT:
+        self.tell(raw, WARNING, answer.code, answer.message)
+        if answer.code == INDIRECT:
             orphans.disown(CLUSTER_KIND, raw)
         again = next_pass.DEPENDENTS_SECONDS
         return Verdict(ending=Ending.BLOCKED, again=again, text=answer.message)

@@ -46,10 +46,10 @@ class Intent(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The intent of one deletion. With `WAIT`, the status shows `reason` and `message`."""
+    """The intent of one deletion. With `WAIT`, the status shows `code` and `message`."""
 
     intent: Intent
-    reason: str = ""
+    code: str = ""
     message: str = ""
 
 

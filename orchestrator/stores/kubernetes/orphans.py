@@ -127,7 +127,7 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
 
 def _former_owner(raw: Object, uid: str) -> Object:
     """An owner that went while no operator ran has left no mark, but Secrets with finalizers."""
-    owners = raw["metadata"].get("ownerReferences") or ()
+    owners = raw["metadata"].get("ownerReferences") or []
     if is_being_deleted(raw) and len(owners) == 1 and owners[0]["uid"] != uid:
         return dict(owners[0])
     try:

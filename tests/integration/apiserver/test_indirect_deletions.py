@@ -94,7 +94,7 @@ class Scene:
     def answers(self, api: Connection, cluster: str = "") -> set[tuple[Intent, str]]:
         objects, intents = [(kind, self.get(kind)) for kind in KINDS], Intents(api)
         answers = (intents.of(kind, raw, cluster or self.namespace) for kind, raw in objects)
-        return {(answer.intent, answer.reason) for answer in answers}
+        return {(answer.intent, answer.code) for answer in answers}
 
     def account(self, *rights: tuple[str, str]) -> Connection:
         """Return a connection that has only these verbs on these resources."""
@@ -276,7 +276,7 @@ def test_any_crd_holds_all_kinds_and_a_forced_one_its_own(scene, accounts):
     force_away_and_apply(scene, table.pools.BLOCK_POOL.crd)
     pool = eventually(lambda: scene.get(table.pools.BLOCK_POOL))
     answer = Intents(scene.api).of(table.pools.BLOCK_POOL, pool, scene.namespace)
-    assert (answer.intent, answer.reason) == INDIRECT
+    assert (answer.intent, answer.code) == INDIRECT
 
 
 def test_the_operator_keeps_all_kinds_and_their_successors_take_over(scene, tmp_path):
