@@ -7,6 +7,7 @@ from orchestrator.kinds import known, workloads
 from orchestrator.kinds.nvmeof import config
 from orchestrator.kinds.nvmeof.spec import NvmeofGatewaySpec
 from orchestrator.kinds.pools import planning as pools
+from orchestrator.model.derived import derived
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import daemon_letter
 from orchestrator.model.objects import Child, Objects
@@ -50,8 +51,13 @@ def _blocking_reasons(
         yield Reason(code="WorkloadImpossible", message=text)
     if child.spec.pool not in known.pools(facts.cluster):
         text = f"{label} waits for the pool {child.spec.pool}; a CephBlockPool makes it"
-        dangling = child.spec.pool not in map(pools.pool_name, wanted.of(pools.KIND))
+        dangling = child.spec.pool not in _described_pools(wanted)
         yield Reason(code="WorkloadWaits", message=text, transient=True, dangling=dangling)
+
+
+@derived
+def _described_pools(wanted: Objects) -> frozenset[str]:
+    return frozenset(map(pools.pool_name, wanted.of(pools.KIND)))
 
 
 def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) -> object:
