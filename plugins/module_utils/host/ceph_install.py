@@ -41,7 +41,7 @@ def conf_facts(errors: list[str]) -> dict[str, Any]:
     cephadm, the facts include what the containers have in their own files.
     """
     try:
-        text = CONF.read_bytes().decode("utf-8", "backslashreplace")
+        text = _decode_conf(CONF.read_bytes())
     except FileNotFoundError:
         text = ""
     except OSError as error:
@@ -50,6 +50,12 @@ def conf_facts(errors: list[str]) -> dict[str, Any]:
     whole = container_confs.merged(text) if layout.accepts_containers() else text
     present = bool(whole) or CONF.exists()
     return {**_conf(ceph_conf.parse(whole), present=present), "ours": _our_share_of_conf(text)}
+
+
+def _decode_conf(content: bytes) -> str:
+    """Spell out each byte that is no UTF-8. The grammar takes one of the two backslashes away."""
+    text = content.decode("utf-8", "surrogateescape")
+    return text.translate({0xDC00 + byte: rf"\\x{byte:02x}" for byte in range(0x80, 0x100)})
 
 
 def _our_share_of_conf(text: str) -> str:
