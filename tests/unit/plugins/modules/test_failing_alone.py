@@ -35,7 +35,10 @@ LISTS = {
     "stores": ("ceph_object_store", {"stores": named(pools=[])}),
     "forgotten stores": ("ceph_object_store", {"forgotten": ["bad", "good"]}),
     "realms": ("ceph_object_zone", {"realms": named()}),
-    "filesystems": ("ceph_filesystem", {"filesystems": named(metadata_pool="m", data_pools=["d"])}),
+    "filesystems": (
+        "ceph_filesystem",
+        {"filesystems": named(metadata_pool="m", data_pools=["d"]), "wait": 0},
+    ),
     "groups": ("ceph_subvolume_group", {"groups": named(filesystem="files")}),
     "deleted groups": ("ceph_subvolume_group", {"removed": named(filesystem="files")}),
     "namespaces": ("ceph_rados_namespace", {"namespaces": named(pool="images")}),
