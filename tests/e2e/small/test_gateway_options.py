@@ -41,6 +41,7 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     east.run(manifests(OPTIONS))
     yield east
     checked(east.orchestrator("delete", "--yes", "CephObjectStore/texts"))
+    east.ssh("rados", "purge", "texts", "--yes-i-really-really-mean-it")
     checked(east.orchestrator("delete", "--yes", "CephBlockPool/texts"))
 
 
@@ -53,7 +54,7 @@ def test_the_gateway_has_each_value_and_the_plan_is_empty(cluster):
 def test_a_new_password_leaves_no_digest_in_the_plan_or_the_files_of_runs(cluster):
     edited = manifests(OPTIONS | {"rgw_keystone_admin_password": "hunter3"})
     planned = cluster.orchestrator("plan", "--diff", documents=edited)
-    assert "rgw_keystone_admin_password changed" in planned.text
+    assert "rgw_keystone_admin_password (secret)" in planned.text
     assert "hunter" not in planned.text
     events = [path.read_text() for path in cluster.state.rglob("job_events/*.json")]
     assert events

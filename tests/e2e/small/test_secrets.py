@@ -37,8 +37,10 @@ def cluster(east: SmallCluster) -> Iterator[SmallCluster]:
     east.run(manifests())
     yield east
     east.write_inventory()
-    for name in ("CephObjectStoreUser/alice", "CephObjectStore/https", "CephBlockPool/https"):
+    for name in ("CephObjectStoreUser/alice", "CephObjectStore/https"):
         checked(east.orchestrator("delete", "--yes", name))
+    east.ssh("rados", "purge", "https", "--yes-i-really-really-mean-it")
+    checked(east.orchestrator("delete", "--yes", "CephBlockPool/https"))
 
 
 def served(cluster: SmallCluster) -> str:
