@@ -115,6 +115,7 @@ REFERENCES = (
 NO_NAMES = ("a" * 20_000, "a" * 254, "a/b", "..", "%2e%2e", "a?watch=1")
 
 
+@pytest.mark.long
 def test_a_reference_that_is_no_name_is_not_followed(scene, request, monkeypatch):
     names, send = [], Connection._send_request
 

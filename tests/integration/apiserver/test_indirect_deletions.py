@@ -150,6 +150,7 @@ def owner_in(scene: Scene) -> list[Object]:
     return [{"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": uid}]
 
 
+@pytest.mark.long
 def test_the_owner_and_the_namespace_decide_but_not_those_of_a_tenant(scene, accounts):
     scene.create(ownerReferences=owner_in(scene))
     scene.delete()
