@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from orchestrator.ansible.inventories import host_labels
-from orchestrator.ansible.kubernetes import versions
 from orchestrator.kinds.table import CHILDREN, KINDS
 from orchestrator.model import operator_settings
 from orchestrator.model.formats.raw import texts_at
@@ -21,6 +20,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding, Path, Problem
 from orchestrator.model.operator_settings import OperatorSettings
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephCluster
+from orchestrator.planning.upgrades.image_versions import tag_error
 from orchestrator.shared.kube_names import LABEL_LIMIT
 
 SETTINGS = "rook-ceph-operator-config"
@@ -121,6 +121,6 @@ def _refusals(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Rea
         yield choice.several_clusters_reason(rivals)
     version = cluster.spec.ceph_version
     if not cluster.spec.external.enable and (
-        why := versions.tag_error(version.image, allow_unsupported=version.allow_unsupported)
+        why := tag_error(version.image, allow_unsupported=version.allow_unsupported)
     ):
         yield Reason(code="ImageUnusable", message=why)

@@ -4,7 +4,6 @@ An unsupported image is never deployed, because Ceph can't go back to an older v
 reason, each node with daemons tries a new image before the first mon gets it.
 """
 
-import re
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -13,7 +12,7 @@ from orchestrator.ansible.kubernetes import nodes
 from orchestrator.ansible.kubernetes.api import Api, Object
 from orchestrator.model import ownership
 from orchestrator.model.formats.raw import Raw, mapping_at
-from orchestrator.planning.upgrades.known_versions import NEWEST, OLDEST_IN_PODS
+from orchestrator.planning.upgrades.image_versions import NO_IMAGE, TAG, VERSION, image_error
 from orchestrator.shared import kube_names, wording
 from orchestrator.shared.well_known import DETECT_VERSION
 
@@ -22,11 +21,8 @@ SECONDS = 900.0
 PAUSE_SECONDS = 0.2
 PROGRAMS = ("ceph-crash", "ceph-exporter")
 """The optional Ceph programs that some container images lack."""
-NO_IMAGE = "spec.cephVersion.image is empty; name an image of Ceph"
 
 _NOT_PULLED = ("ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull")
-_VERSION = re.compile(r"ceph version (\d+)\.(\d+)\.(\d+)")
-_TAG = re.compile(r":v?(\d+\.\d+\.\d+)(?!\d)[^/:@]*(?:@\w+:\w+)?$")
 _ASK = (
     "exec >/dev/termination-log 2>&1; ceph --version; "
     f"for one in {' '.join(PROGRAMS)}; do command -v $one >/dev/null && echo program $one; done; :"
@@ -47,54 +43,18 @@ class Image:
 
 
 def parse_version(output: str) -> str:
-    found = _VERSION.search(output)
+    found = VERSION.search(output)
     return ".".join(found.groups()) if found else ""
 
 
 def _version_line(output: str) -> str:
     """Extract the line with the Ceph version from the output of the detection Job."""
-    return next((line for line in output.splitlines() if _VERSION.search(line)), output)
+    return next((line for line in output.splitlines() if VERSION.search(line)), output)
 
 
 def parse_programs(output: str) -> tuple[str, ...]:
     words = (line.split() for line in output.splitlines())
     return tuple(one[1] for one in words if one[:1] == ["program"] and one[1:2])
-
-
-def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> str:
-    """Return the reason to reject a container image, or "" if the image is acceptable.
-
-    `version_output` is the output of `ceph --version` in the image.
-    """
-    found = _VERSION.search(version_output)
-    if found is None:
-        return (
-            f"no version of Ceph can be read from the image {image}: "
-            f"{version_output[:200] or 'no answer'}"
-        )
-    version = tuple(int(part) for part in found.groups())
-    text = ".".join(map(str, version))
-    if version < OLDEST_IN_PODS:
-        oldest = ".".join(map(str, OLDEST_IN_PODS))
-        return (
-            f"the image {image} holds Ceph {text}, and {oldest} is the oldest that is supported; "
-            "name a newer one in spec.cephVersion.image"
-        )
-    if version[0] > NEWEST and not allow_unsupported:
-        return (
-            f"the image {image} holds Ceph {text}, and {NEWEST} is the newest that is supported; "
-            "name an older one in spec.cephVersion.image, or set spec.cephVersion.allowUnsupported"
-        )
-    return ""
-
-
-def tag_error(image: str, *, allow_unsupported: bool) -> str:
-    """Return the reason to reject an image that has the version of its tag, or ""."""
-    if not image:
-        return NO_IMAGE
-    tag = _TAG.search(image)
-    claimed = tag and f"ceph version {tag[1]}"
-    return image_error(claimed, image, allow_unsupported=allow_unsupported) if claimed else ""
 
 
 def detection_job(cluster: Raw) -> Object:
@@ -235,7 +195,7 @@ class Detector:
         If no detection result is cached, the version is taken from the image's tag, such as
         `v19.2.1`.
         """
-        found, tag = self.found(), _TAG.search(str(self._ceph_version_spec().get("image") or ""))
+        found, tag = self.found(), TAG.search(str(self._ceph_version_spec().get("image") or ""))
         return Image(version=tag[1]) if tag and not found.version else found
 
     def is_unchecked_but_plausible(self) -> bool:
