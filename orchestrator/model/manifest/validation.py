@@ -147,8 +147,14 @@ def _without_paths(raw: object, paths: Sequence[Path]) -> object:
     for path in paths:
         inside[path[0]].append(path[1:])
     if paths and isinstance(raw, Mapping):
-        kept = (key for key in raw if () not in inside[key])
-        return {key: _without_paths(raw[key], inside[key]) for key in kept}
+        below = {key: inside[_as_in_errors(key)] for key in raw}
+        return {key: _without_paths(raw[key], below[key]) for key in raw if () not in below[key]}
     if paths and isinstance(raw, tuple):
         return tuple(_without_paths(item, inside[index]) for index, item in enumerate(raw))
     return raw
+
+
+def _as_in_errors(key: str | int) -> str | int:
+    """Return a key as pydantic's errors spell it: they replace a lone surrogate."""
+    is_text = isinstance(key, str)
+    return str(key).encode("utf-8", "surrogatepass").decode("utf-8", "replace") if is_text else key

@@ -41,14 +41,21 @@ def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
 
 
 def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
-    templates = (one.metadata.name or DATA for one in device_set.volume_claim_templates)
-    names = [f"{device_set.name.replace('.', '-')}-{one.replace(' ', '-')}" for one in templates]
-    valid = all(re.fullmatch(kube_names.PART, one) and len(one) <= LONGEST_NAMES for one in names)
+    templates = [template.metadata.name or DATA for template in device_set.volume_claim_templates]
+    suffixes = [name.replace(" ", "-") for name in templates]
+    problem = "gives no valid name for a PVC"
+    for index, suffix in enumerate(suffixes):
+        if len(suffix) >= LONGEST_NAMES - 1 or not re.fullmatch(kube_names.PART, f"a-{suffix}"):
+            field = (*path, "volumeClaimTemplates", index, "metadata", "name")
+            yield Finding(field, problem, "use a short name of a-z, 0-9 and -", templates[index])
+            return
+    names = [f"{device_set.name.replace('.', '-')}-{suffix}" for suffix in suffixes]
+    valid = all(re.fullmatch(kube_names.PART, x) and len(x) <= LONGEST_NAMES for x in names)
     if not valid or not kube_names.VALID.fullmatch(device_set.name):
         remedy = (
             f"use a-z, 0-9 and -; with a template's name it may have {LONGEST_NAMES} characters"
         )
-        yield Finding((*path, "name"), "gives no valid name for a PVC", remedy, device_set.name)
+        yield Finding((*path, "name"), problem, remedy, device_set.name)
 
 
 def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
