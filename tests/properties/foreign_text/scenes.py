@@ -22,6 +22,7 @@ ODD, SOUND, NAMESPACE, TEXT = "odd", "sound", "rook-ceph", "TEXT"
 CLUSTER = "CephCluster"
 BY_NAME = {kind.name: kind for kind in KINDS}
 _POOL = {"replicated": {"size": 3}}
+_IN_PAIRS = json.dumps({"size": 4, "replicasPerFailureDomain": 2, "subFailureDomain": "osd"})
 _POOLS = {"metadataPool": _POOL, "dataPool": _POOL}
 _FILES = {"metadataPool": _POOL, "dataPools": [_POOL], "metadataServer": {"activeCount": 1}}
 _OF_STORE = {"objectStoreName": "objects", "objectStoreNamespace": NAMESPACE}
@@ -234,6 +235,8 @@ def odd(kind: str, field: str) -> dict:
     whole["metadata"]["annotations"] = _BESIDE.get(field.rpartition(".")[2], {})
     for start, sections in _ONLY_WITH.get(kind, {}).items():
         whole["spec"] = whole["spec"] | (sections if field.startswith(f"spec.{start}") else {})
+    if field.endswith(".subFailureDomain"):  # only pools with several replicas in a domain have one
+        whole = json.loads(json.dumps(whole).replace(json.dumps(_POOL["replicated"]), _IN_PAIRS))
     return whole
 
 

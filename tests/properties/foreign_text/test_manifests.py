@@ -32,7 +32,9 @@ IDLE = {
     r"(COSIDriver|NVMeOFGateway) hosts ": "a notice says that the kind needs Kubernetes",
     r"allowUsersInNamespaces|trusted-namespaces": "it is only compared with namespaces",
     r"Kubernetes .*/(adopted-daemons|credentials-hosts|virtual-hosts|keyring-path)": "for hosts",
+    r"Kubernetes spec\.objectStoreNamespace": "the operator finds the cluster by it, before a plan",
     r"objectBucketName": "the provisioner writes it, and ignores what a user wrote",
+    r"Kubernetes spec\.security\.keyRotation\.schedule": "no scene has an encrypted OSD on a PVC",
     r"pgHealthyRegex": "it is only matched against the states of placement groups",
     r"Probe\.<key>$": "the key chooses daemons, and this one none",
     r"Kubernetes spec\.(csi\.|monitoring\.externalMgr)": "the operator writes it without a plan",
@@ -135,7 +137,8 @@ def test_each_field_is_in_effect(kind):
     idle = (case for case, verdict in judged.items() if verdict is Verdict.IDLE)
     names = (f"{kind} {platform} {slot.name}" for slot, _, platform in idle)
 
-    assert [name for name in names if not any(re.search(why, name) for why in IDLE)] == []
+    unexplained = [name for name in names if not any(re.search(why, name) for why in IDLE)]
+    assert not unexplained, "\n".join(unexplained)
 
 
 @pytest.mark.long
