@@ -503,7 +503,8 @@ def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_pat
 
     def run(order):
         asked.append("".join(order.limit or "ab"))
-        reports = {speaker: {"cluster": {"fsid": "x"}}} if speaker in asked[-1] else {}
+        cluster = {"fsid": "x", "quorum_names": [], "mons": []}
+        reports = {speaker: {"cluster": cluster}} if speaker in asked[-1] else {}
         return Outcome(playbook=order.playbook, ok=True, run="", reports=reports)
 
     monkeypatch.setattr(one, "run", run)
