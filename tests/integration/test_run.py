@@ -503,7 +503,7 @@ def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_pat
 
     def run(order):
         asked.append("".join(order.limit or "ab"))
-        cluster = {"fsid": "x", "quorum_names": [], "mons": []}
+        cluster = {"fsid": "x", "quorum_names": ["a"], "mons": [{"name": "a", "rank": 0}]}
         reports = {speaker: {"cluster": cluster}} if speaker in asked[-1] else {}
         return Outcome(playbook=order.playbook, ok=True, run="", reports=reports)
 
