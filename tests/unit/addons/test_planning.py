@@ -104,7 +104,8 @@ def test_keepalived_obeys_only_its_peers_and_never_uses_multicast(hosts, peer):
     keepalived = next(addon for addon in group.addons if addon.protocol)
     (conf,) = keepalived.files.values()
     words = re.sub(r"#.*", "", conf).split()
-    assert words[words.index("check_unicast_src") :][1:5] == ["unicast_peer", "{", peer, "}"]
+    rules = f"check_unicast_src lower_prio_no_advert true unicast_peer {{ {peer} }}"
+    assert rules in " ".join(words)
 
 
 @pytest.mark.parametrize(
