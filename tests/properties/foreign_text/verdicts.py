@@ -1,5 +1,6 @@
 """Judges what became of a value. Each rule that is broken raises AssertionError."""
 
+import configparser
 import json
 import re
 import shlex
@@ -130,12 +131,16 @@ def _around_mark(text: str) -> str:
 
 
 def _decoded(value: object) -> Iterator[str]:
-    """Yield all strings, and for a JSON document the strings in it."""
+    """Yield all strings, and for a document in JSON or INI the strings in it."""
     for text in strings(value, _ONLY_COMPARED):
         document = None
         if text[:1] in '{["' and HEAD in text:
             with suppress(ValueError):
                 document = json.loads(text)
+        if "\n[spdk]\n" in text and HEAD in text and document is None:  # NVMe-oF reads its file so
+            parser = configparser.ConfigParser()
+            parser.read_string(text)
+            document = {name: dict(section) for name, section in parser.items()}
         yield from (text,) if document is None else _decoded(document)
 
 
