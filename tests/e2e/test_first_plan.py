@@ -8,12 +8,13 @@ import yaml
 
 from tests import guides
 from tests.e2e.production.admin import DEMO
-from tests.e2e.site import BLOCKED, thrown_away
+from tests.e2e.site import thrown_away
 from tests.fakes.new_clusters import annotated
 from tests.laws.cases import patched
 
 pytestmark = pytest.mark.long
 SHAPE = ("--hosts", "1", "--disks", "1")
+CHANGES_PENDING = 10
 CLASH = "haproxy and RGWs share hosts, and both want port 80"
 
 
@@ -41,7 +42,8 @@ def test_a_clash_is_found_before_anything_is_built(site, tmp_path):
     file = manifest(site, tmp_path, port=80)
     validated, planned = (site.orchestrator(verb, manifest=file) for verb in ("validate", "plan"))
     assert (validated.code, CLASH in validated.err) == (2, True), validated.text
-    assert (planned.code, CLASH in planned.out) == (BLOCKED, True), planned.text
+    blocked = next(line for line in planned.out.splitlines() if line.startswith("blocked: "))
+    assert (planned.code, CLASH in blocked) == (CHANGES_PENDING, True), planned.text
 
 
 def test_the_addons_are_listed(site, tmp_path):

@@ -118,6 +118,8 @@ def check_arrival(sent: Sent, value: str, slot: Slot) -> bool:
         forms += (re.sub("[- ]", "_", whole),)
     if slot.name == "spec.generateBucketName":  # a prefix, which is cut to fit into a name
         forms += (whole[:26],)
+    if ".rgwCommandFlags." in slot.name and sent.objects:  # the kubelet reads `$$` as `$`
+        texts = [text.replace("$$", "$") if text.startswith("--") else text for text in texts]
     for text in texts:
         assert any(form in text for form in forms), f"arrives as {shown(_around_mark(text))}"
     if texts:
