@@ -27,7 +27,7 @@ from orchestrator.ansible.results.events import Fold, Progress
 from orchestrator.ansible.results.facts import Member, fallback_reporting_host, reporting_host
 from orchestrator.ansible.results.late_hosts import LateHosts
 from orchestrator.ansible.results.progress_queue import report_in_background
-from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery, Lock
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 
@@ -129,17 +129,17 @@ class Runner:
         except ssh_keys.KeyRefusedError as error:
             raise InventoryError(str(error)) from error
 
-    def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         """Gather facts from every host, and ask Ceph which pending OSD restarts are safe.
 
         This changes nothing on the hosts. A question about data needs only Ceph's state, so it
         goes first to the one host that reported this state last.
         """
-        asked = osd_query_variables(restarts)
-        if restarts.thorough:
+        asked = osd_query_variables(query)
+        if query.thorough:
             asked["facts_thorough"] = True
-        if restarts.question:
-            asked["facts_question"] = restarts.question
+        if query.placement_question:
+            asked["facts_question"] = query.placement_question
             told = self._speaker and self._ask_for_ceph_state(self._speaker, asked)
             if told and (told.canceled or reporting_host(told)):
                 return told

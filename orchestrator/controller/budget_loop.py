@@ -18,7 +18,7 @@ from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
 from orchestrator.controller.tokens import CanceledError
-from orchestrator.model.facts import Restarts
+from orchestrator.model.facts import FactsQuery
 from orchestrator.model.formats.raw import Raw, mapping_at, value_at
 from orchestrator.model.names import Fsid
 from orchestrator.model.plan import Plan, Step
@@ -120,7 +120,7 @@ class BudgetLoop:
     def _write(self, spec: CephClusterSpec) -> float:
         """Return the seconds until the next look."""
         child_runner = self.managed.child_runner
-        facts = child_runner.facts(Restarts(only_claims=()))
+        facts = child_runner.facts(FactsQuery(only_claims=()))
         plan = budgets.plan(spec, facts)
         for step in plan.steps:
             log.info("the budgets change", why=step.changes[0].reason)

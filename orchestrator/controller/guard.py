@@ -12,7 +12,7 @@ from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.results.facts import Member
 from orchestrator.controller.tokens import Cancellation
-from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile.one_round import Ansible
@@ -29,7 +29,7 @@ class ClusterAnsible(Ansible, Protocol):
         when the pass ends.
         """
 
-    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
         """Read the state of the cluster without scanning any disks.
 
         This starts no Job, so it may run at the same time as a reconcile pass.
@@ -84,9 +84,9 @@ class Guarded:
     def members(self) -> tuple[Member, ...]:
         return self.inner.members()
 
-    def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         self.may()
-        return self._report_outcome(self.inner.observe(restarts))
+        return self._report_outcome(self.inner.observe(query))
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         self.may()
@@ -117,10 +117,10 @@ class ChildRunner:
     namespace: str
     cancellation: Cancellation = field(default_factory=Cancellation)
 
-    def facts(self, restarts: Restarts = NO_RESTARTS) -> Facts:
+    def facts(self, query: FactsQuery = USUAL_QUERY) -> Facts:
         """Return the current facts from the API server and from Ceph."""
         self.cancellation.check()
-        seen = self.inner.glance(self.cancellation.canceled, restarts)
+        seen = self.inner.glance(self.cancellation.canceled, query)
         return replace(answers.build_facts(self.inner.members(), seen), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:

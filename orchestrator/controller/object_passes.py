@@ -32,7 +32,7 @@ from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
 from orchestrator.model.derived import grouped
-from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
 from orchestrator.model.formats.raw import text_at
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.manifest import SpecError, parse_object
@@ -116,7 +116,7 @@ class ObjectPasses:
     view: ProgressView | None = None  # of the command line
     unwritten: set[ObjectKey] = field(default_factory=set)
     oversized: list[Found] = field(default_factory=list)
-    look: Restarts = NO_RESTARTS
+    query: FactsQuery = USUAL_QUERY
 
     def run(self, managed: ManagedCluster, claims: Claims = None) -> float | None:
         """Reconcile the child resources once. Ready claims that `claims` lacks may be left out.
@@ -161,7 +161,7 @@ class ObjectPasses:
                 managed, cluster, self.objects.found(cluster), usable=usable
             )
         read = tuple(str(key_of(one.raw)) for one in some if one.kind is CLAIM)
-        narrow = replace(self, look=Restarts(only_claims=read))
+        narrow = replace(self, query=FactsQuery(only_claims=read))
         return narrow._reconcile_children(managed, cluster, some, usable=usable)  # noqa: SLF001
 
     def _reconcile_external(self, managed: ManagedCluster, cluster: CephCluster) -> float | None:
@@ -274,7 +274,7 @@ class ObjectPasses:
             if one.phase != Phase.DELETING:
                 self._write_status(one, states.deleting_state(one.kind, one.child))
         managed.child_runner.inner.use_secrets(beside.secret_names(tuple(x.child for x in valid)))
-        seen = managed.child_runner.facts(self.look)
+        seen = managed.child_runner.facts(self.query)
         valid = self._without_culprits(valid, cluster, partial(_summarize, seen))
         wanted = Objects(cluster=cluster, children=tuple(one.child for one in valid))
         facts = upgrading.mark_daemons(wanted, seen)
@@ -296,7 +296,7 @@ class ObjectPasses:
             fsid, before = step.fsid or Fsid(""), facts.upgrade
             outcome = managed.child_runner.apply(variables.for_step(step, facts, fsid))
             failures = outcome.failures
-            seen = managed.child_runner.facts(self.look)
+            seen = managed.child_runner.facts(self.query)
             facts = upgrading.mark_daemons(wanted, seen)
             changed = [*(one for one in valid if own[one.child.key].changes), *free]
             valid, free = self._with_fresh_context(cluster, changed, valid, free)
@@ -364,7 +364,9 @@ class ObjectPasses:
         plan = planner.plan(wanted, facts, memory)
         if not plan.edits:
             return plan
-        told = managed.child_runner.facts(replace(self.look, question=consequences.question(plan)))
+        told = managed.child_runner.facts(
+            replace(self.query, placement_question=consequences.question(plan))
+        )
         return planner.plan(
             wanted, consequences.with_answer(facts, plan.edits, told.cluster), memory
         )

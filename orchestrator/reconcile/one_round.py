@@ -21,7 +21,7 @@ from orchestrator.model import certificates
 from orchestrator.model.daemons import overview
 from orchestrator.model.disks import pace, refusal
 from orchestrator.model.disks.decisions import Decision
-from orchestrator.model.facts import Cluster, Facts, Lock, Restarts, StoredIdentity
+from orchestrator.model.facts import Cluster, Facts, FactsQuery, Lock, Restarts, StoredIdentity
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.mons import mon_outages
 from orchestrator.model.names import ClusterKey, Fsid, HostName
@@ -55,7 +55,7 @@ class Ansible(Protocol):
 
     def members(self) -> tuple[Member, ...]: ...
 
-    def observe(self, restarts: Restarts = ...) -> Outcome: ...
+    def observe(self, query: FactsQuery = ...) -> Outcome: ...
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome: ...
 
@@ -197,7 +197,7 @@ def compute_plan(
 def _with_stop_answers(
     cluster: CephCluster, world: World, facts: Facts, plan: Plan
 ) -> tuple[Facts, Plan]:
-    _members, outcome = _gather_facts(world.ansible, _osd_queries(cluster.key, world, cluster))
+    _members, outcome = _gather_facts(world.ansible, _facts_query(cluster.key, world, cluster))
     if outcome.canceled or failed_before_any_result(outcome):
         return facts, plan
     facts = _complete_and_cache_facts(cluster.key, world, answers.update_facts(facts, outcome))
@@ -206,7 +206,8 @@ def _with_stop_answers(
 
 def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
     """Look at the cluster with a question about the places of data."""
-    return answers.reported_cluster_state(world.ansible.observe(Restarts(question=question)))
+    query = FactsQuery(placement_question=question)
+    return answers.reported_cluster_state(world.ansible.observe(query))
 
 
 def _plan(cluster: CephCluster, world: World, facts: Facts) -> Plan:
@@ -292,7 +293,7 @@ def get_or_gather_facts(
     if known is not None:
         return known, None
     for _ in range(ELECTION_LOOKS):
-        members, outcome = _gather_facts(world.ansible, _osd_queries(key, world, cluster))
+        members, outcome = _gather_facts(world.ansible, _facts_query(key, world, cluster))
         facts = answers.build_facts(members, outcome)
         if outcome.canceled or not planning.electing(facts):
             break
@@ -300,14 +301,15 @@ def get_or_gather_facts(
     return _complete_and_cache_facts(key, world, facts), outcome
 
 
-def _osd_queries(key: ClusterKey, world: World, cluster: CephCluster | None) -> Restarts:
+def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> FactsQuery:
     sizes = cluster is not None and cluster.spec.storage.allow_osd_crush_weight_update
-    return replace(world.cache.restarts.get(key, Restarts()), sizes=sizes, thorough=world.thorough)
+    restarts = world.cache.restarts.get(key, Restarts())
+    return replace(restarts.query, osd_sizes=sizes, thorough=world.thorough)
 
 
-def _gather_facts(ansible: Ansible, restarts: Restarts) -> tuple[tuple[Member, ...], Outcome]:
+def _gather_facts(ansible: Ansible, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
     """Gather the facts of the inventory's hosts. The look also lists them, so it comes first."""
-    outcome = ansible.observe(restarts)
+    outcome = ansible.observe(query)
     return ansible.members(), outcome
 
 

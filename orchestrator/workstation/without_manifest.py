@@ -9,7 +9,7 @@ from orchestrator.ansible.passwords import Passwords
 from orchestrator.ansible.results import facts as answers
 from orchestrator.ansible.run import Runner
 from orchestrator.console.progress import ProgressView
-from orchestrator.model.facts import NO_RESTARTS, Facts, Restarts
+from orchestrator.model.facts import USUAL_QUERY, Facts, FactsQuery
 from orchestrator.model.outcome import Outcome
 from orchestrator.reconcile import one_round
 from orchestrator.workstation import on_hosts
@@ -32,9 +32,9 @@ class Hosts:
             passwords=given,
         )
 
-    def observe(self, questions: Restarts = NO_RESTARTS) -> Outcome:
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         with self._interruption.noticed():
-            seen = self.runner.observe(questions)
+            seen = self.runner.observe(query)
         if seen.canceled:
             raise FailedError(seen, self._interruption.number)
         return seen

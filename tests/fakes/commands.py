@@ -39,7 +39,7 @@ class Runner:
             raise InventoryError("hosts.yml: ERROR! no such group")
         return self.machines.members()
 
-    def observe(self, _restarts):
+    def observe(self, _query):
         if self.broken == "ansible":
             failure = Failure(host="localhost", task="", message="ERROR! no module named x")
             return Outcome(ok=False, run="7", playbook="facts.yml", failures=(failure,))

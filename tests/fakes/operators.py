@@ -16,7 +16,7 @@ from typing import Any
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.results.facts import Member
 from orchestrator.ansible.run import Callbacks
-from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.outcome import Outcome
 from orchestrator.stores.kubernetes.clusters import OneCluster
 from orchestrator.stores.kubernetes.connection import CONFIG_MAP, SECRET, ConflictError, Kind
@@ -52,8 +52,8 @@ class Scripted:
     def members(self) -> tuple[Member, ...]:
         return self.machines.members()
 
-    def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
-        return self.machines.observe(restarts)
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
+        return self.machines.observe(query)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         if self._cut_off():
@@ -67,7 +67,7 @@ class Scripted:
             self._write(CONFIG_MAP, ENDPOINTS)
         return outcome
 
-    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
         del canceled
         return self.machines.observe()
 

@@ -11,7 +11,7 @@ import pytest
 from orchestrator.ansible import head_start, launch, private
 from orchestrator.ansible.inventories import InventoryError
 from orchestrator.ansible.run import Runner
-from orchestrator.model.facts import Restarts
+from orchestrator.model.facts import FactsQuery
 from tests.waiting import eventually
 
 INVENTORY = """\
@@ -84,7 +84,7 @@ def test_a_look_that_nobody_asks_for_touches_no_host_and_leaves_nothing(inventor
 
 def test_a_look_with_other_questions_starts_anew(inventory, tmp_path):
     with head_start.first_look([inventory], thorough=False) as early:
-        outcome = runner(inventory, early).observe(Restarts(sizes=True))
+        outcome = runner(inventory, early).observe(FactsQuery(osd_sizes=True))
     assert (outcome.ok, outcome.run != early.name) == (True, True)
     assert (tmp_path / "touched").read_text() == "\n"
 

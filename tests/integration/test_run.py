@@ -23,9 +23,9 @@ from orchestrator.ansible.results import artifacts
 from orchestrator.ansible.results.events import Progress
 from orchestrator.ansible.results.facts import build_facts
 from orchestrator.ansible.run import Runner
+from orchestrator.model.facts import FactsQuery
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
-from orchestrator.model.plan import Restarts
 from orchestrator.report import tasks
 
 HERE = """\
@@ -509,5 +509,5 @@ def test_a_question_goes_to_all_hosts_only_if_the_last_speaker_is_silent(tmp_pat
 
     monkeypatch.setattr(one, "run", run)
     for speaker in "aabb":
-        assert speaker in one.observe(Restarts(question={"each": ["host"]})).reports
+        assert speaker in one.observe(FactsQuery(placement_question={"each": ["host"]})).reports
     assert asked == ["ab", "a", "a", "ab", "b"]

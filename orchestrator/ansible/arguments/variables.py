@@ -13,7 +13,7 @@ from typing import Any, assert_never
 from orchestrator.ansible.arguments import adoption, host_variables, packages, settings, upgrades
 from orchestrator.model.applications import losses
 from orchestrator.model.daemons.packages import Order
-from orchestrator.model.facts import DaemonType, Facts, Restarts
+from orchestrator.model.facts import DaemonType, Facts, FactsQuery
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import (
@@ -267,7 +267,7 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
                 # Without a device to prepare, only that look finds an unfinished preparation.
                 "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
                 **_restart_consent_variables(step),
-                **osd_query_variables(step.next),
+                **osd_query_variables(step.next.query),
             }
         case HostStep() | PackageStep():
             return {}
@@ -300,18 +300,18 @@ def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
     return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
 
 
-def osd_query_variables(restarts: Restarts) -> dict[str, Any]:
+def osd_query_variables(query: FactsQuery) -> dict[str, Any]:
     """Return the variables that enable extra OSD queries in the role `facts`.
 
     For example, if OSDs need a restart, the role asks Ceph which of them may stop now.
     """
-    sizes = {"facts_grown_osds": True} if restarts.sizes else {}
-    if not restarts.waiting:
+    sizes = {"facts_grown_osds": True} if query.osd_sizes else {}
+    if not query.osds_to_stop:
         return sizes
     return {
         **sizes,
-        "facts_restarting_osds": list(restarts.waiting),
-        "facts_restarting_at_once": restarts.at_once,
+        "facts_restarting_osds": list(query.osds_to_stop),
+        "facts_restarting_at_once": query.stops_at_once,
     }
 
 

@@ -45,7 +45,7 @@ from orchestrator.ansible.run import (
     fork_count,
     silent_callbacks,
 )
-from orchestrator.model.facts import NO_RESTARTS, Restarts
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery
 from orchestrator.model.formats.raw import Raw, text_at, value_at
 from orchestrator.model.mons import mon_objects
 from orchestrator.model.names import HostName
@@ -161,7 +161,7 @@ class ClusterRunner:
     def members(self) -> tuple[Member, ...]:
         return tuple(node.member for node in self._nodes())
 
-    def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
         A node's disks are scanned only if its cached scan is outdated.
@@ -169,12 +169,12 @@ class ClusterRunner:
         started = time.monotonic()
         try:
             read = self._check_image_and_read if self._alone() else self._read_full_state
-            outcome = read(restarts)
+            outcome = read(query)
         except (OSError, StoreError) as error:
             outcome = self._failed_outcome(LOOK, str(error))
         return replace(outcome, seconds=time.monotonic() - started)
 
-    def _check_image_and_read(self, restarts: Restarts) -> Outcome:
+    def _check_image_and_read(self, query: FactsQuery) -> Outcome:
         """Read the state of the whole cluster, unless its image must not be used.
 
         For a new cluster, the search for mon data runs at the same time as the check of the
@@ -185,7 +185,7 @@ class ClusterRunner:
         with ThreadPoolExecutor(max_workers=1) as pool:
             search = pool.submit(self._search_mons_early).result if early else dict
             if not (trouble := self._image_error()):
-                return self._read_full_state(restarts, search)
+                return self._read_full_state(query, search)
             self._search_abandoned.set()  # its pods would wait minutes for the same image
         self._search_abandoned.clear()
         return self._failed_outcome(LOOK, trouble)
@@ -219,13 +219,13 @@ class ClusterRunner:
         """
         return replace(reports.failed_outcome(playbook, why), canceled=self._canceled())
 
-    def glance(self, canceled: Callable[[], bool], restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def glance(self, canceled: Callable[[], bool], query: FactsQuery = USUAL_QUERY) -> Outcome:
         """Read the state of the nodes, their daemons and Ceph.
 
         The state of the disks comes from the cached scans, even if they are outdated.
         """
         found = self._nodes()
-        answer = self._query_cluster(found, restarts, canceled)
+        answer = self._query_cluster(found, query, canceled)
         return reports.build_outcome(found, answer, self._disks.notes())
 
     def beside(
@@ -376,26 +376,26 @@ class ClusterRunner:
         Returns the run's outcome with the new state.
         """
         self._cache_disk_scans(outcome, states_before_scan)
-        restarts = Restarts(
-            waiting=tuple(variables.extra.get("facts_restarting_osds") or ()),
-            at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
+        query = FactsQuery(
+            osds_to_stop=tuple(variables.extra.get("facts_restarting_osds") or ()),
+            stops_at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
             thorough=bool(variables.extra.get("facts_thorough")),
         )
-        seen = self._read_full_state(restarts)
+        seen = self._read_full_state(query)
         if not seen.reports:
             failures = (*outcome.failures, *seen.failures)
             return replace(outcome, ok=False, failures=failures, reports={})
         return replace(outcome, reports=seen.reports)
 
     def _read_full_state(
-        self, restarts: Restarts, early_search: Callable[[], MonData] = dict
+        self, query: FactsQuery, early_search: Callable[[], MonData] = dict
     ) -> Outcome:
         """Read the state of the whole cluster, and repeat each disk scan that is outdated.
 
         `early_search` waits for a search for mon data that runs already, and returns its result.
         """
         found = self._nodes()
-        answer, began = self._query_cluster(found, restarts), time.monotonic()
+        answer, began = self._query_cluster(found, query), time.monotonic()
         searched = early_search()
         outcome = reports.build_outcome(found, answer, self._disks.notes())
         asked = answers.reported_cluster_state(outcome) is not None
@@ -409,13 +409,13 @@ class ClusterRunner:
         failures = self._scan_disks(stale)
         if failures or time.monotonic() - began > LASTING_SECONDS:
             found = self._nodes()
-            answer = self._query_cluster(found, restarts)
+            answer = self._query_cluster(found, query)
         outcome = reports.build_outcome(found, answer, self._disks.notes())
         return reports.mark_failed_scans(outcome, failures)
 
     def _search_mons_early(self) -> MonData:
         found = self._nodes()
-        outcome = reports.build_outcome(found, self._query_cluster(found, NO_RESTARTS), {})
+        outcome = reports.build_outcome(found, self._query_cluster(found, USUAL_QUERY), {})
         return self._mon_search.run(found, outcome)
 
     @property
@@ -433,7 +433,7 @@ class ClusterRunner:
     def _query_cluster(
         self,
         all_nodes: Sequence[nodes.Node],
-        restarts: Restarts,
+        query: FactsQuery,
         canceled: Callable[[], bool] | None = None,
     ) -> Raw:
         """Query the API server about each Ready node, and query Ceph for its state."""
@@ -454,12 +454,12 @@ class ClusterRunner:
                     for node in ready
                 },
                 "timeout": self._settings.command_seconds,
-                "restarting_osds": list(restarts.waiting),
-                "restarting_at_once": restarts.at_once,
+                "restarting_osds": list(query.osds_to_stop),
+                "restarting_at_once": query.stops_at_once,
                 "grown_osds": _needs_osd_sizes(self._cluster_object()),
-                "thorough": restarts.thorough or is_thorough(self._cluster()),
-                "question": restarts.question,
-                "only_claims": restarts.only_claims,
+                "thorough": query.thorough or is_thorough(self._cluster()),
+                "question": query.placement_question,
+                "only_claims": query.only_claims,
                 "digests": secret_facts["secrets"],
                 "image": asdict(image),
             },

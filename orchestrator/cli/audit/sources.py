@@ -183,7 +183,7 @@ def asker(station: on_hosts.Workstation) -> Ask:
 def _of_inventory(target: options.Target, scratch: Path) -> Source:
     from orchestrator.ansible.results import facts as parsing
     from orchestrator.cli.common import reading
-    from orchestrator.model.facts import Restarts
+    from orchestrator.model.facts import FactsQuery
     from orchestrator.workstation.without_manifest import Hosts
 
     given = passwords.prompt_for_passwords(target.asked)
@@ -191,7 +191,9 @@ def _of_inventory(target: options.Target, scratch: Path) -> Source:
 
     @ending.report_user_errors
     def look(question: Mapping[str, Any]) -> Cluster | None:
-        return parsing.reported_cluster_state(hosts.observe(Restarts(question=question)))
+        return parsing.reported_cluster_state(
+            hosts.observe(FactsQuery(placement_question=question))
+        )
 
     return _looked(str(target.inventories[0]), hosts.facts(), lambda x: _patiently(look, x))
 

@@ -68,6 +68,7 @@ __all__ = [
     "NO_FSID",
     "NO_RESTARTS",
     "UNSCHEDULABLE",
+    "USUAL_QUERY",
     "AuthEntity",
     "Certificate",
     "Cluster",
@@ -78,6 +79,7 @@ __all__ = [
     "Dashboard",
     "Device",
     "Facts",
+    "FactsQuery",
     "Filesystem",
     "FoundAddon",
     "GrownOsd",
@@ -118,6 +120,29 @@ __all__ = [
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class FactsQuery:
+    """What to ask besides the usual, when facts are gathered.
+
+    - `osds_to_stop`: the OSDs for which to ask `ok-to-stop`, in this order
+    - `stops_at_once`: the maximum number of them that stop together
+    - `osd_sizes`: whether to ask which OSDs are now larger than their CRUSH weight
+    - `thorough`: whether to read all that is otherwise read in turns
+    - `placement_question`: what to ask about the places of data
+    - `only_claims`: in Kubernetes, the bucket claims whose buckets are read; None for all
+    """
+
+    osds_to_stop: tuple[OsdId, ...] = ()
+    stops_at_once: int = 1
+    osd_sizes: bool = False
+    thorough: bool = False
+    placement_question: Mapping[str, Any] | None = field(default=None, hash=False)
+    only_claims: tuple[str, ...] | None = None
+
+
+USUAL_QUERY = FactsQuery()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Restarts:
     """The progress of a rolling restart of OSDs.
 
@@ -126,10 +151,6 @@ class Restarts:
     - `at_once`: the maximum number of OSDs that restart together
     - `refused`: whether Ceph allows none of the waiting OSDs to stop
     - `refused_seconds`: how long `refused` has been true
-    - `sizes`: whether we also ask Ceph which OSDs are now larger than their CRUSH weight
-    - `thorough`: whether the same look also reads all that is otherwise read in turns
-    - `question`: what the same look asks about the places of data
-    - `only_claims`: in Kubernetes, the bucket claims whose buckets it reads; None for all
     """
 
     waiting: tuple[OsdId, ...] = ()
@@ -137,14 +158,15 @@ class Restarts:
     at_once: int = 1
     refused: bool = False
     refused_seconds: float = 0.0
-    sizes: bool = False
-    thorough: bool = False
-    question: Mapping[str, Any] | None = field(default=None, hash=False)
-    only_claims: tuple[str, ...] | None = None
 
     @property
     def progress(self) -> str:
         return f"{len(set(self.begun) - set(self.waiting))} of {len(self.begun)}"
+
+    @property
+    def query(self) -> FactsQuery:
+        """The query that asks Ceph which of the waiting OSDs may stop."""
+        return FactsQuery(osds_to_stop=self.waiting, stops_at_once=self.at_once)
 
 
 NO_RESTARTS = Restarts()

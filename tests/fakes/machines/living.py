@@ -32,7 +32,7 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.modules import ceph_auto
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.daemons.packages import Policy
-from orchestrator.model.facts import NO_RESTARTS, Lock
+from orchestrator.model.facts import USUAL_QUERY, Lock
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import containers, playbooks, rescue
 from tests.fakes.machines.commands import Client
@@ -224,11 +224,11 @@ class Living(Machines):
         kinds = ("mon", "mgr", "osd")
         return {**{kind: counted(kind) for kind in kinds}, "overall": counted(*kinds)}
 
-    def observe(self, restarts=NO_RESTARTS):
+    def observe(self, query=USUAL_QUERY):
         self.wait(_PLAYBOOK_SECONDS)
-        self._question = restarts.question
+        self._question = query.placement_question
         try:
-            return Machines.observe(self, restarts)
+            return Machines.observe(self, query)
         finally:
             self._question = None
 

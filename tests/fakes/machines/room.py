@@ -5,7 +5,7 @@ from typing import Any
 
 from orchestrator.ansible.arguments.variables import Variables, osd_query_variables
 from orchestrator.ansible.results.facts import Member
-from orchestrator.model.facts import NO_RESTARTS, Lock, Restarts
+from orchestrator.model.facts import USUAL_QUERY, FactsQuery, Lock
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import playbooks
@@ -31,9 +31,9 @@ class Machines(Ceph):
             if one.listed
         )
 
-    def observe(self, restarts: Restarts = NO_RESTARTS) -> Outcome:
+    def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         self.runs.append("facts.yml")
-        self.asked = osd_query_variables(restarts)
+        self.asked = osd_query_variables(query)
         names = [name for name, machine in self.machines.items() if machine.listed]
         return self._outcome("facts.yml", names, ())
 

@@ -8,7 +8,7 @@ import pytest
 from orchestrator.ansible import run
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.ansible.inventories import InventoryError
-from orchestrator.model.facts import Lock, Restarts
+from orchestrator.model.facts import FactsQuery, Lock
 from orchestrator.model.outcome import Outcome
 
 
@@ -81,7 +81,7 @@ def test_where_the_leaders_host_is_not_there_another_mon_is_asked(tmp_path, monk
     monkeypatch.setattr(run.Runner, "run", ran)
     extra = {"facts_restarting_osds": [4], "ceph_fsid": "f"}
     variables = Variables(playbook="osd.yml", targets=(), hosts={"store-b": {}}, extra=extra)
-    asked = Restarts(waiting=(4,), at_once=2)
+    asked = FactsQuery(osds_to_stop=(4,), stops_at_once=2)
     one = runner(tmp_path / "inventory")
 
     outcome = one.apply(variables) if step else one.observe(asked)

@@ -22,7 +22,7 @@ class Inner:
     def members(self):
         return ()
 
-    def observe(self, restarts=None):
+    def observe(self, query=None):
         self.asked.append("observe")
         return Outcome(ok=True, run="1", playbook="facts.yml")
 

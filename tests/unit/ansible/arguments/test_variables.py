@@ -4,7 +4,7 @@ import pytest
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.model.disks.decisions import WantedDevice
-from orchestrator.model.facts import DaemonType, Restarts
+from orchestrator.model.facts import DaemonType, FactsQuery, Restarts
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import (
     AbsentStep,
@@ -345,8 +345,11 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
 
 
 def test_sizes_of_osds_are_asked_for_beside_whatever_else_is():
-    assert variables.osd_query_variables(Restarts(sizes=True)) == {"facts_grown_osds": True}
-    both = variables.osd_query_variables(Restarts(sizes=True, waiting=(3,), at_once=2))
+    sizes = FactsQuery(osd_sizes=True)
+    assert variables.osd_query_variables(sizes) == {"facts_grown_osds": True}
+    both = variables.osd_query_variables(
+        FactsQuery(osd_sizes=True, osds_to_stop=(3,), stops_at_once=2)
+    )
     assert both == {
         "facts_grown_osds": True,
         "facts_restarting_osds": [3],
