@@ -23,7 +23,7 @@ theme:
 
 plugins: [search]
 
-hooks: [handbook/navigation.py]
+hooks: [handbook/navigation.py, handbook/moved.py]
 
 markdown_extensions:
   - admonition
@@ -49,7 +49,7 @@ nav:
       - Demo on hosts: first-cluster.md
       - Store your first object: first-object.md
       - Demo on Kubernetes: first-cluster-kubernetes.md
-      - Install on hosts: init.md
+      - Install on hosts: install-on-hosts.md
       - Install on Kubernetes: kubernetes.md
   - Migrate:
       - From cephadm: from-cephadm.md
@@ -57,15 +57,15 @@ nav:
       - From Rook: from-rook.md
       - Existing clusters and resources: adoption.md
   - Configure:
-      - Inventory and SSH: connecting.md
+      - Inventory and SSH: inventory.md
       - Packages: packages.md
       - Containers: containers.md
-      - OSDs and disks: storage.md
-      - OSDs on PVCs, and encryption: claims.md
+      - OSDs and disks: osds.md
+      - OSDs on PVCs, and encryption: osds-on-pvcs.md
       - Placement and CRUSH: placement.md
       - Networks: networks.md
       - Ceph options and secrets: configuration.md
-      - Resource limits and logs: services.md
+      - Resource limits and logs: limits-and-logs.md
       - Dashboard: dashboard.md
       - Stretch clusters: stretch.md
       - External cluster: external-cluster.md
@@ -77,14 +77,14 @@ nav:
       - CephFS: filesystems.md
       - NFS: nfs.md
       - Object storage (RGW): object-stores.md
-      - RGW with HTTPS, Vault, Keystone: gateways.md
+      - RGW with HTTPS, Vault, Keystone: rgw-https.md
       - Buckets (OBC): buckets.md
       - Bucket notifications: notifications.md
       - PVCs for pods (CSI): volumes.md
-      - cephx users: applications.md
-      - Virtual IP: virtual-addresses.md
+      - cephx users: cephx-users.md
+      - Virtual IP: virtual-ip.md
       - Mirroring: mirroring.md
-      - Multisite: sites.md
+      - Multisite: multisite.md
       - COSI and NVMe-oF: cosi-and-nvmeof.md
   - Operate:
       - Check and change a cluster: operations.md
@@ -93,23 +93,23 @@ nav:
       - Add hosts and disks: adding-hosts.md
       - Replace or remove them: disks-and-hosts.md
       - Maintenance and reboots: reboots.md
-      - Rebalancing and backfill: moving-data.md
+      - Rebalancing and backfill: rebalancing.md
       - What if a host fails: what-if.md
       - Upgrade Ceph: upgrades.md
-      - Upgrade the orchestrator: updating.md
+      - Upgrade the orchestrator: upgrade-orchestrator.md
       - Rotate keys: keys.md
       - Monitoring: monitoring.md
       - Uninstall: uninstall.md
   - Recover:
-      - By symptom: reliability.md
+      - By symptom: troubleshooting-by-symptom.md
       - Backup: backups.md
       - Disaster recovery on hosts: recovery.md
       - Disaster recovery in Kubernetes: recovery-kubernetes.md
       - Message codes: troubleshooting.md
   - Concepts:
       - Architecture: architecture.md
-      - Drift and rollback: laws.md
-      - Pool safety: pools.md
+      - Drift and rollback: drift.md
+      - Pool safety: pool-safety.md
       - Overlapping operations: overlapping-operations.md
       - The operator: operator.md
       - Security: security.md

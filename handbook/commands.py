@@ -26,7 +26,7 @@ Usage: orchestrator plan [OPTIONS]
 PASSWORDS = """
 ## Options for passwords
 
-They work [as in Ansible](connecting.md#passwords).
+They work [as in Ansible](inventory.md#passwords).
 
 | option | meaning |
 |---|---|

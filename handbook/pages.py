@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from handbook import checks, commands, decisions, diagram, kinds, manifest, roles
+from handbook import checks, commands, decisions, diagram, kinds, manifest, moved, roles
 from orchestrator.cli import cli
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
@@ -16,5 +16,6 @@ def made() -> dict[str, str]:
         "images/pass.svg": diagram.drawn(DOCS / "images" / "pass.yaml"),
         "manifest.md": manifest.page(),
         **kinds.pages(),
+        **moved.pages(),
         **{f"../roles/{name}": text for name, text in roles.made().items()},
     }

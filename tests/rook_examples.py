@@ -46,7 +46,7 @@ def for_lab(cluster: dict[str, Any], own_example: Path) -> dict[str, Any]:
 
 def on_claims(*, portable: bool) -> dict[str, Any]:
     """Return the guide's cluster on claims. Portable OSDs are prepared in different zones."""
-    cluster = guides.manifests("claims.md")[0]
+    cluster = guides.manifests("osds-on-pvcs.md")[0]
     cluster["spec"] |= USUAL
     if portable:
         spread = {

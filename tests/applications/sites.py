@@ -10,7 +10,7 @@ from botocore.exceptions import BotoCoreError, ClientError
 from tests import guides
 from tests.waiting import eventually
 
-PAGE = "sites.md"
+PAGE = "multisite.md"
 _PER_SITE = 5
 QUICK = {
     "rgw_data_log_num_shards": "2",

@@ -10,7 +10,7 @@ import click
 import pytest
 import yaml
 
-from handbook import commands, decisions, diagram, fields, kinds, pages
+from handbook import commands, decisions, diagram, fields, kinds, moved, pages
 from orchestrator.model.manifest.support import EFFECTS, GIVEN
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
@@ -168,7 +168,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_no_page_loads_anything_from_elsewhere(site: Path) -> None:
-    found = sorted(site.rglob("*.html"))
+    found = sorted(path for path in site.rglob("*.html") if path.parent.name not in moved.MOVED)
     assert len(found) > len(list(DOCS.glob("*.md")))
     for path in found:
         loads = Loads()
@@ -194,10 +194,21 @@ def test_the_site_has_the_pages_that_messages_name(site: Path) -> None:
         assert not anchor or f'id="{anchor}"' in html, (page, anchor)
 
 
+@pytest.mark.parametrize("old", ["storage", "claims", "gateways"])
+def test_the_pages_that_released_messages_name_lead_to_their_successors(
+    site: Path, old: str
+) -> None:
+    (in_folder,) = re.findall(r"\]\((.+)\)", (DOCS / f"{old}.md").read_text())
+    (on_site,) = re.findall(r'href="(.+)"', (site / old / "index.html").read_text())
+
+    assert (DOCS / in_folder).read_text().startswith("# ")
+    assert "<h1" in (site / old / on_site / "index.html").read_text()
+
+
 def test_every_page_can_be_reached() -> None:
     config = yaml.load((ROOT / "mkdocs.yml").read_text(), Loader=yaml.CSafeLoader)
     named = set(re.findall(r"[\w/-]+\.md", str(config["nav"])))
-    there = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")}
+    there = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")} - set(moved.pages())
     assert named == {name for name in there if not name.startswith(("decisions/0", "kinds/"))}
 
 

@@ -20,7 +20,7 @@ from tests.kubernetes.site import MANIFESTS, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-GUIDE, _ = guides.manifests("claims.md")
+GUIDE, _ = guides.manifests("osds-on-pvcs.md")
 (SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
 OSDS = "app=rook-ceph-osd"
 

@@ -26,7 +26,7 @@ from tests.kubernetes.site import MANIFESTS, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
 
-_, GUIDE = guides.manifests("claims.md")
+_, GUIDE = guides.manifests("osds-on-pvcs.md")
 (SET,) = GUIDE["spec"]["storage"]["storageClassDeviceSets"]
 OSDS, KEY = "app=rook-ceph-osd", "rook-ceph-osd-encryption-key-{}"
 TEXT = "a text that no volume may show"

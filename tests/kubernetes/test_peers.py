@@ -1,6 +1,6 @@
 """The example's cluster in Kubernetes exchanges data with a cluster on one host.
 
-The manifests are those of docs/mirroring.md and docs/sites.md. The tests follow each other.
+The manifests are those of docs/mirroring.md and docs/multisite.md. The tests follow each other.
 """
 
 import json

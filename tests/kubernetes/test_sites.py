@@ -1,4 +1,4 @@
-"""The first site of docs/sites.md in Kubernetes: created, used, and deleted.
+"""The first site of docs/multisite.md in Kubernetes: created, used, and deleted.
 
 The tests follow each other, and the last one deletes all resources.
 """

@@ -15,7 +15,7 @@ INSTALL, AUDIT, *_ = blocks(ROOT / "README.md")
 
 
 def test_the_manual_installs_it_in_the_same_way():
-    assert next(blocks(ROOT / "docs" / "init.md")).commands == INSTALL.commands
+    assert next(blocks(ROOT / "docs" / "install-on-hosts.md")).commands == INSTALL.commands
 
 
 @pytest.mark.long

@@ -66,7 +66,7 @@ def ignored_field_notices(
     if named:
         text = f"object store {store} is made without {', '.join(named)}: "
         text += (
-            "see docs/gateways.md" if on_hosts else "a pod of Rook's loses it with its next change"
+            "see docs/rgw-https.md" if on_hosts else "a pod of Rook's loses it with its next change"
         )
         yield Reason(code="ObjectStoreIncomplete", message=text)
 

@@ -55,7 +55,7 @@ def notices(facts: Facts) -> Iterator[Reason]:
             text = (
                 f"the PVC {name} of {daemon.name} was deleted, and goes when the pod ends. The "
                 f"volume {deleted[name].volume} needs the reclaim policy Retain. Then bind it "
-                f"again as docs/claims.md says, or {remedy}"
+                f"again as docs/osds-on-pvcs.md says, or {remedy}"
             )
             yield Reason(code="ClaimDeleted", message=text)
 

@@ -1,4 +1,4 @@
-"""One realm in two clusters, from the manifests of docs/sites.md.
+"""One realm in two clusters, from the manifests of docs/multisite.md.
 
 The tests follow each other, and the last one deletes all resources.
 """

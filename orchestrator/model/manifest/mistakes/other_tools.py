@@ -19,7 +19,7 @@ _SERVICES: Mapping[str, str] = {
     "mon": f"spec.mon of the {KIND}",
     "nfs": "a CephNFS",
     "nvmeof": "a CephNVMeOFGateway",
-    "osd": f"spec.storage of the {KIND} (docs/storage.md)",
+    "osd": f"spec.storage of the {KIND} (docs/osds.md)",
     "rbd-mirror": "a CephRBDMirror",
     "rgw": "a CephObjectStore",
 }

@@ -222,7 +222,7 @@ def test_fields_without_effect_are_named():
     spec = {**SMALLEST, "gateway": {"port": 80, "securePort": 443}}
     (notice,) = planned(room(), spec).notices
     assert notice.message == (
-        "object store objects is made without spec.gateway.securePort: see docs/gateways.md"
+        "object store objects is made without spec.gateway.securePort: see docs/rgw-https.md"
     )
 
 

@@ -60,8 +60,8 @@ def test_a_deleted_claim_of_a_database_is_a_warning_too():
 
     assert told(with_osd(data, database).notices, "ClaimDeleted") == (
         "the PVC db of osd.3 was deleted, and goes when the pod ends. The volume pv-7 needs the "
-        "reclaim policy Retain. Then bind it again as docs/claims.md says, or move its data away "
-        "with `orchestrator osd remove 3`"
+        "reclaim policy Retain. Then bind it again as docs/osds-on-pvcs.md says, or move its "
+        "data away with `orchestrator osd remove 3`"
     )
 
 
