@@ -273,13 +273,17 @@ class Manager:
                 namespace=self.inputs.namespace,
                 labels=labels,
                 metadata_only=True,
+                announced=True,  # no pass releases it if its cluster is gone
                 optional=True,  # the Role of an earlier release does not allow the watch
             )
             for kind, labels in PROTECTED
         ]
         return [
             self._informer(clusters, self._on_cluster),
-            *(self._informer(subject, self._on_volume_claim) for subject in volumes),
+            *(
+                self._informer(subject, partial(self._on_volume_claim, subject.kind))
+                for subject in volumes
+            ),
             self._informer(settings, self._on_settings),
             self._informer(nodes, self._on_node),
             self._informer(found, self._on_discovery),
@@ -394,10 +398,10 @@ class Manager:
         for key in tuple(self.managed_clusters):
             self.queue.nudge(key, NODE_SECONDS)
 
-    def _on_volume_claim(self, change: News, raw: Raw) -> None:
+    def _on_volume_claim(self, kind: Kind, change: News, raw: Raw) -> None:
         """Queue a pass for a deleted claim at once: its daemon can be saved only while it runs."""
-        if self.inputs.namespace_guard and change is not News.DELETED and is_being_deleted(raw):
-            self.inputs.namespace_guard.release_deleted(key_of(raw).namespace)
+        if self.inputs.namespace_guard and change is not News.DELETED:
+            self.inputs.namespace_guard.release_if_deleted(kind, raw)
         for key in tuple(self.managed_clusters):
             if change is not News.ADDED and key.namespace == key_of(raw).namespace:
                 self.queue.wake(key, NODE_SECONDS)

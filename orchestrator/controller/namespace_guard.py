@@ -8,11 +8,12 @@ from functools import partial
 from orchestrator import status
 from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
+from orchestrator.controller.object_changes import cluster_view
+from orchestrator.model.formats.raw import Raw
 from orchestrator.status import condition_times
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import data_protection
-from orchestrator.stores.kubernetes.clusters import is_being_deleted
-from orchestrator.stores.kubernetes.connection import Connection
+from orchestrator.stores.kubernetes.connection import Connection, Kind
 from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intents, namespace_message
 
 REPORT_SECONDS = 5.0
@@ -27,12 +28,14 @@ class NamespaceGuard:
 
     def protect(self, managed: ManagedCluster) -> None:
         """Bring the finalizers of a cluster's PVCs and disk keys up to date."""
-        self.release_deleted(managed.key.namespace)
-        if not is_being_deleted(managed.source.latest):
-            _try(lambda: data_protection.protect(self.connection, managed.key.namespace))
-
-    def release_deleted(self, namespace: str) -> None:
+        view, namespace = cluster_view(managed.source.latest), managed.key.namespace
         _try(lambda: data_protection.release_deleted(self.connection, namespace))
+        if not (view.deleting or view.skipped):
+            _try(lambda: data_protection.protect(self.connection, namespace))
+
+    def release_if_deleted(self, kind: Kind, raw: Raw) -> None:
+        """Let a deleted PVC or disk key go, also if its cluster is paused or gone."""
+        _try(lambda: data_protection.release_if_deleted(self.connection, kind, raw))
 
     def report_at_exit(self, clusters: Sequence[ManagedCluster]) -> None:
         """Write the status now if a namespace is deleted: Kubernetes ends its pods first."""

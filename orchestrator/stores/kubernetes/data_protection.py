@@ -5,13 +5,14 @@ be gone by then, so a finalizer is there in advance. It yields to a deletion of 
 """
 
 from collections.abc import Iterator
-from functools import partial
 
+from orchestrator.model.formats.raw import Raw
 from orchestrator.stores.kubernetes.clusters import (
     change_finalizers,
     is_being_deleted,
     key_of,
     metadata,
+    uid_of,
 )
 from orchestrator.stores.kubernetes.connection import SECRET, Connection, Kind, Object
 from orchestrator.stores.kubernetes.deletion_intent import Intents
@@ -36,10 +37,15 @@ def protect(connection: Connection, namespace: str) -> None:
 
 def release_deleted(connection: Connection, namespace: str) -> None:
     """Remove the finalizer from each object that is deleted, unless with its namespace."""
-    objects, intents = list(_objects(connection, namespace)), Intents(connection)
-    for kind, raw in objects:
-        if _is_protected(raw) and is_being_deleted(raw) and not intents.went_with_namespace(raw):
-            _set(connection, kind, raw, present=False)
+    for kind, raw in _objects(connection, namespace):
+        release_if_deleted(connection, kind, raw)
+
+
+def release_if_deleted(connection: Connection, kind: Kind, raw: Raw) -> None:
+    """Remove the finalizer from one object if it is deleted, unless with its namespace."""
+    is_waiting = _is_protected(raw) and is_being_deleted(raw)
+    if is_waiting and not Intents(connection).went_with_namespace(raw):
+        _set(connection, kind, raw, present=False)
 
 
 def release_all(connection: Connection, namespace: str) -> None:
@@ -54,14 +60,17 @@ def _objects(connection: Connection, namespace: str) -> Iterator[tuple[Kind, Obj
         yield from ((kind, raw) for raw in connection.list(kind, namespace, labels=labels))
 
 
-def _is_protected(raw: Object) -> bool:
+def _is_protected(raw: Raw) -> bool:
     return FINALIZER in (metadata(raw).get("finalizers") or ())
 
 
-def _set(connection: Connection, kind: Kind, raw: Object, *, present: bool) -> None:
+def _set(connection: Connection, kind: Kind, raw: Raw, *, present: bool) -> None:
     def change(names: list[str]) -> list[str]:
         return [*(name for name in names if name != FINALIZER), *([FINALIZER] if present else ())]
 
-    key = key_of(raw)
-    read = partial(connection.get, kind, key.namespace, key.name)
+    def read() -> Object | None:
+        key = key_of(raw)
+        live = connection.get(kind, key.namespace, key.name)
+        return live if live and uid_of(live) == uid_of(raw) else None  # a mon's PVC has one name
+
     change_finalizers(connection, kind, read, change)

@@ -18,6 +18,7 @@ from lab.kubernetes.where import Where
 from lab.proc import LabError
 from orchestrator.kinds import table
 from orchestrator.model.manifest.kind import Kind as TableKind
+from orchestrator.shared.well_known import DO_NOT_RECONCILE
 from orchestrator.status.condition_times import DELETION_IS_BLOCKED, find_condition
 from orchestrator.stores import StoreError
 from orchestrator.stores.kubernetes import data_protection
@@ -209,6 +210,28 @@ def test_volumes_and_disk_keys_outlast_only_their_namespace(scene):
     assert delete(objects[:3]) == [False] * 3 + [True] * 3
     scene.api.delete(NAMESPACE, "", scene.namespace)
     assert delete(objects[3:]) == [False] * 3 + [True] * 3
+
+
+def test_a_paused_cluster_gets_no_finalizer_and_a_key_goes_without_a_cluster(scene, tmp_path):
+    site = Site(scene.api, scene.namespace, tmp_path).begin()
+    metadata = {"name": "key", "namespace": scene.namespace, "labels": {"pvc_name": "a"}}
+    scene.api.create(SECRET, {"metadata": metadata})
+    key = partial(scene.api.get, SECRET, scene.namespace, "key")
+    site.apply("a")
+    site.label("a", **{DO_NOT_RECONCILE: "true"})
+
+    with site.managed():
+        eventually(lambda: site.passes(name="a"))
+        assert "finalizers" not in key()["metadata"]
+        site.label("a", **{DO_NOT_RECONCILE: None})
+        eventually(lambda: key()["metadata"].get("finalizers") == [data_protection.FINALIZER])
+        scene.kubectl("annotate", "cephcluster/a", "ceph-orchestrator/deletion=keep-data")
+        scene.kubectl("delete", "cephcluster/a")
+    scene.api.delete(SECRET, scene.namespace, "key")
+    assert key()
+
+    with site.managed():
+        eventually(lambda: not key())
 
 
 def refuses(scene: Scene, *words: str) -> bool:
