@@ -8,7 +8,6 @@ import time
 from types import MappingProxyType
 
 from bench import osd_batches, selection
-from orchestrator import planning
 from orchestrator.model.facts import (
     Cluster,
     Conf,
@@ -25,7 +24,9 @@ from orchestrator.model.facts import (
 )
 from orchestrator.model.manifest import parse_object
 from orchestrator.model.names import Fsid, HostName, OsdId
+from orchestrator.model.objects import Objects
 from orchestrator.model.spec import CephCluster
+from orchestrator.reconcile import planner
 
 HOSTS = 1000
 OSDS_PER_HOST = 10
@@ -161,7 +162,7 @@ def main() -> None:
     """Plan once and print seconds and peak megabytes as JSON."""
     seen, wanted = facts(), manifest()
     started = time.perf_counter()
-    plan = planning.plan(wanted.spec, seen)
+    plan = planner.plan(Objects(cluster=wanted), seen, planner.Memory())
     seconds = time.perf_counter() - started
     if len(plan.changes) < HOSTS:
         raise SystemExit(f"the plan has only {len(plan.changes)} changes; the measure is void")

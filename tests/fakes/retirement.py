@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.disks.retirement import DESTROYED, OsdGoal
 from orchestrator.model.facts import CrushRule, Pool, RequestState
 from orchestrator.model.plan import ConfigStep
 from orchestrator.planning.retirement import osd_requests
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 KEY = f"osd/2/{facts.uuid(2)}"
 SPEC = {"mgr": {"count": 2}, "storage": {"useAllNodes": True, "useAllDevices": True}}
@@ -71,7 +71,7 @@ def purged(found):
 
 
 def plan(found, **spec):
-    return planning.plan(facts.spec(**SPEC, **spec), found)
+    return plan_for(facts.spec(**SPEC, **spec), found)
 
 
 def changes(found, **spec):

@@ -21,11 +21,11 @@ from orchestrator.ansible.results.facts import Member
 from orchestrator.console.documents import dumps
 from orchestrator.console.placements import placements_text
 from orchestrator.console.plans import plan_text
-from orchestrator.model import consent
 from orchestrator.model.facts import StoredIdentity
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.names import Fsid
 from orchestrator.model.outcome import Failure, Outcome
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW
 
 HERE = Path(__file__).parent
@@ -87,8 +87,7 @@ def outputs(folder):
     cluster = parse_manifest((folder / "cluster.yaml").read_text(), source="cluster.yaml").cluster
     raw = yaml.safe_load((folder / "facts.yaml").read_text())
     facts = known(raw)
-    despite = consent.tolerated_fsids(cluster.annotations)
-    plan = planning.plan(cluster.spec, facts, deleting=cluster.deleting, despite=despite)
+    plan = plan_for(cluster.spec, facts, deleting=cluster.deleting, annotations=cluster.annotations)
     condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
     found = status.build_status(cluster, facts, condition, raw.get("previous") or {}, NOW)
     found = status.with_devices(found, plan.devices)

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator import planning
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.reconcile.one_round import Result, World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW, world
 
 PATIENCE = Patience(seconds=2, sleep=lambda _seconds: None)
@@ -203,7 +203,7 @@ def test_a_run_does_what_the_plan_lists(
     found.world.cache.facts.clear()
     asked = found.world.specs.cluster  # type: ignore[attr-defined]
     facts, _ = get_or_gather_facts(asked.key, found.world, asked)
-    plan = planning.plan(asked.spec, facts)
+    plan = plan_for(asked.spec, facts)
     done: list[tuple[str, str]] = []
     found.world.on_step = lambda _plan, step: done.extend(
         (str(one.action), one.subject) for one in step.changes

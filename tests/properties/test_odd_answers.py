@@ -7,13 +7,14 @@ from typing import Any
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from orchestrator import planning, status
+from orchestrator import status
 from orchestrator.ansible.results import facts as answers
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
 from orchestrator.model.plan import Plan
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import NOW
 from tests.unit.plugins.module_utils.views.test_cluster_view import ANSWERS, cluster_view
 
@@ -112,8 +113,8 @@ def test_status_and_plan_survive_any_odd_value(path: tuple[Any, ...], odd: Any) 
     found = answers.parse_cluster(put(SEEN, path, odd))
     assert found is not None
     seen = facts.changed(facts.healthy(), cluster=found)
-    planning.plan(facts.spec(), seen)
-    planning.plan(
+    plan_for(facts.spec(), seen)
+    plan_for(
         facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"}), seen, deleting=True
     )
     told = status.build_status(cluster(), seen, status.end_of_pass_condition(Plan(), None), {}, NOW)

@@ -9,12 +9,12 @@ from dataclasses import replace
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Facts, Taint
 from orchestrator.model.spec.kube import NodeSelectorTerm, Requirement, Toleration
 from orchestrator.planning.placement import host_choice, label_selectors, tolerations
 from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 KEYS, VALUES = ("a", "b"), ("x", "y", "3", "-7", "012", "")
 ZONE = "topology.kubernetes.io/zone"
@@ -188,7 +188,7 @@ def on_networks(given_hosts):
 @given(st.lists(own, min_size=3, max_size=3))
 def test_new_mons_get_permanent_addresses_of_their_hosts_in_a_common_network(given_hosts):
     hosts = list(on_networks(given_hosts))
-    plan = planning.plan(facts.spec(), Facts(hosts=facts.hosts(*hosts)))
+    plan = plan_for(facts.spec(), Facts(hosts=facts.hosts(*hosts)))
     mons = [mon for step in plan.steps[:1] for mon in step.mons]
     common = set.intersection(*(one["networks"] for one in given_hosts))
 
@@ -236,6 +236,6 @@ def test_running_daemons_stay_wherever_new_ones_would_go(groups, reached, groupe
         )
     ]
 
-    plan = planning.plan(facts.spec(mgr={"count": 2}), facts.changed(seen, *hosts))
+    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(seen, *hosts))
 
     assert plan.steps == ()

@@ -3,9 +3,9 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator import planning
 from orchestrator.reconcile.converge import Patience, converge
 from tests.fakes import clusters
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
 
 amounts = st.fixed_dictionaries(
@@ -29,4 +29,4 @@ def test_limits_end_as_the_last_manifest_says(wanted):
         found = world(cluster, machines)
         result = converge(cluster.key, found, Patience(seconds=5, sleep=lambda _: None))
         assert result.plan.converged, (result.plan, result.outcome)
-        assert planning.plan(cluster.spec, found.cache.facts[cluster.key]).steps == ()
+        assert plan_for(cluster.spec, found.cache.facts[cluster.key]).steps == ()

@@ -5,12 +5,12 @@ from typing import Any
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from orchestrator import planning
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Plan, Step
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.reconcile.one_round import World, get_or_gather_facts
 from tests.fakes.clusters import cluster, room
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
 
 KEY = ClusterKey("rook-ceph", "test")
@@ -63,7 +63,7 @@ def planned(the_world: World) -> Plan:
     the_world.cache.facts.clear()
     asked = the_world.specs.cluster  # type: ignore[attr-defined]
     facts, _ = get_or_gather_facts(KEY, the_world, asked)
-    return planning.plan(asked.spec, facts)
+    return plan_for(asked.spec, facts)
 
 
 @settings(max_examples=30)

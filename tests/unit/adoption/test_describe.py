@@ -5,19 +5,18 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from orchestrator import adoption, planning
-from orchestrator.kinds import all_resources as kinds
+from orchestrator import adoption
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import facts as model
 from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.manifest import SpecError, parse_manifest
-from orchestrator.model.objects import Objects
 from orchestrator.model.platform import Platform
 from orchestrator.planning.handover import file_options
 from tests.fakes import facts
 from tests.fakes import facts as fake
 from tests.fakes.foreign import ADMIN, on_hosts, untouched, with_line
+from tests.fakes.plans import plan_for
 
 RULES = (
     model.CrushRule(name="plain", root="default", failure_domain="host"),
@@ -38,8 +37,7 @@ def specs(seen, **options):
 
 def first_plan(seen, edit=lambda text: text):
     manifest = parse_manifest(edit(described(seen).manifests), source="", kinds=CHILDREN)
-    objects = Objects(cluster=manifest.cluster, children=manifest.children)
-    return kinds.plan(objects, seen, planning.plan(manifest.cluster.spec, seen))
+    return plan_for(manifest.cluster.spec, seen, children=manifest.children)
 
 
 def pool(name, application="rbd", rule="plain", **values):

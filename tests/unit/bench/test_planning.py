@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from bench import planning as fleet
-from orchestrator import planning
+from tests.fakes.plans import plan_for
 
 
 def calls(monkeypatch: pytest.MonkeyPatch, hosts: int) -> Counter[str]:
@@ -14,7 +14,7 @@ def calls(monkeypatch: pytest.MonkeyPatch, hosts: int) -> Counter[str]:
     monkeypatch.setattr(fleet, "HOSTS", hosts)
     spec, facts = fleet.manifest().spec, fleet.facts()
     with cProfile.Profile() as profile:
-        planning.plan(spec, facts)
+        plan_for(spec, facts)
     found: Counter[str] = Counter()
     for entry in profile.getstats():
         found[getattr(entry.code, "co_name", "built-in")] += entry.callcount

@@ -8,9 +8,9 @@ import json
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.cli import delete
 from orchestrator.model.plan import Plan, Reason
+from orchestrator.reconcile import planner
 from orchestrator.stores import files
 from tests.fakes.commands import KEY, MANIFEST, home
 
@@ -58,12 +58,12 @@ def test_an_obstacle_that_ends_by_itself_does_not_skip_the_question(
     (tmp_path / "cluster.yaml").write_text(MANIFEST + WORDS)
     looks = len(fake.machines.runs)
     unknown = Plan(blocked=(Reason(code="VolumesUnknown", message="no quorum", transient=True),))
-    plan = planning.propose
+    plan = planner.plan
 
     def blocked_at_the_first_look(*arguments, **options):
         return unknown if len(fake.machines.runs) <= looks + 1 else plan(*arguments, **options)
 
-    monkeypatch.setattr(planning, "propose", blocked_at_the_first_look)
+    monkeypatch.setattr(planner, "plan", blocked_at_the_first_look)
 
     result = built("delete", "-f", "F", "-i", "I")
 

@@ -5,12 +5,12 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.cli.common import reading
 from orchestrator.cli.common.sources import Sources
 from orchestrator.planning.users import csi_users
 from orchestrator.workstation.init import checks, survey
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 HOSTS = ("store-a", "store-b", "store-c")
 
@@ -22,7 +22,7 @@ def said(monkeypatch):
     def lines(seen, *topics, answer=""):
         monkeypatch.setattr(checks, "_clocks", lambda *_: ())
         monkeypatch.setattr(checks.shells, "outputs", lambda *_: ({"store-b": answer}, {}))
-        found = checks.of_plan(planning.plan(facts.spec(), seen), seen, None)
+        found = checks.of_plan(plan_for(facts.spec(), seen), seen, None)
         return [f"{one.verdict} {one.text}" for one in found if one.topic in topics]
 
     return lines

@@ -12,10 +12,10 @@ from orchestrator.model.manifest.checks import rule
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Plan
-from orchestrator.planning import plan as plan_cluster
 from tests.applications import sites as guide
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import plan_for
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, room
 
 KINDS = {kind.name: kind for kind in CHILDREN}
@@ -127,7 +127,7 @@ def test_the_commands_of_zones_run_at_a_mon_that_answers_and_is_in_quorum(quorum
     found = seen(quorum_names=tuple(quorum))
     found = fake.changed(found, *(fake.silent(f"store-{one}") for one in silent))
     wanted = objects(guide.first_site())
-    steps = all_resources.plan(wanted, found, plan_cluster(wanted.cluster.spec, found)).steps
+    steps = plan_for(wanted.cluster.spec, found, children=wanted.children).steps
     (step,) = (one for one in steps if "zones" in getattr(one, "roles", ()))
     assert step.admin_host == expected
 

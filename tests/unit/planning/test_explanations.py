@@ -2,18 +2,18 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.console.placements import placements_document, placements_text
 from orchestrator.model.facts import Taint
 from orchestrator.planning import explain
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 ALL = {"useAllNodes": True, "useAllDevices": True}
 
 
 def verdicts(found, **spec):
     wanted = facts.spec(**{"mgr": {"count": 2}, "storage": ALL, **spec})
-    plan = planning.plan(wanted, found)
+    plan = plan_for(wanted, found)
     return {(str(one.daemon), str(one.host)): one for one in explain(wanted, found, plan)}
 
 

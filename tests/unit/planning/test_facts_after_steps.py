@@ -2,13 +2,13 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.facts import Conf
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import MgrStep, PlacedDaemon
 from orchestrator.planning import facts_after_steps
 from orchestrator.planning.daemons import daemon_repair
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 STALE = Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.1")
 STEP = MgrStep(
@@ -47,7 +47,7 @@ def test_if_a_mon_is_removed_the_next_kind_of_daemon_maintains_ceph_conf():
     """
     spec = facts.spec(mon={"count": 2}, mgr={"count": 2})
 
-    plan = planning.plan(spec, facts.healthy())
+    plan = plan_for(spec, facts.healthy())
 
     found = [(one.subject, one.host) for one in plan.changes]
     assert found[0] == ("mon.c", "store-c")

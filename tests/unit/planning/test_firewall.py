@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.ansible.arguments import host_variables
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 ALL = ("3300/tcp", "6789/tcp", "6800-7568/tcp")
 
 
 def named(found, **spec):
-    plan = planning.plan(facts.spec(**{"mgr": {"count": 2}, **spec}), found)
+    plan = plan_for(facts.spec(**{"mgr": {"count": 2}, **spec}), found)
     return {one.host: one.message for one in plan.notices if one.code == "PortsClosed"}
 
 
@@ -58,12 +58,12 @@ def test_ports_that_the_manifest_turns_off_are_not_named():
 
 
 def test_an_unmanaged_firewall_causes_no_step():
-    assert planning.plan(facts.spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
+    assert plan_for(facts.spec(mgr={"count": 2}), closing("9283/tcp")).steps == ()
 
 
 def test_a_managed_firewall_is_opened_for_a_running_mgr_without_a_new_description():
     found = closing("7569-65535/tcp", firewall_managed=True)
-    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
     (mgr,) = (one for one in found.hosts["store-a"].daemons if one.name == "mgr.a")
     assert [one.reason for one in step.changes] == ["open 9283/tcp for mgr.a"]
     assert host_variables.variables_by_host(step, found) == {
@@ -81,7 +81,7 @@ def test_a_managed_firewall_is_reported_if_no_step_opens_it():
 def new_cluster(*ports, names=("store-a", "store-b", "store-c"), **values):
     found = facts.empty(*names)
     host = replace(found.hosts["store-a"], closed_ports=ports, **values)
-    return planning.plan(facts.spec(mon={"count": len(names)}), facts.changed(found, host))
+    return plan_for(facts.spec(mon={"count": len(names)}), facts.changed(found, host))
 
 
 def test_a_new_cluster_does_not_begin_behind_closed_ports():

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, StopAnswer, Taint
 from orchestrator.model.objects import Objects
@@ -14,6 +13,7 @@ from orchestrator.planning.gate import Gate, admit
 from orchestrator.planning.retirement import host_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
+from tests.fakes.plans import plan_for
 from tests.fakes.retirement import (
     SPEC,
     asked,
@@ -174,7 +174,7 @@ def test_a_wrong_ceph_conf_waits_until_the_host_is_back(active):
 
 def test_the_mgr_outside_a_maintenance_is_not_removed():
     def removals(found):
-        planned = planning.plan(facts.spec(**{**SPEC, "mgr": {"count": 1}}), found)
+        planned = plan_for(facts.spec(**{**SPEC, "mgr": {"count": 1}}), found)
         return [x.subject for x in planned.changes if x.ends], [x.code for x in planned.blocked]
 
     assert removals(cluster()) == (["mgr.b"], [])

@@ -7,7 +7,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.plan import (
     Action,
     Change,
@@ -21,6 +20,7 @@ from orchestrator.model.plan import (
 )
 from orchestrator.planning import joined_steps
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 BASE = {"fsid": None, "mons": (), "admin_host": "store-a"}
 
@@ -104,6 +104,6 @@ def test_in_kubernetes_each_kind_of_daemon_has_its_own_run():
 
 
 def test_a_new_cluster_without_disks_sets_up_its_services_in_their_own_run():
-    plan = planning.plan(facts.spec(), facts.empty("store-a", "store-b", "store-c"))
+    plan = plan_for(facts.spec(), facts.empty("store-a", "store-b", "store-c"))
 
     assert kinds(plan.steps)[0] == [MonStep, MgrStep]

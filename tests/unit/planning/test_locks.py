@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.facts import Lock
 from orchestrator.model.plan import Plan
 from orchestrator.planning import locks
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 THEIRS = Lock(owner="root@there", id="theirs", seconds_left=287.4)
 OURS = Lock(owner="root@here", id="ours", seconds_left=12.0)
@@ -19,7 +19,7 @@ def seen(*held, owner="ours"):
 
 def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
     found = seen(THEIRS, None)
-    wanted = planning.plan(facts.spec(mon={"count": 1}), found)
+    wanted = plan_for(facts.spec(mon={"count": 1}), found)
     assert wanted.steps
 
     held = locks.block_if_locked(replace(wanted, later=wanted.changes), found)
@@ -35,7 +35,7 @@ def test_a_lock_of_somebody_else_blocks_all_steps_and_names_its_owner():
 def test_unfinished_work_of_somebody_else_is_not_reported_as_faulty():
     begun = facts.host("store-a", lock=THEIRS, conf=facts.Conf(present=True, fsid=facts.OURS))
     found = replace(facts.changed(facts.empty(), begun), owner="ours")
-    wanted = planning.plan(facts.spec(mon={"count": 1}), found)
+    wanted = plan_for(facts.spec(mon={"count": 1}), found)
     assert [reason.code for reason in wanted.blocked] == ["MonsLost"]
 
     assert [reason.code for reason in locks.block_if_locked(wanted, found).blocked] == ["Locked"]

@@ -14,6 +14,7 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ConfigStep, CreationStep, MgrStep, MonStep, OsdStep
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 
@@ -23,7 +24,7 @@ def codes(plan):
 
 
 def test_a_healthy_cluster_is_converged():
-    plan = planning.plan(SPEC, facts.healthy())
+    plan = plan_for(SPEC, facts.healthy())
 
     assert plan.converged
     assert plan.notices == ()
@@ -34,7 +35,7 @@ def test_a_new_cluster_gets_mons_mgrs_and_osds_in_one_run():
     found = facts.empty("store-a", "store-b", "store-c")
     hosts = (replace(host, devices=(facts.disk("sdb"),)) for host in found.hosts.values())
 
-    plan = planning.plan(SPEC, facts.changed(found, *hosts))
+    plan = plan_for(SPEC, facts.changed(found, *hosts))
 
     assert [type(step) for step in plan.steps] == [CreationStep]
     assert [type(part) for part in plan.first.parts] == [MonStep, MgrStep, OsdStep]
@@ -49,7 +50,7 @@ def test_options_come_between_mons_and_mgrs():
     for kind in DaemonType:
         seen = facts.with_daemon(seen, "store-a", kind, active="failed")
 
-    plan = planning.plan(spec, seen)
+    plan = plan_for(spec, seen)
 
     assert [type(step) for step in plan.steps] == [MonStep, ConfigStep, MgrStep, OsdStep]
 
@@ -63,7 +64,7 @@ def test_options_come_between_mons_and_mgrs():
     ],
 )
 def test_fields_that_this_release_cannot_apply_are_refused(spec, found, code):
-    plan = planning.plan(facts.spec(**spec), found or facts.healthy())
+    plan = plan_for(facts.spec(**spec), found or facts.healthy())
 
     assert codes(plan) == [(code, None)]
     assert plan.steps == ()
@@ -73,7 +74,7 @@ def test_without_a_quorum_only_stopped_mons_are_started():
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active="failed")
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
-    plan = planning.plan(SPEC, replace(seen, cluster=None))
+    plan = plan_for(SPEC, replace(seen, cluster=None))
 
     assert [type(step) for step in plan.steps] == [MonStep]
     assert codes(plan) == []
@@ -83,7 +84,7 @@ def test_without_a_quorum_only_stopped_mons_are_started():
 @pytest.mark.parametrize("active", ["active", "failed"])
 def test_without_a_quorum_no_object_is_taken_for_missing(active):
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, active=active)
-    plan = planning.plan(SPEC, replace(seen, cluster=None))
+    plan = plan_for(SPEC, replace(seen, cluster=None))
     pool = Child(
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}}),
@@ -95,7 +96,7 @@ def test_without_a_quorum_no_object_is_taken_for_missing(active):
 def test_running_mons_without_a_quorum_are_awaited():
     seen = facts.with_daemon(facts.healthy(), "store-a", DaemonType.MON, mon_state="electing")
 
-    plan = planning.plan(SPEC, replace(seen, cluster=None))
+    plan = plan_for(SPEC, replace(seen, cluster=None))
 
     assert codes(plan) == [("NoQuorum", None)]
     assert plan.blocked[0].transient
@@ -131,7 +132,7 @@ def test_a_silent_host_is_reported_and_the_others_continue():
     seen = facts.changed(facts.healthy(), facts.silent("store-c"))
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
-    plan = planning.plan(SPEC, seen)
+    plan = plan_for(SPEC, seen)
 
     assert codes(plan) == [("HostUnreachable", "store-c")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
@@ -140,7 +141,7 @@ def test_a_silent_host_is_reported_and_the_others_continue():
 def test_a_machine_with_another_name_is_refused_under_its_own_code():
     strange = replace(facts.silent("store-c"), refusal="HostnameMismatch", error="calls itself x")
 
-    plan = planning.plan(SPEC, facts.changed(facts.healthy(), strange))
+    plan = plan_for(SPEC, facts.changed(facts.healthy(), strange))
 
     assert codes(plan) == [("HostnameMismatch", "store-c")]
     assert plan.blocked[0].message == "nothing is done on this host: calls itself x"
@@ -158,7 +159,7 @@ def test_disks_are_judged_even_if_no_plan_can_be_made():
 
     survey, aside = planning.survey(SPEC, disks)
 
-    assert planning.plan(SPEC, disks).devices == ()
+    assert plan_for(SPEC, disks).devices == ()
     assert [(one.host, one.code) for one in survey.devices] == [("store-a", "Selected")]
     assert [(one.host, one.code) for one in aside] == [("store-c", "HostUnreachable")]
 
@@ -174,7 +175,7 @@ def test_our_osds_are_known_even_if_the_mons_do_not_answer():
 def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
     found = facts.changed(facts.empty("store-x", "store-y"), cluster=facts.view())
 
-    plan = planning.plan(SPEC, found)
+    plan = plan_for(SPEC, found)
 
     assert codes(plan) == [("NoMonHost", None)]
     assert plan.steps == ()
@@ -183,7 +184,7 @@ def test_if_no_host_of_a_mon_is_known_the_message_asks_for_them():
 def test_missing_answers_of_ceph_are_awaited():
     view = facts.view(unanswered=("osds", "config"), errors=("osd dump: timed out",))
 
-    plan = planning.plan(SPEC, replace(facts.healthy(), cluster=view))
+    plan = plan_for(SPEC, replace(facts.healthy(), cluster=view))
 
     assert codes(plan) == [("CephUnanswered", None)]
     assert plan.blocked[0].transient
@@ -193,7 +194,7 @@ def test_missing_answers_of_ceph_are_awaited():
 
 
 def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
-    plan = planning.plan(SPEC, facts.empty("store-a", "store-b"))
+    plan = plan_for(SPEC, facts.empty("store-a", "store-b"))
 
     assert codes(plan) == [("MonPlacement", None)]
     assert plan.steps == ()
@@ -202,7 +203,7 @@ def test_too_few_hosts_for_a_new_cluster_prevent_all_of_it():
 def test_the_same_facts_give_the_same_plan():
     found = facts.empty("store-a", "store-b", "store-c")
 
-    assert planning.plan(SPEC, found) == planning.plan(SPEC, found)
+    assert plan_for(SPEC, found) == plan_for(SPEC, found)
 
 
 def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
@@ -213,7 +214,7 @@ def test_disks_outside_a_group_that_looks_like_osds_are_not_used():
     manager = facts.host("mgmt-a", groups=("manager",), devices=(facts.disk("sdb", wwn="other"),))
     spec = facts.spec(storage={"useAllNodes": True, "useAllDevices": True})
 
-    plan = planning.plan(spec, Facts(hosts=facts.hosts(manager, *stores)))
+    plan = plan_for(spec, Facts(hosts=facts.hosts(manager, *stores)))
 
     made = {(one.subject.partition(" ")[0], one.host) for one in plan.changes if one.host}
     assert [host for what, host in sorted(made) if what == "osd"] == [
@@ -238,6 +239,6 @@ def test_daemons_outside_a_group_with_another_name_stay():
         for name in ("store-b", "store-c")
     ]
 
-    plan = planning.plan(SPEC, facts.changed(seen, outsider, *members))
+    plan = plan_for(SPEC, facts.changed(seen, outsider, *members))
 
     assert plan.converged

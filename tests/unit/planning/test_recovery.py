@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, DaemonType, LvmOsd, PutAside, Store
 from orchestrator.model.mons.recovery import (
     HostScan,
@@ -16,6 +15,7 @@ from orchestrator.model.mons.recovery import (
 from orchestrator.planning.osds import osd_restarts
 from orchestrator.planning.recovery import membership, on_hosts
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 UNREADABLE = {"fsid": "", "monmap": (), "monmap_epoch": -1, "active": "failed", "mon_state": ""}
@@ -69,14 +69,14 @@ def refusal(recovery):
     ["whole gone damaged", "gone gone whole", "damaged damaged damaged", "moved moved moved"],
 )
 def test_a_plan_names_the_command_and_does_not_wait(states):
-    wanted = planning.plan(SPEC, day(states))
+    wanted = plan_for(SPEC, day(states))
     assert [(one.code, one.transient) for one in wanted.blocked] == [("QuorumLost", False)]
     assert not wanted.steps
 
 
 @pytest.mark.parametrize("states", ["whole silent silent", "whole full gone", "whole whole gone"])
 def test_a_quorum_that_may_return_is_not_called_lost(states):
-    assert "QuorumLost" not in [one.code for one in planning.plan(SPEC, day(states)).blocked]
+    assert "QuorumLost" not in [one.code for one in plan_for(SPEC, day(states)).blocked]
 
 
 def test_a_cluster_that_has_lost_nothing_is_refused():
@@ -175,7 +175,7 @@ def test_no_later_run_restarts_such_an_osd():
 
 def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():
     alone = facts.view(mons=facts.view().mons[:1], quorum_names=("a",))
-    changes = planning.plan(SPEC, replace(facts.healthy(), cluster=alone)).changes
+    changes = plan_for(SPEC, replace(facts.healthy(), cluster=alone)).changes
     actions = [str(one.action) for one in changes if str(one.subject).startswith("mon.")]
     assert actions == ["remove", "remove", "create", "create"]
 
@@ -183,7 +183,7 @@ def test_a_lost_mon_that_runs_again_goes_before_a_new_one_takes_its_ports():
 def test_two_quorums_stop_all_work():
     found = facts.with_daemon(facts.healthy(), "store-b", DaemonType.MON, mon_state="leader")
     alone = {"mon_state": "leader", "monmap_epoch": 1002, "monmap": facts.MONMAP[:1]}
-    wanted = planning.plan(SPEC, facts.with_daemon(found, "store-a", DaemonType.MON, **alone))
+    wanted = plan_for(SPEC, facts.with_daemon(found, "store-a", DaemonType.MON, **alone))
     assert ([one.code for one in wanted.blocked], wanted.steps) == (["TwoQuorums"], ())
 
 

@@ -4,17 +4,19 @@ from dataclasses import replace
 
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType
-from orchestrator.model.plan import Plan
-from orchestrator.planning import requested_restarts
+from orchestrator.reconcile import planner
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 HEALTHY = facts.healthy()
 
 
 def plan(seen, *names):
     cluster = replace(seen.cluster, intents={f"restart/{name}": {} for name in names})
-    return requested_restarts.add_to_plan(
-        facts.spec(), Plan(admin_host="store-a"), replace(seen, cluster=cluster)
+    return plan_for(
+        facts.spec(mgr={"count": 2}),
+        replace(seen, cluster=cluster),
+        memory=planner.Memory(mode=planner.Restarts()),
     )
 
 

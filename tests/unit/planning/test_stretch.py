@@ -4,17 +4,16 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.kinds.pools import crush_steps
 from orchestrator.kinds.pools.spec import PoolSpec, Replicated
 from orchestrator.model.facts import CrushRule, DaemonType, Facts, Osd, Pool, Setting, Taint
-from orchestrator.model.plan import PlacedMon, Plan
 from orchestrator.planning import stretch
-from orchestrator.planning.mons import mon_places
+from orchestrator.planning.mons import mon_places, mons
 from orchestrator.planning.mons.monmap_order import Add
 from orchestrator.planning.placement import host_choice
 from orchestrator.planning.placement.host_rules import Rules
 from tests.fakes import clusters, facts
+from tests.fakes.plans import plan_for
 
 LABEL = "topology.kubernetes.io/zone"
 SITES = [{"name": "x", "arbiter": True}, {"name": "y"}, {"name": "z"}]
@@ -37,7 +36,7 @@ def labelled(zones, start=None):
 
 
 def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
-    plan = planning.plan(stretched(), labelled("yyyzzxx"))
+    plan = plan_for(stretched(), labelled("yyyzzxx"))
     assert [(mon.host[-1], mon.location) for mon in plan.mons] == [
         ("f", "zone=x"),
         ("a", "zone=y"),
@@ -48,7 +47,7 @@ def test_a_new_cluster_gets_one_tiebreaker_and_two_mons_in_each_site():
 
 
 def test_a_site_with_too_few_hosts_is_named():
-    plan = planning.plan(stretched(), labelled("yyyzx"))
+    plan = plan_for(stretched(), labelled("yyyzx"))
     assert plan.steps == ()
     assert plan.blocked[0].message == (
         f"no host is free for a mon in zone z; add a host with the label {LABEL}=z"
@@ -59,9 +58,9 @@ def test_only_the_tiebreaker_uses_the_placement_of_the_arbiter():
     found = labelled("yzx")
     taints = (Taint(key="control-plane", effect="NoSchedule"),)
     found = facts.changed(found, replace(found.hosts["store-c"], taints=taints))
-    assert planning.plan(stretched(3), found).mons == ()
+    assert plan_for(stretched(3), found).mons == ()
     tolerant = stretched(3, placement={"arbiter": {"tolerations": [TAINT]}})
-    assert planning.plan(tolerant, found).mons[0].host == "store-c"
+    assert plan_for(tolerant, found).mons[0].host == "store-c"
 
 
 def test_a_second_mon_of_a_zone_moves_to_the_zone_without_one():
@@ -86,17 +85,16 @@ def test_other_daemons_take_turns_between_the_sites_and_avoid_the_arbiter():
 def ready(osd_zones="yyzz", **view):
     osds = [Osd(id=n, uuid="", up=True, in_=True, host=f"h{n}") for n in range(len(osd_zones))]
     above = {osd.host: {"zone": zone} for osd, zone in zip(osds, osd_zones, strict=True)}
-    return Facts(
-        hosts={}, cluster=facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
-    )
+    view = facts.view(osds=osds, crush_hosts=above, **{"pools": (), **view})
+    seen = replace(labelled("yxz", facts.healthy()), cluster=view)
+    for mon, zone in zip(facts.MONS, "yxz", strict=True):
+        record = mons.mon_record(replace(mon, zone=zone, location=f"zone={zone}"))
+        seen = facts.with_daemon(seen, mon.host, DaemonType.MON, record=record)
+    return seen
 
 
 def planned(found):
-    mons = tuple(
-        PlacedMon(name=name, host="store-a", address="", zone=zone, location=f"zone={zone}")
-        for name, zone in zip("abc", "yxz", strict=True)
-    )
-    return stretch.add_to_plan(stretched(3), Plan(mons=mons, admin_host="store-a"), found)
+    return plan_for(stretched(3, mgr={"count": 2}), found)
 
 
 def test_stretch_mode_is_turned_on_when_both_sites_have_osds():

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.daemons import daemon_types
 from orchestrator.model.daemons.daemon_types import DaemonType
 from orchestrator.planning import takeover
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 def somebodys(name="store-a", **conf):
@@ -62,7 +62,7 @@ def test_a_type_that_nothing_here_keeps_is_not_taken_over(monkeypatch):
 
 
 def test_the_plan_shows_it_as_a_notice():
-    plan = planning.plan(facts.spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
+    plan = plan_for(facts.spec(mgr={"count": 2}), somebodys(mon_host="192.0.2.1"))
 
     (note,) = (one for one in plan.notices if one.code == "TakenOver")
     assert note.host == "store-a"

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.planning import unbuilt
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 BLOCK = {"volumeMode": "Block", "resources": {"requests": {"storage": "1Gi"}}}
 CLAIM = {"metadata": {"name": "data"}, "spec": BLOCK}
@@ -32,7 +32,7 @@ ASKED = [
 
 @pytest.mark.parametrize(("asked", "field"), ASKED)
 def test_nothing_is_done_if_a_field_would_be_replaced_by_something_else(asked, field):
-    plan = planning.plan(facts.spec(**asked), in_pods())
+    plan = plan_for(facts.spec(**asked), in_pods())
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code) == ((), "NotBuiltYet")
@@ -51,5 +51,5 @@ def test_supported_fields_are_not_refused():
 
 def test_a_deletion_is_not_refused():
     spec = facts.spec(storage={"volumeClaimTemplates": [CLAIM]})
-    plan = planning.plan(spec, in_pods(), deleting=True)
+    plan = plan_for(spec, in_pods(), deleting=True)
     assert "NotBuiltYet" not in [one.code for one in plan.blocked]

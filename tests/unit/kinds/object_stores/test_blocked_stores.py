@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.kinds import takeover, upgrading
+from orchestrator.kinds import takeover
 from orchestrator.kinds.object_stores import planning
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType
@@ -12,6 +12,7 @@ from orchestrator.model.objects import Objects
 from orchestrator.planning.upgrades import target
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import plan_for
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
 from tests.unit.kinds.object_stores.test_object_store_planning import SMALLEST, codes
 from tests.unit.kinds.object_stores.test_pod_gateways import (
@@ -46,8 +47,7 @@ def turn_after(monkeypatch, seen, resource, *done):
     nfs = facts.daemon(DaemonType.NFS, "home-a", record="r")
     seen = facts.changed(seen, replace(host, daemons=(*host.daemons, nfs)))
     seen = test_turns.after(seen, *test_turns.CORE, *done)
-    wanted = Objects(cluster=cluster(), children=(resource,))
-    return upgrading.mark_daemons(wanted, seen).upgrade.current
+    return plan_for(facts.spec(), seen, children=(resource,)).upgrade.current
 
 
 @pytest.mark.parametrize(

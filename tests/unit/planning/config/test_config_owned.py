@@ -5,12 +5,12 @@ Options that others have set stay.
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Mgr, MgrModules, Owned, OwnedSecret, Setting
 from orchestrator.model.plan import SecretKey
 from orchestrator.planning.config import config
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
+from tests.fakes.plans import plan_for
 
 SECRETS = {"dns": {"password": digest("hunter2")}}
 FROM_SECRET = {"client": {"rgw_dns": {"name": "dns", "key": "password"}}}
@@ -143,7 +143,7 @@ def test_a_missing_secret_is_named_and_the_old_value_stays():
     found = seen(setting("client", "rgw_dns", "sha256:1"), owned=owned)
 
     assert lines(found, cephConfigFromSecret=FROM_SECRET) == []
-    plan = planning.plan(facts.spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), found)
+    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfigFromSecret=FROM_SECRET), found)
     (reason,) = plan.blocked
     assert reason.code == "SecretMissing"
     assert "rgw_dns from the key password of dns" in reason.message

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Setting
 from orchestrator.model.plan import ConfigStep
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SUBJECT = "config osd/bluestore_elastic_shared_blobs"
 REASON = (
@@ -33,7 +33,7 @@ def seen(version, mons="", config=(), disks=("sdx",)):
 
 
 def changes(found, **spec):
-    steps = planning.plan(facts.spec(**spec), found).steps
+    steps = plan_for(facts.spec(**spec), found).steps
     return [
         (change.subject, change.reason)
         for step in steps
@@ -71,6 +71,6 @@ def test_a_new_cluster_starts_with_the_option():
         name: replace(host, ceph_version="19.2.3", devices=(disk,))
         for name, host in found.hosts.items()
     }
-    (creation,) = planning.plan(facts.spec(), replace(found, hosts=hosts)).steps
+    (creation,) = plan_for(facts.spec(), replace(found, hosts=hosts)).steps
     settings = creation.parts[0].settings
     assert [one.value for one in settings if one.name.endswith("_blobs")] == ["false"]

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.plan import ConfigStep
 from orchestrator.planning.config import osd_release
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SQUID = "ceph version 19.2.3 (c92aebb) squid (stable)"
 TENTACLE = "ceph version 20.2.4 (0123abcd) tentacle (stable)"
@@ -53,7 +53,7 @@ def test_nothing_is_required_while_an_osd_with_data_is_down(up, in_, expected):
 
 def test_the_change_is_listed_once_and_nothing_follows():
     spec = facts.spec(mgr={"count": 2})
-    plan = planning.plan(spec, facts.changed(facts.healthy(), cluster=view()))
+    plan = plan_for(spec, facts.changed(facts.healthy(), cluster=view()))
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert step.osd_release == "tentacle"
@@ -63,4 +63,4 @@ def test_the_change_is_listed_once_and_nothing_follows():
         "releases can no longer start"
     )
     so = facts.changed(facts.healthy(), cluster=view(required="tentacle"))
-    assert planning.plan(spec, so).converged
+    assert plan_for(spec, so).converged

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.facts import Setting
 from orchestrator.planning.config import config
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SCRUBS = {"osd": {"osd_max_scrubs": "3"}}
 DONE = Setting(section="osd", name="osd_max_scrubs", value="3")
@@ -33,7 +33,7 @@ def test_the_plan_is_blocked_as_long_as_the_line_is_in_the_file():
     )
 
     assert noted(found, SCRUBS) == [("OverruledByFile", text)]
-    plan = planning.plan(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), found)
+    plan = plan_for(facts.spec(mgr={"count": 2}, cephConfig=SCRUBS), found)
     assert ("OverruledByFile", text) in [(one.code, one.message) for one in plan.blocked]
 
 

@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.turn import USUAL, Rest, Turn
 from orchestrator.model.facts import Conf, DaemonType, Facts, Store
 from orchestrator.model.mons.endpoints import Ports
@@ -16,6 +15,7 @@ from orchestrator.planning.daemons.daemon_repair import (
 )
 from orchestrator.planning.identity import identity
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 FILE = "/etc/ceph/ceph.conf"
 CONF = Conf(present=True, fsid=facts.OURS, mon_host=facts.MON_HOST)
@@ -120,7 +120,7 @@ def test_the_file_that_mons_of_a_host_share_has_one_line():
     found = facts.changed(seen, both, replace(left, addresses=("192.0.2.9/24",), daemons=others))
     wanted = facts.spec(mon={"count": 3, "allowMultiplePerNode": True}, mgr={"count": 2})
 
-    (step,) = planning.plan(wanted, found).steps
+    (step,) = plan_for(wanted, found).steps
 
     assert [(one.subject, one.host) for one in step.changes] == [(FILE, "store-a")]
     assert [one.id for one in step.targets] == ["a", "b"]  # each has options of its own in it
@@ -130,7 +130,7 @@ def test_the_file_that_mgrs_of_a_host_share_has_one_line():
     host = facts.host("store-d", daemons=(facts.mgr("c"), facts.mgr("d")))
     wanted = facts.spec(mgr={"count": 4, "allowMultiplePerNode": True})
 
-    plan = planning.plan(wanted, facts.changed(facts.healthy(), host))
+    plan = plan_for(wanted, facts.changed(facts.healthy(), host))
 
     assert [one.host for one in plan.changes if one.subject == FILE] == ["store-d"]
 

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd, Taint
 from orchestrator.planning.keys import members
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 from tests.unit.planning.osds.test_claim_steps import (
     NAME,
     OSD,
@@ -32,7 +32,7 @@ def with_osd(*claims, **node):
     )
     seen = facts.changed(seen, replace(seen.hosts["store-a"], claims=claims), cluster=view)
     seen = facts.changed(seen, replace(seen.hosts["store-b"], **node))
-    return planning.plan(facts.spec(storage=storage()), seen)
+    return plan_for(facts.spec(storage=storage()), seen)
 
 
 def with_mon(*claims, **fields):
@@ -80,7 +80,7 @@ def test_an_osd_on_a_drained_node_waits_for_the_uncordon():
 
 
 def test_a_mon_whose_pod_cannot_start_is_not_called_active():
-    plan = planning.plan(SPEC, replace(with_mon(OF_MON, mon_state=""), cluster=None))
+    plan = plan_for(SPEC, replace(with_mon(OF_MON, mon_state=""), cluster=None))
     assert "mon.c on store-c is without a running pod" in told(plan.blocked, "NoQuorum")
 
 
@@ -92,11 +92,11 @@ def test_an_osd_without_its_claim_is_not_called_running():
 
 @pytest.mark.parametrize("fields", [{}, NO_DEPLOYMENT])
 def test_a_mon_without_its_claim_is_made_anew_only_from_a_quorum(fields):
-    plan = planning.plan(SPEC, with_mon(**fields))
+    plan = plan_for(SPEC, with_mon(**fields))
     assert mon_changes(plan) == ["create mon.c"]
     assert OF_MON.name in told(plan.notices, "ClaimLost")
 
-    plan = planning.plan(SPEC, replace(with_mon(**fields), cluster=None))
+    plan = plan_for(SPEC, replace(with_mon(**fields), cluster=None))
     assert mon_changes(plan) == []
     assert OF_MON.name in told(plan.blocked, "ClaimLost")
 
@@ -104,7 +104,7 @@ def test_a_mon_without_its_claim_is_made_anew_only_from_a_quorum(fields):
 @pytest.mark.parametrize(("deleting", "expected"), [(False, ["update mon.c"]), (True, [])])
 def test_a_mon_whose_claim_is_deleted_does_not_restart(deleting, expected):
     claim = replace(OF_MON, volume="pv", deleting=deleting)
-    plan = planning.plan(SPEC, with_mon(claim, record="old"))
+    plan = plan_for(SPEC, with_mon(claim, record="old"))
     assert mon_changes(plan) == expected
     assert bool(told(plan.notices, "ClaimDeleted")) is deleting
 
@@ -114,7 +114,7 @@ def test_a_mon_whose_claim_is_deleted_does_not_restart(deleting, expected):
 )
 def test_a_mons_claim_without_a_volume_is_named_and_follows_its_template(name, expected):
     claim = replace(OF_MON, storage_class=name, template={"storageClassName": name})
-    plan = planning.plan(SPEC, with_mon(claim))
+    plan = plan_for(SPEC, with_mon(claim))
     assert mon_changes(plan) == expected
     assert f"storage class {name}" in told(plan.blocked, "ClaimPreparing")
 

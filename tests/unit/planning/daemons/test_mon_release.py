@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.plan import ConfigStep
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 NAME = "ms_osd_compress_mode"
 COMPRESSED = {"network": {"connections": {"compression": {"enabled": True}}}}
@@ -17,9 +17,7 @@ def planned(version, found=None, **spec):
     hosts = {name: replace(one, ceph_version=version) for name, one in found.hosts.items()}
     versions = {"mon": {f"ceph version {version} (0123abcd) x (stable)": 3}}
     cluster = found.cluster and replace(found.cluster, versions=versions)
-    return planning.plan(
-        facts.spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster)
-    )
+    return plan_for(facts.spec(**COMPRESSED, **spec), replace(found, hosts=hosts, cluster=cluster))
 
 
 def options(plan):

@@ -5,12 +5,12 @@ The run waits for these daemons, but other work continues.
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.names import ClusterKey
 from orchestrator.reconcile.converge import Patience, converge
 from orchestrator.reconcile.one_round import World, reconcile
 from tests.fakes.clusters import cluster, room
 from tests.fakes.machines import Machines
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
 
 
@@ -27,7 +27,7 @@ def test_a_mgr_that_ceph_does_not_list_yet_is_awaited() -> None:
     machines.unlisted_mgrs = set()
     the_world.cache.facts.clear()
     result = reconcile(the_world.specs.cluster.key, the_world)  # type: ignore[attr-defined]
-    assert planning.plan(cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
+    assert plan_for(cluster(mgr={"count": 2}).spec, result.facts).converged  # type: ignore[arg-type]
 
 
 def with_an_osd_that_boots() -> tuple[Machines, World, ClusterKey]:
@@ -70,6 +70,6 @@ def test_an_osd_in_maintenance_is_not_said_to_start() -> None:
         name: replace(host, daemons=tuple(replace(own, left_alone=True) for own in host.daemons))
         for name, host in facts.hosts.items()
     }
-    plan = planning.plan(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
+    plan = plan_for(cluster(mon={"count": 1}).spec, replace(facts, hosts=hosts))
     (reason,) = (reason for reason in plan.blocked if reason.code == "OsdStarting")
     assert reason.message.startswith("left alone, because it has the label")

@@ -7,7 +7,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import (
     NO_FSID,
     Conf,
@@ -20,6 +19,7 @@ from orchestrator.model.facts import (
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import AbsentStep, CleanupStep, Remains, Sanitizing
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 CONFIRMED = {"confirmation": "yes-really-destroy-data"}
 WORDS = {"cleanupPolicy": CONFIRMED}
@@ -34,7 +34,7 @@ def healthy():
 
 
 def plan(seen, **spec):
-    return planning.plan(facts.spec(**spec), seen, deleting=True)
+    return plan_for(facts.spec(**spec), seen, deleting=True)
 
 
 def lines(found):
@@ -473,7 +473,7 @@ def test_pools_delay_no_deletion_that_keeps_them_or_may_destroy_them(policy):
 
 
 def test_the_confirmation_alone_deletes_nothing():
-    found = planning.plan(facts.spec(**WORDS), healthy())
+    found = plan_for(facts.spec(**WORDS), healthy())
 
     assert [one.code for one in found.blocked] == ["CleanupConfirmed"]
 

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import LvmOsd
 from orchestrator.planning.disks.survey import Survey
 from tests.fakes import facts
 from tests.fakes.facts import GIB, disk
+from tests.fakes.plans import plan_for
 from tests.fakes.selecting import ALL, codes, decisions
 
 HDDS = [disk(f"sd{letter}", rotational=True, size=4000 * GIB) for letter in "abcd"]
@@ -52,7 +52,7 @@ def test_the_verdicts_show_the_spread():
 
 def test_the_plan_shows_the_spread():
     seen = facts.changed(facts.healthy(), facts.host("store-d", devices=(*HDDS, FIRST, SECOND)))
-    steps = planning.plan(facts.spec(storage=storage()), seen).steps
+    steps = plan_for(facts.spec(storage=storage()), seen).steps
     text = " ".join(change.reason for step in steps for change in step.changes)
     assert [text.count(f"its database is on {one.stable_path}") for one in (FIRST, SECOND)] == [
         2,

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.model.facts import Osd
 from orchestrator.planning.disks import osd_places
 from orchestrator.planning.osds import osds
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 
@@ -42,7 +42,7 @@ def test_after_the_kernel_has_renamed_disks_there_is_nothing_to_do():
     )
 
     for state in (before, swapped):
-        plan = planning.plan(SPEC, facts.changed(found, state, cluster=facts.view(osds=known)))
+        plan = plan_for(SPEC, facts.changed(found, state, cluster=facts.view(osds=known)))
         assert plan.converged
         assert plan.notices == ()
 

@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.facts import Setting, Unfinished
 from orchestrator.planning import operations
 from orchestrator.planning.handover import release
 from tests.fakes import facts
 from tests.fakes.foreign import ADMIN, MGRS, adopted, on_hosts, running_with, untouched, with_line
+from tests.fakes.plans import plan_for
 
 NAME = "osd_max_scrubs"
 MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
@@ -18,7 +18,7 @@ MOVED = HostAdoption(recorded=True, moved={"osd": {NAME: "2"}})
 
 def plan(seen, value=""):
     options = {"osd": {NAME: value}} if value else {}
-    return planning.plan(facts.spec(mgr={"count": 2}, cephConfig=options), seen)
+    return plan_for(facts.spec(mgr={"count": 2}, cephConfig=options), seen)
 
 
 def stored(value):

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Facts, Host
 from orchestrator.planning import explain
 from orchestrator.planning.hosts import cluster_hosts
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 ALL = {"useAllNodes": True, "useAllDevices": True}
 SPEC = facts.spec(mon={"count": 1}, storage=ALL)
@@ -27,7 +27,7 @@ def inventory(*hosts, **values):
 
 
 def places(found, spec=SPEC):
-    plan = planning.plan(spec, found)
+    plan = plan_for(spec, found)
     return {(one.subject.split(" ")[0], str(one.host)) for one in plan.changes if one.host}
 
 
@@ -51,7 +51,7 @@ def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
     found = inventory(local, store("store-a"), store("store-b"))
 
     assert places(found) == OF_STORES
-    assert planning.plan(SPEC, found).blocked == ()
+    assert plan_for(SPEC, found).blocked == ()
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_localhost_beside_other_hosts_is_not_used_and_blocks_nothing(local):
 def test_a_workstation_that_looks_like_a_host_is_mentioned(binaries, expected):
     found = inventory(workstation(binaries=binaries), store("store-a"))
 
-    notices = [one for one in planning.plan(SPEC, found).notices if one.code == "HostExcluded"]
+    notices = [one for one in plan_for(SPEC, found).notices if one.code == "HostExcluded"]
 
     assert [one.host for one in notices] == expected
 
@@ -90,7 +90,7 @@ def test_localhost_in_a_group_is_a_normal_host_if_the_machine_has_that_name():
 def test_localhost_among_others_is_refused_because_it_is_another_machine_elsewhere():
     found = inventory(workstation(groups=("osds",)), store("store-a", groups=("osds",)))
 
-    plan = planning.plan(SPEC, found)
+    plan = plan_for(SPEC, found)
 
     (refused,) = plan.blocked
     assert (refused.code, refused.host) == ("ClusterStateUnknown", "localhost")
@@ -108,13 +108,13 @@ def test_localhost_with_daemons_of_the_cluster_stays_in_it():
         "store-b",
         "store-c",
     }
-    assert planning.plan(facts.spec(mgr={"count": 2}), found).blocked == ()
+    assert plan_for(facts.spec(mgr={"count": 2}), found).blocked == ()
 
 
 def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
     local = workstation(hostname="localhost", daemons=(facts.mon("a"),))
 
-    plan = planning.plan(SPEC, inventory(local, store("store-a")))
+    plan = plan_for(SPEC, inventory(local, store("store-a")))
 
     assert plan.steps == ()
     assert [one.code for one in plan.blocked] == ["NoQuorum"]
@@ -135,7 +135,7 @@ def test_a_silent_host_outside_the_clusters_groups_blocks_nothing():
     members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
     found = facts.changed(seen, *members, facts.silent("switch-a"))
 
-    assert planning.plan(facts.spec(mgr={"count": 2}), found).converged
+    assert plan_for(facts.spec(mgr={"count": 2}), found).converged
 
 
 def test_a_silent_host_that_may_have_a_daemon_is_reported():
@@ -143,13 +143,13 @@ def test_a_silent_host_that_may_have_a_daemon_is_reported():
     members = [replace(host, groups=GROUPED) for host in seen.hosts.values()]
     found = facts.changed(seen, *members, replace(facts.silent("store-b"), groups=()))
 
-    blocked = planning.plan(facts.spec(mgr={"count": 2}), found).blocked
+    blocked = plan_for(facts.spec(mgr={"count": 2}), found).blocked
 
     assert ("HostUnreachable", "store-b") in [(one.code, one.host) for one in blocked]
 
 
 def test_without_groups_a_silent_host_prevents_a_new_cluster():
-    plan = planning.plan(SPEC, inventory(store("store-a"), facts.silent("switch-a")))
+    plan = plan_for(SPEC, inventory(store("store-a"), facts.silent("switch-a")))
 
     assert [(one.code, one.host) for one in plan.blocked] == [("ClusterStateUnknown", "switch-a")]
     assert plan.blocked[0].message.endswith("put the cluster's hosts into groups mons, mgrs, osds")
@@ -158,9 +158,7 @@ def test_without_groups_a_silent_host_prevents_a_new_cluster():
 def test_the_explanation_says_why_the_workstation_is_left_out():
     found = inventory(workstation(), store("store-a"))
 
-    said = [
-        one for one in explain(SPEC, found, planning.plan(SPEC, found)) if one.host != "store-a"
-    ]
+    said = [one for one in explain(SPEC, found, plan_for(SPEC, found)) if one.host != "store-a"]
 
     assert [(str(one.daemon), str(one.standing)) for one in said] == [
         ("mon", "excluded"),

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Facts
 from orchestrator.planning.hosts import host_names
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 HOSTNAME = "kubernetes.io/hostname"
 CONTROL = "node-role.kubernetes.io/control-plane"
@@ -69,7 +69,7 @@ def test_disks_of_a_host_excluded_by_its_short_name_are_left_alone():
         storage={"useAllNodes": True, "useAllDevices": True},
     )
 
-    plan = planning.plan(spec, room("store-1.example.com", "store-2.example.com"))
+    plan = plan_for(spec, room("store-1.example.com", "store-2.example.com"))
 
     disks = {one.host for one in plan.changes if one.subject.startswith("osd on")}
     assert disks == {"store-1.example.com"}
@@ -83,7 +83,7 @@ def test_a_running_mon_stays_even_if_a_short_name_now_excludes_its_host():
     }
     spec = facts.spec(mgr={"count": 2}, placement={"all": affinity("NotIn", "store-a")})
 
-    plan = planning.plan(spec, replace(seen, hosts=full))
+    plan = plan_for(spec, replace(seen, hosts=full))
 
     assert not [one for one in plan.changes if one.subject.startswith(("mon.", "mgr."))]
 
@@ -102,7 +102,7 @@ LABEL = (
     ],
 )
 def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
-    plan = planning.plan(facts.spec(placement={"all": asked}), room("a", "b", "c"))
+    plan = plan_for(facts.spec(placement={"all": asked}), room("a", "b", "c"))
 
     assert [(one.code, one.message) for one in plan.blocked] == [
         ("HostExcluded", LABEL.format(label))
@@ -112,7 +112,7 @@ def test_if_no_host_has_the_label_only_that_is_reported(asked, label):
 def test_in_kubernetes_the_message_says_how_to_label_a_node():
     spec = facts.spec(placement={"mon": affinity("In", "x", key="role")})
 
-    (refused,) = planning.plan(spec, room("a", "b", "c", pods=True, address="192.0.2.1")).blocked
+    (refused,) = plan_for(spec, room("a", "b", "c", pods=True, address="192.0.2.1")).blocked
 
     assert refused.message.startswith("no node has the label role=x; set it with `kubectl label")
 
@@ -124,6 +124,6 @@ def test_a_missing_label_for_osds_alone_is_only_a_notice():
         storage={"useAllNodes": True, "useAllDevices": True},
     )
 
-    plan = planning.plan(spec, room("a"))
+    plan = plan_for(spec, room("a"))
 
     assert LABEL.format("role=x") in [one.message for one in plan.notices]

@@ -8,6 +8,7 @@ from orchestrator import planning
 from orchestrator.model.facts import Facts
 from orchestrator.planning.hosts import same_machine
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 ALL = {"useAllNodes": True, "useAllDevices": True}
 
@@ -26,7 +27,7 @@ def inventory(*hosts, **values):
 def test_no_new_cluster_is_created_on_one_machine_with_two_names(address):
     found = inventory(*machine(1, address=address), *machine(2))
 
-    plan = planning.plan(facts.spec(storage=ALL), found)
+    plan = plan_for(facts.spec(storage=ALL), found)
 
     assert not plan.steps
     assert [one.code for one in plan.blocked] == ["SameMachine"] * 2
@@ -52,7 +53,7 @@ def test_in_an_existing_cluster_the_first_name_stands_for_both():
         replace(seen.hosts[name], groups=("mons", "osds")) for name in ("store-b", "store-c")
     ]
 
-    plan = planning.plan(facts.spec(mgr={"count": 2}), facts.changed(seen, first, again, *members))
+    plan = plan_for(facts.spec(mgr={"count": 2}), facts.changed(seen, first, again, *members))
 
     assert (plan.steps, plan.blocked) == ((), ())
     assert [one.code for one in plan.notices] == ["SameMachine"]

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 def room(*folders):
@@ -16,7 +16,7 @@ def room(*folders):
 
 def codes(found, path, *, deleting=False):
     spec = facts.spec(mgr={"count": 2}, dataDirHostPath=path)
-    return [one.code for one in planning.plan(spec, found, deleting=deleting).blocked]
+    return [one.code for one in plan_for(spec, found, deleting=deleting).blocked]
 
 
 @pytest.mark.parametrize(
@@ -29,7 +29,7 @@ def test_the_present_folder_is_accepted(folders, path):
 
 def test_another_folder_is_refused_and_nothing_is_done():
     spec = facts.spec(mgr={"count": 1}, dataDirHostPath="/other")
-    plan = planning.plan(spec, room("/var/lib/rook"))
+    plan = plan_for(spec, room("/var/lib/rook"))
     (reason,) = plan.blocked
     assert (reason.code, plan.steps) == ("DataDirChanged", ())
     assert reason.message == (
@@ -40,8 +40,8 @@ def test_another_folder_is_refused_and_nothing_is_done():
 
 def test_leaving_it_out_means_rooks_folder():
     spec = facts.spec(mgr={"count": 2}, dataDirHostPath=None)
-    assert planning.plan(spec, room("/var/lib/rook")).blocked == ()
-    assert planning.plan(spec, room("/other")).blocked[0].code == "DataDirChanged"
+    assert plan_for(spec, room("/var/lib/rook")).blocked == ()
+    assert plan_for(spec, room("/other")).blocked[0].code == "DataDirChanged"
 
 
 def test_the_folder_does_not_matter_for_a_deletion():

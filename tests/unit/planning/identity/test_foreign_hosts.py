@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Conf, DaemonType, StoredIdentity
 from orchestrator.planning.identity.foreign_hosts import exclude
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 BEGUN = StoredIdentity(fsid=facts.OURS, established=False)
 CONF = Conf(present=True, fsid=facts.OTHER)
@@ -37,7 +37,7 @@ def test_an_existing_cluster_continues_without_the_host_of_another_one():
     seen = facts.changed(facts.healthy(), old_host("store-d"))
     seen = facts.with_daemon(seen, "store-b", DaemonType.OSD, active="failed")
 
-    plan = planning.plan(SPEC, seen)
+    plan = plan_for(SPEC, seen)
 
     assert codes(plan) == [("FsidMismatch", "store-d")]
     assert [change.subject for change in plan.changes] == ["osd.1"]
@@ -54,7 +54,7 @@ def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
     begun = replace(facts.empty(*names), identity=BEGUN)
     seen = facts.changed(begun, old_host("store-a"), facts.host("store-b", conf=CONF))
 
-    plan = planning.plan(SPEC, seen)
+    plan = plan_for(SPEC, seen)
 
     assert codes(plan) == [("FsidMismatch", "store-a"), ("FsidMismatch", "store-b")]
     mons = plan.first.parts[0]
@@ -65,7 +65,7 @@ def test_the_stored_cluster_is_created_on_the_good_hosts_if_they_are_enough():
 def test_nothing_is_created_on_too_few_good_hosts():
     begun = replace(facts.empty("store-a", "store-b", "store-c"), identity=BEGUN)
 
-    plan = planning.plan(SPEC, facts.changed(begun, old_host("store-a")))
+    plan = plan_for(SPEC, facts.changed(begun, old_host("store-a")))
 
     assert codes(plan) == [("FsidMismatch", "store-a"), ("MonPlacement", None)]
     assert plan.steps == ()
@@ -76,7 +76,7 @@ def test_a_silent_host_still_prevents_a_creation_beside_a_foreign_host():
     begun = replace(facts.empty(*names), identity=BEGUN)
     seen = facts.changed(begun, old_host("store-a"), facts.silent("store-b"))
 
-    assert codes(planning.plan(SPEC, seen)) == [
+    assert codes(plan_for(SPEC, seen)) == [
         ("FsidMismatch", "store-a"),
         ("ClusterStateUnknown", "store-b"),
     ]
@@ -102,13 +102,13 @@ def test_two_clusters_without_a_stored_identity_are_both_refused():
         facts.host("store-b", conf=replace(CONF, fsid=facts.OURS)),
     )
 
-    assert codes(planning.plan(SPEC, seen)) == [("FsidMismatch", None)]
+    assert codes(plan_for(SPEC, seen)) == [("FsidMismatch", None)]
 
 
 def test_our_mon_on_a_host_with_foreign_data_is_not_forgotten():
     host = replace(facts.healthy().hosts["store-c"], conf=CONF)
 
-    plan = planning.plan(SPEC, facts.changed(facts.healthy(), host))
+    plan = plan_for(SPEC, facts.changed(facts.healthy(), host))
 
     assert codes(plan) == [("FsidMismatch", "store-c")]
     assert plan.steps == ()

@@ -7,6 +7,7 @@ import pytest
 from orchestrator import planning
 from orchestrator.model.facts import OtherMon
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 NAMES = ("store-a", "store-b", "store-c", "store-d")
@@ -25,13 +26,13 @@ def seen(**mons):
 
 
 def blocked(found, despite=()):
-    plan = planning.plan(SPEC, found, despite=despite)
+    plan = plan_for(SPEC, found, despite=despite)
     assert bool(plan.steps) is not bool(plan.blocked)
     return [(one.code, one.message) for one in plan.blocked]
 
 
 def test_the_first_mons_are_where_the_plan_puts_them():
-    (first, *_) = planning.plan(SPEC, seen()).steps
+    (first, *_) = plan_for(SPEC, seen()).steps
     assert planning.first_mons(SPEC, seen()) == tuple(mon.host for mon in first.mons)
     assert planning.first_mons(facts.spec(external={"enable": True}), seen()) == ()
 

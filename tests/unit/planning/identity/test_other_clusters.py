@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import (
     Conf,
     DaemonType,
@@ -15,6 +14,7 @@ from orchestrator.model.facts import (
 )
 from orchestrator.model.names import OsdId
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 EMPTY = facts.empty("store-a", "store-b", "store-c")
@@ -48,7 +48,7 @@ def codes(plan):
     ids=["cephadm", "cephadm at rest", "rook", "name", "disk", "volume", "port"],
 )
 def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
-    plan = planning.plan(SPEC, facts.changed(EMPTY, facts.host("store-b", **found)))
+    plan = plan_for(SPEC, facts.changed(EMPTY, facts.host("store-b", **found)))
 
     assert plan.steps == ()
     assert codes(plan) == [("OtherCluster", None)]
@@ -58,7 +58,7 @@ def test_any_sign_of_another_cluster_prevents_a_new_one(found, words):
 def test_the_message_says_how_to_allow_the_new_cluster():
     old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
 
-    plan = planning.plan(SPEC, facts.changed(EMPTY, old))
+    plan = plan_for(SPEC, facts.changed(EMPTY, old))
 
     assert plan.blocked[0].message == (
         f"disks hold OSDs of another cluster: {facts.OTHER} (store-b: osd.3); if it is still "
@@ -79,7 +79,7 @@ def test_the_message_says_how_to_allow_the_new_cluster():
 def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_used(found):
     seen = facts.changed(EMPTY, facts.host("store-b", **found))
 
-    plan = planning.plan(SPEC, seen, despite={facts.OTHER})
+    plan = plan_for(SPEC, seen, despite={facts.OTHER})
 
     assert plan.blocked == ()
     assert plan.first.parts[0].new_cluster
@@ -89,13 +89,13 @@ def test_a_cluster_named_in_the_manifest_prevents_nothing_and_its_disk_is_not_us
 def test_naming_a_different_cluster_allows_nothing():
     seen = facts.changed(EMPTY, facts.host("store-b", other_clusters=(CEPHADM,)))
 
-    assert codes(planning.plan(SPEC, seen, despite={facts.OURS})) == [("OtherCluster", None)]
+    assert codes(plan_for(SPEC, seen, despite={facts.OURS})) == [("OtherCluster", None)]
 
 
 def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
     host = facts.host("store-b", other_clusters=(CEPHADM,), mon_ports=(MON,))
 
-    plan = planning.plan(SPEC, facts.changed(EMPTY, host), despite={facts.OTHER})
+    plan = plan_for(SPEC, facts.changed(EMPTY, host), despite={facts.OTHER})
 
     assert codes(plan) == [("PortInUse", "store-b")]
     assert plan.blocked[0].message.startswith(
@@ -110,7 +110,7 @@ def test_a_used_port_prevents_a_new_cluster_whatever_the_manifest_names():
 def test_a_program_blocks_a_mon_only_if_it_listens_at_the_mons_address(address, port, code):
     other = Listener(address=address, port=port, program="nzbget")
 
-    plan = planning.plan(SPEC, facts.changed(EMPTY, facts.host("store-b", mon_ports=(other,))))
+    plan = plan_for(SPEC, facts.changed(EMPTY, facts.host("store-b", mon_ports=(other,))))
 
     assert [reason.code for reason in plan.blocked] == ([code] if code else [])
 
@@ -121,7 +121,7 @@ def test_a_creation_that_began_beside_old_disks_continues(identity):
     old = facts.host("store-b", devices=(facts.osd_disk("sdb", 3, facts.OTHER),))
     seen = facts.changed(EMPTY, begun, old, identity=identity)
 
-    plan = planning.plan(SPEC, seen)
+    plan = plan_for(SPEC, seen)
 
     assert plan.blocked == ()
     assert plan.first.fsid == facts.OURS
@@ -131,7 +131,7 @@ def test_a_creation_that_began_beside_a_running_cluster_stops_and_names_its_left
     left = facts.mon("a", monmap_epoch=0, active="failed")
     host = facts.host("store-a", daemons=(left,), other_clusters=(CEPHADM,))
 
-    plan = planning.plan(SPEC, facts.changed(EMPTY, host, identity=BEGUN))
+    plan = plan_for(SPEC, facts.changed(EMPTY, host, identity=BEGUN))
 
     assert codes(plan) == [("OtherCluster", None)]
     assert plan.blocked[0].message.endswith(
@@ -146,7 +146,7 @@ def test_a_cluster_that_cephadm_adopted_is_not_called_lost(identity):
     disk = facts.osd_disk("sdb", 3)
     host = facts.host("store-b", conf=conf, other_clusters=(adopted,), devices=(disk,))
 
-    plan = planning.plan(SPEC, facts.changed(EMPTY, host, identity=identity))
+    plan = plan_for(SPEC, facts.changed(EMPTY, host, identity=identity))
 
     assert codes(plan) == [("OtherCluster", None)]
     assert "this tool does not manage it" in plan.blocked[0].message
@@ -156,7 +156,7 @@ def test_a_host_that_cephadm_took_over_gets_no_second_mon():
     adopted = replace(CEPHADM, fsid=facts.OURS)
     host = replace(facts.healthy().hosts["store-c"], daemons=(), other_clusters=(adopted,))
 
-    plan = planning.plan(SPEC, facts.changed(facts.healthy(), host))
+    plan = plan_for(SPEC, facts.changed(facts.healthy(), host))
 
     assert codes(plan) == [("OtherCluster", "store-c")]
     assert plan.steps == ()
@@ -166,8 +166,8 @@ def test_units_that_start_containers_are_not_mistaken_for_ours():
     seen = facts.healthy()
     hosts = [replace(host, other_clusters=(CONTAINERS,)) for host in seen.hosts.values()]
 
-    stopped = planning.plan(SPEC, replace(facts.changed(seen, *hosts), cluster=None))
-    running = planning.plan(SPEC, facts.changed(seen, *hosts))
+    stopped = plan_for(SPEC, replace(facts.changed(seen, *hosts), cluster=None))
+    running = plan_for(SPEC, facts.changed(seen, *hosts))
 
     expected = [("OtherCluster", f"store-{letter}") for letter in "abc"]
     assert codes(stopped) == expected
@@ -181,7 +181,7 @@ def test_an_existing_cluster_continues_beside_another_one_on_its_hosts():
         facts.changed(facts.healthy(), host), "store-c", DaemonType.OSD, active="failed"
     )
 
-    plan = planning.plan(SPEC, seen)
+    plan = plan_for(SPEC, seen)
 
     assert plan.blocked == ()
     assert [change.subject for change in plan.changes] == ["osd.2"]

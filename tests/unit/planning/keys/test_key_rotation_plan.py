@@ -6,19 +6,29 @@ import pytest
 
 from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import AuthEntity, DaemonType
-from orchestrator.model.plan import Plan
 from orchestrator.planning import skipped_steps
-from orchestrator.planning.keys import members, rotation
+from orchestrator.planning.keys import members
+from orchestrator.reconcile import planner
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 USERS = ("client.admin", "mgr.a", "mgr.b", "osd.0", "osd.1", "osd.2", "client.app")
 DONE = {"keyGeneration": 2}
 BEGUN = {**DONE, "oldKey": "sha256:1"}
 
 
+def caps_of(user):
+    if user == "client.admin":
+        return dict.fromkeys(("mds", "mgr", "mon", "osd"), "allow *")
+    return {
+        "mgr": {"mon": "allow profile mgr", "mds": "allow *", "osd": "allow *"},
+        "osd": {"mon": "allow profile osd", "mgr": "allow profile osd", "osd": "allow *"},
+    }.get(user.partition(".")[0], {})
+
+
 def seen(*versions, users=USERS, **view):
     usual = {
-        "auth": tuple(AuthEntity(entity=one, caps={}, key_type="aes") for one in users),
+        "auth": tuple(AuthEntity(entity=one, caps=caps_of(one), key_type="aes") for one in users),
         "versions": {"overall": {f"ceph version {one} (a)": 1 for one in versions or ["20.2.4"]}},
         "ciphers": ("aes", "aes256k"),
         "intents": {},
@@ -26,14 +36,18 @@ def seen(*versions, users=USERS, **view):
     return replace(facts.healthy(), cluster=facts.view(**{**usual, **view}))
 
 
-def planned(found, steps=(), **policy):
+def planned(found, memory=None, **policy):
     daemon = {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2, **policy}
-    context = facts.context(found, security={"cephx": {"daemon": daemon}})
-    return rotation.add_to_plan(Plan(steps=steps), context)
+    spec = facts.spec(mgr={"count": 2}, security={"cephx": {"daemon": daemon}})
+    return plan_for(spec, found, memory=memory)
 
 
 def subjects(plan):
     return [one.subject.removeprefix("key of ") for one in plan.changes]
+
+
+def says_nothing(plan):
+    return not (plan.steps or plan.later or plan.blocked or plan.notices)
 
 
 def done_except(*groups):
@@ -59,11 +73,11 @@ def test_daemons_restart_one_at_a_time_and_the_active_mgr_last():
 
 @pytest.mark.parametrize("policy", [{"keyRotationPolicy": "Disabled"}, {"keyGeneration": 1}])
 def test_nothing_is_rotated_unless_asked(policy):
-    assert planned(seen("16.2.15"), **policy) == Plan()
+    assert says_nothing(planned(seen("16.2.15"), **policy))
 
 
 def test_a_generation_is_reached_once():
-    assert planned(seen(intents=done_except())) == Plan()
+    assert says_nothing(planned(seen(intents=done_except())))
     partly = {**done_except("osd"), "keys/osd/osd.1": DONE}
     assert subjects(planned(seen(intents=partly))) == ["osd.0", "osd.2"]
     assert subjects(planned(seen(intents=done_except("mds")))) == ["generation of keys"]
@@ -71,7 +85,7 @@ def test_a_generation_is_reached_once():
 
 def test_keys_that_rook_rotated_are_not_rotated_again():
     status = dict.fromkeys(key_generations.STATUS_FIELDS.values(), DONE)
-    assert planned(replace(seen(), cephx_status=status)) == Plan()
+    assert says_nothing(planned(replace(seen(), cephx_status=status)))
 
 
 @pytest.mark.parametrize(
@@ -91,7 +105,7 @@ def test_keys_that_rook_rotated_are_not_rotated_again():
 def test_no_rotation_begins_if_somebody_could_miss_it(found, text):
     plan = planned(found)
     assert plan.steps == ()
-    assert text in plan.blocked[0].message
+    assert text in plan.blocked[-1].message
 
 
 def test_mons_of_older_releases_keep_their_key():
@@ -112,7 +126,12 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
     for kind in (DaemonType.MGR, DaemonType.OSD):
         found = facts.with_daemon(found, "store-b", kind, active="failed")
     plan = planned(found)
-    assert subjects(plan) == ["osd.0", "osd.2"]
+    assert [f"{change.action} {change.subject}" for change in plan.changes] == [
+        "start mgr.b",
+        "start osd.1",
+        "rotate key of osd.0",
+        "rotate key of osd.2",
+    ]
     assert [one.message for one in plan.blocked] == [
         f"the rotation of keys waits for {name}: it does not run" for name in ("mgr.b", "osd.1")
     ]
@@ -121,7 +140,7 @@ def test_a_stopped_mgr_holds_up_the_other_mgr_and_a_stopped_osd_only_itself():
 def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
     found = seen(intents={**done_except("osd"), "keys/osd/osd.0": DONE})
     plan = planned(facts.with_daemon(found, "store-a", DaemonType.OSD, active="failed"))
-    assert plan.steps == ()
+    assert [f"{change.action} {change.subject}" for change in plan.changes] == ["start osd.0"]
     assert "waits for osd.0" in plan.blocked[0].message
     assert key_generations.is_rotating(found, "osd")
     assert not key_generations.is_rotating(found, "mds", "rgw")
@@ -129,8 +148,9 @@ def test_an_osd_that_is_down_with_its_new_key_holds_up_the_others():
 
 def test_a_rotation_that_was_cut_off_is_finished_first_even_if_no_longer_asked():
     found = seen(intents={"keys/osd/osd.1": BEGUN})
-    first, other = planned(found, ("other work",), keyRotationPolicy="Disabled").steps
-    assert (first.roles["keys"]["keys_generation"], other) == (2, "other work")
+    found = facts.with_daemon(found, "store-b", DaemonType.MGR, record="old")
+    first, other = planned(found, keyRotationPolicy="Disabled").steps
+    assert (first.roles["keys"]["keys_generation"], other.changes[0].subject) == (2, "mgr.b")
 
 
 def test_a_shared_key_stays_open_for_a_host_that_is_off():
@@ -157,7 +177,7 @@ def test_keys_of_daemons_that_others_manage_are_named():
 def test_after_a_failed_step_no_other_key_is_rotated():
     plan = planned(seen())
     failed = dict.fromkeys(skipped_steps.change_keys(plan.steps[0]), "no answer")
-    assert skipped_steps.drop_failed_steps(plan, failed).steps == ()
+    assert planned(seen(), planner.Memory(given_up=failed)).steps == ()
 
 
 def test_the_pod_of_an_osd_is_replaced_after_its_key_is_committed():

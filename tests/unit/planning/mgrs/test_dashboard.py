@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.ansible.kubernetes import manifest_secrets
 from orchestrator.model import certificates
 from orchestrator.model.facts import Certificate, Dashboard, Mgr, MgrModules, Setting
@@ -13,6 +12,7 @@ from orchestrator.model.plan import CreationStep, MgrStep, OsdStep, SecretKey
 from orchestrator.planning.mgrs import dashboard
 from tests.fakes import facts
 from tests.fakes.mon_store import digest
+from tests.fakes.plans import plan_for
 
 NAMES = ("dashboard", "prometheus")
 ON = MgrModules(enabled=NAMES, available=NAMES)
@@ -83,7 +83,7 @@ def test_the_dashboard_is_set_up_after_the_osds():
     )
     spec = facts.spec(mon={"count": 1}, mgr={"count": 1}, dashboard=SSL)
 
-    steps = planning.plan(spec, found).steps
+    steps = plan_for(spec, found).steps
 
     assert [type(step).__name__ for step in steps] == ["CreationStep", "MgrStep"]
     assert isinstance(steps[0], CreationStep)

@@ -6,10 +6,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Outage
 from orchestrator.planning.mons import failover_notices
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPARE = replace(
     facts.healthy().hosts["store-a"],
@@ -47,7 +47,7 @@ def pause(wanted, seen, usual=math.inf, run_seconds=0):
 
 
 def test_what_is_announced_is_planned_when_the_time_has_passed():
-    early, late = (planning.plan(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
+    early, late = (plan_for(spec(), out(age, OFF, SPARE)) for age in (189, 189 + 412))
 
     assert announced(early) == [
         (
@@ -60,7 +60,7 @@ def test_what_is_announced_is_planned_when_the_time_has_passed():
 
 
 def test_a_missing_host_is_named_while_there_is_time_to_add_one():
-    (text,) = announced(planning.plan(spec(), out(189, OFF)))
+    (text,) = announced(plan_for(spec(), out(189, OFF)))
 
     assert text.endswith("a new mon is needed, but no other host may hold one; add a host")
 
@@ -68,8 +68,8 @@ def test_a_missing_host_is_named_while_there_is_time_to_add_one():
 def test_nothing_is_announced_for_a_mon_that_will_not_be_replaced():
     stopped = facts.with_daemon(out(5, SPARE), "store-c", DaemonType.MON, active="inactive")
 
-    assert announced(planning.plan(spec(), stopped)) == []
-    assert announced(planning.plan(spec("0"), out(5, OFF, SPARE))) == []
+    assert announced(plan_for(spec(), stopped)) == []
+    assert announced(plan_for(spec("0"), out(5, OFF, SPARE))) == []
 
 
 def test_a_single_mon_needs_no_look_before_the_interval():

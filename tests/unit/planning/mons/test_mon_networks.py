@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Facts, MonmapEntry
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 REMEDY = "name the mons' network in spec.network.addressRanges.public"
 
@@ -35,7 +35,7 @@ def hosts(seen, address=(), reached=(), **values):
 
 def mons(found, **spec):
     """Return the addresses of the new mons, or the reasons why no mon is planned."""
-    plan = planning.plan(facts.spec(**spec), found)
+    plan = plan_for(facts.spec(**spec), found)
     made = [one.reason for one in plan.changes if one.subject.startswith("mon.")]
     return [text.split(", ")[-1] for text in made] or [one.code for one in plan.blocked]
 
@@ -95,7 +95,7 @@ def test_of_several_networks_the_one_that_ansible_uses_is_chosen(known, expected
 
 
 def test_if_several_networks_are_possible_the_message_names_the_field_that_decides():
-    found = planning.plan(facts.spec(), hosts(BOTH))
+    found = plan_for(facts.spec(), hosts(BOTH))
 
     (refused,) = found.blocked
     assert (refused.code, refused.host) == ("NoAddress", None)
@@ -139,7 +139,7 @@ def test_hosts_without_a_common_network_use_the_address_by_which_they_are_reache
     seen = [(f"{one}/24", f"10.42.{at}.1/24") for at, one in enumerate(ROUTED)]
 
     assert mons(hosts(seen, reached=ROUTED)) == list(ROUTED)
-    refused = planning.plan(facts.spec(), hosts(seen)).blocked
+    refused = plan_for(facts.spec(), hosts(seen)).blocked
     assert [one.code for one in refused] == ["MonPlacement", *["NoAddress"] * 3]
     assert refused[1].message == (
         "has several addresses (10.1.1.5, 10.42.0.1) and no network in common with the other "
@@ -215,7 +215,7 @@ def test_existing_mons_keep_addresses_that_no_new_mon_would_get():
         replace(seen.hosts["store-c"], addresses=("10.0.0.3/24",), address="192.0.2.3"),
     )
 
-    assert planning.plan(facts.spec(mgr={"count": 2}), found).converged
+    assert plan_for(facts.spec(mgr={"count": 2}), found).converged
 
 
 def begun(found, known):
@@ -236,7 +236,7 @@ def test_a_creation_whose_mons_cannot_reach_each_other_is_refused_with_a_remedy(
     outside = ("203.0.113.98", "203.0.113.90", "203.0.113.104")
     found = begun(hosts(with_lan((), (), ()), address=outside), outside)
 
-    (refused,) = planning.plan(facts.spec(), found).blocked
+    (refused,) = plan_for(facts.spec(), found).blocked
 
     assert (refused.code, refused.host) == ("InterruptedCreation", "store-a")
     assert "remove /var/lib/ceph/mon/ceph-a there" in refused.message

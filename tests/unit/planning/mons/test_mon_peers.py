@@ -8,10 +8,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import UNSCHEDULABLE, DaemonType, Outage, Taint
 from orchestrator.model.plan import MonStep
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SINCE = datetime(2030, 1, 2, tzinfo=UTC)
 
@@ -35,7 +35,7 @@ def kept_out(*, age=60.0, out=50.0, state="probing", older="ac", **values):
 
 
 def plan(seen, **spec):
-    return planning.plan(facts.spec(mgr={"count": 2}, **spec), seen)
+    return plan_for(facts.spec(mgr={"count": 2}, **spec), seen)
 
 
 def restarts(seen):

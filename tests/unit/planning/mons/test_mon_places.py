@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.packages import Packages
 from orchestrator.model.facts import DaemonType, MonMember, PutAside
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons.mon_places import locate
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 KNOWN, FRESH = Known(fsid=facts.OURS), Fresh(fsid=None)
 EMPTY = facts.empty("store-a", "store-b", "store-c")
@@ -231,7 +231,7 @@ def test_mons_with_unreadable_addresses_are_not_removed_from_ceph_conf(odd, stop
     )
     seen = facts.changed(facts.healthy(), cluster=facts.view(mons=members))
 
-    plan = planning.plan(facts.spec(mgr={"count": 2}), seen)
+    plan = plan_for(facts.spec(mgr={"count": 2}), seen)
 
     assert ([one.code for one in plan.blocked] == ["MonmapUnreadable"]) is stops
     assert (plan.steps == ()) is stops

@@ -3,18 +3,18 @@
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from orchestrator import planning
 from orchestrator.ansible.arguments.variables import _common_variables
 from orchestrator.model.facts import DaemonType, MonmapEntry, Outage
 from orchestrator.model.plan import AbsentStep, MonStep, Remains
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 HEALTHY = facts.healthy()
 SPARE = facts.host("store-d")
 
 
 def plan(seen, count=3, **values):
-    return planning.plan(facts.spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
+    return plan_for(facts.spec(mgr={"count": 2}, mon={"count": count}, **values), seen)
 
 
 def mon_steps(found):

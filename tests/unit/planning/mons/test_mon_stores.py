@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Conf, DaemonType, Store
 from orchestrator.model.plan import AbsentStep, MonStep, Remains
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
 DAMAGED = {
@@ -46,7 +46,7 @@ def codes(plan):
 
 
 def test_a_damaged_store_is_moved_aside_and_its_mon_created_again():
-    plan = planning.plan(SPEC, seen(DAMAGED))
+    plan = plan_for(SPEC, seen(DAMAGED))
 
     assert codes(plan) == []
     assert lines(plan) == [
@@ -69,7 +69,7 @@ def test_a_full_disk_is_named_and_other_work_continues():
     found = seen(FULL)
     emptied = replace(found.hosts["store-c"], conf=Conf(present=True))
 
-    plan = planning.plan(SPEC, facts.changed(found, emptied))
+    plan = plan_for(SPEC, facts.changed(found, emptied))
 
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
     assert plan.blocked[0].message == (
@@ -83,7 +83,7 @@ def test_a_full_disk_is_named_and_other_work_continues():
 
 
 def test_a_starting_mon_is_awaited_and_other_work_continues():
-    plan = planning.plan(SPEC, seen(STARTING))
+    plan = plan_for(SPEC, seen(STARTING))
 
     assert codes(plan) == [("MonSilent", "store-c")]
     assert plan.blocked[0].transient
@@ -95,7 +95,7 @@ def test_a_starting_mon_is_awaited_and_other_work_continues():
 def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, repaired):
     silent = {**STARTING, "active": "active", "running_seconds": seconds, "record": ""}
 
-    plan = planning.plan(SPEC, seen(silent, cluster))
+    plan = plan_for(SPEC, seen(silent, cluster))
 
     assert (("update", "mon.c", "store-c") in lines(plan)) is repaired
     assert repaired or codes(plan) == [("MonSilent", "store-c")]
@@ -104,7 +104,7 @@ def test_a_silent_mon_is_not_repaired_in_its_first_seconds(cluster, seconds, rep
 def test_a_busy_mon_in_quorum_is_not_reported():
     busy = {**STARTING, "active": "active", "problem": "no answer within 10 s"}
 
-    plan = planning.plan(SPEC, seen(busy, facts.view()))
+    plan = plan_for(SPEC, seen(busy, facts.view()))
 
     assert codes(plan) == []
     assert lines(plan) == [("start", "osd.1", "store-b")]
@@ -116,7 +116,7 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
     for name in ("store-a", "store-b"):
         found = facts.with_daemon(found, name, DaemonType.MON, active="inactive")
 
-    plan = planning.plan(SPEC, found)
+    plan = plan_for(SPEC, found)
 
     assert lines(plan) == [("start", "mon.a", "store-a"), ("start", "mon.b", "store-b")]
     assert codes(plan) == [("MonStoreUnusable", "store-c")]
@@ -126,7 +126,7 @@ def test_without_a_quorum_other_mons_start_and_no_data_is_moved(mon):
 def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
     host = facts.host("store-c", daemons=(facts.mon("c", **mon),))
 
-    (reason,) = planning.plan(SPEC, facts.changed(facts.empty("store-a"), host)).blocked
+    (reason,) = plan_for(SPEC, facts.changed(facts.empty("store-a"), host)).blocked
 
     assert (reason.code, reason.transient) == ("ClusterStateUnknown", transient)
     cause = str(mon["problem"])
@@ -135,18 +135,18 @@ def test_if_no_other_mon_knows_the_cluster_the_cause_is_named(mon, transient):
 
 @pytest.mark.parametrize("mon", [DAMAGED, FULL], ids=["damaged", "full"])
 def test_the_plan_is_the_same_before_ceph_has_missed_the_mon(mon):
-    early, later = (planning.plan(SPEC, seen(mon, one)) for one in (facts.view(), WITHOUT_C))
+    early, later = (plan_for(SPEC, seen(mon, one)) for one in (facts.view(), WITHOUT_C))
 
     assert (lines(early), codes(early)) == (lines(later), codes(later))
 
 
 def test_no_data_is_moved_if_the_others_are_no_majority():
-    plan = planning.plan(SPEC, seen(DAMAGED, facts.view(quorum_names=("a", "c"))))
+    plan = plan_for(SPEC, seen(DAMAGED, facts.view(quorum_names=("a", "c"))))
 
     assert ("remove", "mon.c", "store-c") not in lines(plan)
     assert ("MonStoreUnusable", "store-c") in codes(plan)
 
 
 def test_without_a_quorum_no_other_work_is_promised():
-    said = {reason.code: reason.message for reason in planning.plan(SPEC, seen(FULL, None)).blocked}
+    said = {reason.code: reason.message for reason in plan_for(SPEC, seen(FULL, None)).blocked}
     assert said["MonStoreUnusable"].endswith("MB are free)")

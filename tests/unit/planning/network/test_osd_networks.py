@@ -2,11 +2,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Conf, Setting
 from orchestrator.model.names import HostName
 from orchestrator.planning.network import osd_networks
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 PUBLIC, BACK, BACK6 = "192.0.2.0/24", "198.51.100.0/24", "2001:db8:1::/64"
 APART = {"addressRanges": {"cluster": [BACK]}}
@@ -64,7 +64,7 @@ def with_second_address(found, *names):
 
 def test_a_range_that_would_stop_existing_osds_is_not_set():
     seen = with_second_address(facts.healthy(), "store-a", "store-b")
-    plan = planning.plan(facts.spec(network=APART), seen)
+    plan = plan_for(facts.spec(network=APART), seen)
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.host) == ((), "NoOsdAddress", "store-c")
@@ -80,7 +80,7 @@ def test_a_host_that_loses_its_address_later_does_not_stop_other_work():
 def test_only_hosts_with_the_address_get_new_osds():
     hosts = [facts.host(f"store-{name}", devices=(facts.disk("sdb"),)) for name in "abc"]
     seen = with_second_address(facts.changed(facts.empty(), *hosts), "store-a", "store-b")
-    plan = planning.plan(facts.spec(network=APART, storage=STORAGE), seen)
+    plan = plan_for(facts.spec(network=APART, storage=STORAGE), seen)
 
     assert [one.host for one in plan.devices if one.wanted] == ["store-a", "store-b"]
     assert [(one.code, one.host, one.message) for one in plan.blocked] == [
@@ -102,5 +102,5 @@ def test_a_note_says_that_running_osds_would_not_start_again(options, warned):
         Setting(section=who, name=name, value=options[who, name]) for who, name in options
     )
     running = facts.changed(facts.healthy(), cluster=facts.view(config=config))
-    notices = planning.plan(facts.spec(), running).notices
+    notices = plan_for(facts.spec(), running).notices
     assert any(notice.code == "NoOsdAddress" for notice in notices) is warned

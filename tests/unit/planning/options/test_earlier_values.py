@@ -7,9 +7,9 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.ear
     noted,
 )
 
-from orchestrator import planning
 from orchestrator.model.facts import OsdUsage
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 USUAL = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 RAISED = noted({}, USUAL, {"full": 0.98})
@@ -20,7 +20,7 @@ STAYS = "the manifest no longer sets it, and it stays as it is"
 def planned(scope, record, **view):
     cluster = facts.view(intents={f"earlier/{scope}": record}, **view)
     spec = facts.spec(mgr={"count": 2}, storage={"useAllNodes": True})
-    return planning.plan(spec, facts.changed(facts.healthy(), cluster=cluster))
+    return plan_for(spec, facts.changed(facts.healthy(), cluster=cluster))
 
 
 def lines(plan):

@@ -2,12 +2,12 @@
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import OsdUsage
 from orchestrator.model.plan import ConfigStep, CreationStep, MonStep
 from orchestrator.planning.config import config
 from orchestrator.planning.options import full_ratios
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 NOW = {"nearfull": 0.85, "backfillfull": 0.9, "full": 0.95}
 
@@ -42,7 +42,7 @@ def test_nothing_is_set_while_ceph_does_not_tell_the_ratios():
 
 def test_all_ratios_are_set_in_one_step_and_nothing_follows():
     found = facts.changed(facts.healthy(), cluster=facts.view(full_ratios=NOW))
-    plan = planning.plan(spec(nearFullRatio=0.7), found)
+    plan = plan_for(spec(nearFullRatio=0.7), found)
     (step,) = plan.steps
     assert isinstance(step, ConfigStep)
     assert dict(step.full_ratios) == {"nearfull": 0.7}
@@ -50,11 +50,11 @@ def test_all_ratios_are_set_in_one_step_and_nothing_follows():
         "set nearfull ratio of OSDs: 0.7 instead of 0.85"
     ]
     so = facts.changed(found, cluster=facts.view(full_ratios={**NOW, "nearfull": 0.7}))
-    assert planning.plan(spec(nearFullRatio=0.7), so).converged
+    assert plan_for(spec(nearFullRatio=0.7), so).converged
 
 
 def test_a_new_cluster_starts_with_the_ratios():
-    step = planning.plan(spec(fullRatio=0.97), facts.empty("store-a", "store-b", "store-c")).first
+    step = plan_for(spec(fullRatio=0.97), facts.empty("store-a", "store-b", "store-c")).first
     assert isinstance(step, CreationStep)
     mons = step.parts[0]
     assert isinstance(mons, MonStep)

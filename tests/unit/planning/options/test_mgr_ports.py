@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Setting
 from orchestrator.model.plan import Service
 from orchestrator.planning.config import config
 from orchestrator.planning.mgrs import modules
 from orchestrator.planning.options import mgr_ports
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 DASHBOARD = {"enabled": True, "ssl": True}
 
@@ -69,7 +69,7 @@ def alone(**spec):
 def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
     seen, spec = alone()
 
-    (step,) = planning.plan(spec, seen).steps
+    (step,) = plan_for(spec, seen).steps
 
     assert [(one.action, one.subject) for one in step.changes] == [
         ("set", "config mgr/mgr/prometheus/b/server_port"),
@@ -80,7 +80,7 @@ def test_the_plan_sets_the_port_of_the_second_mgr_and_restarts_the_module():
 def test_a_new_cluster_has_the_ports_before_its_mgrs_start():
     spec = facts.spec(mgr={"count": 2, "allowMultiplePerNode": True}, mon={"count": 1})
 
-    first = planning.plan(spec, facts.empty("store-a")).steps[0]
+    first = plan_for(spec, facts.empty("store-a")).steps[0]
 
     assert "config mgr/mgr/prometheus/b/server_port" in [one.subject for one in first.changes]
 

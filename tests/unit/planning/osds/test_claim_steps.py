@@ -7,7 +7,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.disks.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd, StopAnswer
@@ -16,6 +15,7 @@ from orchestrator.planning.osds import osds
 from orchestrator.planning.retirement import osd_requests
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 NAME, UUID, ZONE = "set1-data-0abcde", facts.uuid(3), "topology.kubernetes.io/zone"
 BLANK = VolumeClaim(
@@ -171,7 +171,7 @@ def test_a_node_that_sees_the_volume_does_not_take_the_osd_as_its_own():
 )
 def test_a_deletion_takes_only_our_claims_and_only_if_confirmed(policy, deleted):
     others = replace(BLANK, name="blank", index=1), replace(USED, name="old", fsid=facts.OTHER)
-    plan = planning.plan(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
+    plan = plan_for(facts.spec(cleanupPolicy=policy), cluster(USED, *others), deleting=True)
 
     steps = [one for one in plan.steps if isinstance(one, ClaimStep)]
     orders = [x for one in steps for x in one.roles["volume_claims"]["volume_claims_orders"]]
@@ -184,7 +184,7 @@ def test_a_deletion_clears_no_disk_behind_a_claim():
     seen = facts.changed(seen, replace(node, devices=(*node.devices, facts.osd_disk("sdc", 3))))
     spec = facts.spec(cleanupPolicy={"confirmation": "yes-really-destroy-data"})
 
-    changes = planning.plan(spec, seen, deleting=True).changes
+    changes = plan_for(spec, seen, deleting=True).changes
 
     cleared = [f"{one.subject} {one.reason}" for one in changes if one.host == "store-b"]
     assert [any(disk in one for one in cleared) for disk in ("sdb", "sdc")] == [True, False]
@@ -208,7 +208,7 @@ def test_new_mons_prefer_nodes_with_a_free_volume():
     found = facts.changed(facts.empty(), *nodes, replace(nodes[2], free_volumes=("local",)))
     mon = {"count": 1, "volumeClaimTemplate": {"spec": {"storageClassName": "local"}}}
 
-    change = planning.plan(facts.spec(mon=mon), found).changes[0]
+    change = plan_for(facts.spec(mon=mon), found).changes[0]
     assert (change.subject, change.host) == ("mon.a", "node-c")
     assert change.reason.endswith("on a PVC for a volume from the storage class local")
 

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.ansible.arguments import host_variables
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 def planned(*, stoppable=True, **fields):
@@ -14,7 +14,7 @@ def planned(*, stoppable=True, **fields):
     why = "" if stoppable else "3 PGs"
     answer = StopAnswer(osd=OsdId(0), ok=stoppable, osds=(OsdId(0),), reason=why)
     found = replace(found, cluster=replace(found.cluster, ok_to_stop=(answer,)))
-    return planning.plan(facts.spec(mgr={"count": 2}), found), found
+    return plan_for(facts.spec(mgr={"count": 2}), found), found
 
 
 def test_the_role_is_told_to_restart_it():

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from orchestrator import planning
 from orchestrator.ansible.arguments import host_variables
 from orchestrator.model.facts import AuthEntity, DaemonType, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 OLD, NEW = "sha256:aa", "sha256:bb"
 REASON = "its key was changed in Ceph, and its disk remembers the old one"
@@ -24,12 +24,12 @@ def seen(key, *, up=False, active="active"):
 
 
 def changes(found):
-    steps = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    steps = plan_for(facts.spec(mgr={"count": 2}), found).steps
     return [(one.subject, one.host, one.reason) for step in steps for one in step.changes]
 
 
 def rekeyed(found):
-    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
     return host_variables.variables_by_host(step, found)[HostName("store-a")]["osd_rekeyed"]
 
 
@@ -65,7 +65,7 @@ def in_pods(key, *, up, stoppable=True):
 
 
 def step_in_pods(found):
-    (step,) = planning.plan(facts.spec(mgr={"count": 2}), found).steps
+    (step,) = plan_for(facts.spec(mgr={"count": 2}), found).steps
     return step.need_consent, host_variables.variables_by_host(step, found)[HostName("store-a")]
 
 
@@ -78,7 +78,7 @@ def test_a_pod_that_serves_data_starts_anew_for_its_key_once_ceph_allows_it():
 
 
 def test_a_pod_waits_for_its_key_while_data_needs_it():
-    plan = planning.plan(facts.spec(mgr={"count": 2}), in_pods(NEW, up=True, stoppable=False))
+    plan = plan_for(facts.spec(mgr={"count": 2}), in_pods(NEW, up=True, stoppable=False))
     assert plan.steps == ()
     assert [(one.code, "3 PGs" in one.message) for one in plan.blocked] == [("NotOkToStop", True)]
 

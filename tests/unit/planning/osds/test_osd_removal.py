@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Osd
 from orchestrator.model.plan import RemovedDaemon
 from orchestrator.planning.osds import osd_removal, osds
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 HOUR = 3600.0
 SPARE = Osd(id=0, uuid=facts.uuid(0), up=False, in_=False)
@@ -137,8 +137,8 @@ def test_the_notice_says_how_to_purge_the_osd_or_bring_it_back():
 
 def test_the_whole_plan_removes_the_osd_and_is_then_empty():
     spec = facts.spec(mgr={"count": 2}, **WANTED)
-    plan = planning.plan(spec, spare())
+    plan = plan_for(spec, spare())
     assert [one.subject for one in plan.changes] == ["osd.0"]
-    after = planning.plan(spec, without(spare()))
+    after = plan_for(spec, without(spare()))
     assert after.converged
     assert [one.code for one in after.notices] == ["SpareOsd"]

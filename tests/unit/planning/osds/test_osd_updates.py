@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import GrownOsd, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import ConfigStep
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 ALLOWED = "as storage.allowDeviceClassUpdate allows"
 GROWS = "as storage.allowOsdCrushWeightUpdate allows"
@@ -42,7 +42,7 @@ def spec(**storage):
 
 
 def planned(*classes, **storage):
-    return planning.plan(spec(**storage), found(*classes))
+    return plan_for(spec(**storage), found(*classes))
 
 
 def told(plan):
@@ -101,13 +101,13 @@ def test_the_class_of_a_device_wins_over_that_of_its_node():
 def test_the_class_of_an_osd_outside_the_crush_map_is_not_changed():
     one = found("", "", "", host="")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
-    assert planning.plan(wanted, one).converged
+    assert plan_for(wanted, one).converged
 
 
 def test_an_id_that_now_belongs_to_another_osd_proves_nothing():
     other = found("hdd", "hdd", "hdd", uuid="22222222-0000-4000-8000-000000000000")
     wanted = spec(config={"deviceClass": "ssd"}, allowDeviceClassUpdate=True)
-    assert not any(isinstance(one, ConfigStep) for one in planning.plan(wanted, other).steps)
+    assert not any(isinstance(one, ConfigStep) for one in plan_for(wanted, other).steps)
 
 
 def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
@@ -118,7 +118,7 @@ def test_the_osd_on_a_volume_gets_the_class_of_its_disk():
     devices = [{"name": "sdb", "config": {"deviceClass": "ssd"}}]
     nodes = [{"name": "store-a", "devices": devices}]
     wanted = spec(useAllNodes=False, nodes=nodes, allowDeviceClassUpdate=True)
-    (step,) = planning.plan(wanted, facts.changed(seen, host)).steps
+    (step,) = plan_for(wanted, facts.changed(seen, host)).steps
     assert isinstance(step, ConfigStep)
     assert dict(step.device_classes) == {0: "ssd"}
 
@@ -127,7 +127,7 @@ def grown(*, allowed):
     osd = GrownOsd(id=OsdId(0), weight=0.909, size=1.8189)
     one = found("hdd", "hdd", "hdd")
     seen = replace(one, cluster=replace(one.cluster, grown_osds=(osd,)))
-    return planning.plan(spec(allowOsdCrushWeightUpdate=allowed), seen)
+    return plan_for(spec(allowOsdCrushWeightUpdate=allowed), seen)
 
 
 def test_the_weight_of_an_osd_that_has_grown_follows_its_size_if_allowed():

@@ -5,12 +5,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.disks import key_stores
 from orchestrator.model.disks.volume_claims import ClaimedOsd, VolumeClaim
 from orchestrator.model.facts import LvmOsd
 from orchestrator.planning.osds import passphrases
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 @pytest.mark.parametrize(
@@ -28,7 +28,7 @@ def test_the_note_names_the_osds_that_no_backup_can_open(encrypted, intents, not
     volume = LvmOsd(id=1, uuid=facts.uuid(1), fsid=facts.OURS, encrypted=encrypted)
     host = replace(seen.hosts["store-b"], osds_lvm=(volume,))
     seen = facts.changed(seen, host, cluster=replace(seen.cluster, intents=intents))
-    notes = {one.code: one.message for one in planning.plan(facts.spec(), seen).notices}
+    notes = {one.code: one.message for one in plan_for(facts.spec(), seen).notices}
     assert ("encrypted osd.1:" in notes.get("BackupMissing", "")) is noted
 
 

@@ -8,13 +8,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Outage, Service
 from orchestrator.model.names import ClusterKey, HostName
 from orchestrator.model.outcome import Failure
 from orchestrator.reconcile import one_round, planner
 from orchestrator.reconcile.converge import Patience, converge
 from tests.fakes.clusters import cluster, room
+from tests.fakes.plans import plan_for
 from tests.fakes.stores import world
 
 KEY = ClusterKey("rook-ceph", "test")
@@ -25,6 +25,9 @@ ASIDE = HostName("store-2")
 SERVICES = tuple(
     Service(name=name, installed=True, active="active", enabled=True, record="before")
     for name in ("crash", "logrotate")
+)
+FAILED = planner.Memory(
+    failed_hosts={ASIDE: Failure(host=ASIDE, task="Hold the lock", message="no")}
 )
 
 
@@ -42,10 +45,9 @@ def failed_after(drift, **cluster_view):
         daemons=tuple(replace(one, **drift) for one in host.daemons),
         services=tuple(replace(one, **drift) for one in SERVICES),
     )
-    failure = Failure(host=ASIDE, task="Hold the lock", message="no")
     hosts = {**found.hosts, ASIDE: drifted}
     view = replace(found.cluster, **cluster_view)
-    return planner.mark_failed_hosts(replace(found, hosts=hosts, cluster=view), {ASIDE: failure})
+    return replace(found, hosts=hosts, cluster=view)
 
 
 @pytest.mark.parametrize(
@@ -66,7 +68,7 @@ def failed_after(drift, **cluster_view):
     ids=str,
 )
 def test_nothing_is_planned_on_such_a_host(drift, wish):
-    wanted = planning.plan(cluster(**{**SPEC, **wish}).spec, failed_after(drift))
+    wanted = plan_for(cluster(**{**SPEC, **wish}).spec, failed_after(drift), memory=FAILED)
 
     assert [str(one) for one in wanted.changes if one.host == ASIDE] == []
     assert ("HostFailed", ASIDE) in [(one.code, one.host) for one in wanted.blocked]
@@ -77,6 +79,6 @@ def test_its_mon_is_not_replaced_because_it_could_not_be_started_in_this_run():
     since = datetime(2030, 1, 1, tzinfo=UTC)
     found = replace(found, outages={"b": Outage(since=since, seconds=3600.0)})
 
-    wanted = planning.plan(cluster(**SPEC).spec, found)
+    wanted = plan_for(cluster(**SPEC).spec, found, memory=FAILED)
 
     assert [f"{one.action} {one.subject}" for one in wanted.changes] == []

@@ -5,16 +5,16 @@ from typing import Any
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.packages import Offers, Packages, Policy
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, CreationStep, PackageStep, Plan
 from orchestrator.planning.packages import package_plan
-from orchestrator.planning.upgrades import host_target, turns
+from orchestrator.planning.upgrades import host_target
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import plan_for
 
 NAMES = ("ceph-common", "ceph-mon", "ceph-mgr", "ceph-osd", "ceph-volume", "ceph-mgr-dashboard")
 ALL = ("store-a", "store-b", "store-c")
@@ -63,9 +63,7 @@ def plan(facts: Facts, tag: str = "", **spec: Any) -> Plan:
         storage={"useAllNodes": True, "useAllDevices": True},
         **spec,
     )
-    facts = turns.mark_daemons_for_upgrade(wanted.spec, facts)
-    packages = package_plan.plan_packages(Objects(cluster=wanted, children=()), facts)
-    return packages.prepend_to(planning.plan(wanted.spec, packages.predict_facts(facts)))
+    return plan_for(wanted.spec, facts)
 
 
 def installs(found: Plan) -> dict[str, str]:

@@ -5,11 +5,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import DaemonType, Filesystem, Outage, StopAnswer
 from orchestrator.planning.retirement import host_requests
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 from tests.fakes.retirement import (
     KEY,
     asked,
@@ -179,7 +179,7 @@ def test_a_drained_host_that_is_dead_is_not_said_to_be_missing_from_the_inventor
     seen = host_requests.drain(cluster(), "store-c", force=True).predict_facts(cluster())
     seen = facts.changed(seen, facts.silent("store-c"))
     storage = {"nodes": [{"name": name} for name in seen.hosts]}
-    planned = planning.plan(facts.spec(storage=storage), seen)
+    planned = plan_for(facts.spec(storage=storage), seen)
     said = " ".join(one.message for one in (*planned.blocked, *planned.notices))
     assert "store-c, which is drained" in said
     assert "inventory" not in said

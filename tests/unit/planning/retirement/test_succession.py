@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.adoption import storage
 from orchestrator.model.disks.forecast import Move
 from orchestrator.model.disks.retirement import OsdGoal
@@ -14,6 +13,7 @@ from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 from tests.fakes.retirement import (
     SPEC,
     asked,
@@ -103,7 +103,7 @@ def test_the_command_and_the_plan_name_a_partition_that_the_wipe_may_leave(conte
     found = with_host(found, devices=(data, fast, replace(database, osd=None, filesystem=content)))
     assert f"/dev/db {told}" in notes(found, metadataDevice="/dev/sdc1")
     found = destroyed(osd_requests.retire(found, [2], OsdGoal.REPLACE).predict_facts(found))
-    steps = planning.plan(facts.spec(**SPEC), found).steps
+    steps = plan_for(facts.spec(**SPEC), found).steps
     reasons = {change.subject: change.reason for step in steps for change in step.changes}
     assert f"/dev/db {told}" in reasons["database of osd.2"]
 
@@ -126,7 +126,7 @@ def test_a_replacement_is_not_done_while_its_new_disk_lacks_the_metadata_device(
     found = destroyed(proposal.predict_facts(cluster()))
     found = with_host(found, devices=(facts.disk("sdb"),) if has_new_disk else ())
     storage = {**SPEC["storage"], "config": {"metadataDevice": "sdz"}}
-    plan = planning.plan(facts.spec(storage=storage), found)
+    plan = plan_for(facts.spec(storage=storage), found)
     assert ("MetadataDeviceMissing" in {reason.code for reason in plan.blocked}) is has_new_disk
     assert proposal.is_carried_out(plan, found) is not has_new_disk
 

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import Service
 from orchestrator.model.plan import HostStep, OsdStep
 from orchestrator.planning.services import host_services
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 CRASH = Service(name="crash", installed=True, active="active", enabled=True)
 ROTATE = Service(name="logrotate", installed=True, active="inactive")
@@ -188,12 +188,12 @@ def test_services_are_set_up_in_the_step_that_creates_osds_or_in_their_own():
     fresh = room(CRASH)
     host = replace(fresh.hosts["store-a"], devices=(facts.disk("sdc"),))
 
-    step = planning.plan(spec, facts.changed(fresh, host)).steps[-1]
+    step = plan_for(spec, facts.changed(fresh, host)).steps[-1]
 
     assert isinstance(step, OsdStep)
     assert [one.host for one in step.services] == ["store-a", "store-b", "store-c"]
     assert [one.subject for one in step.changes][-3:] == ["crash"] * 3
-    alone = planning.plan(facts.spec(mgr={"count": 2}), fresh).steps[-1]
+    alone = plan_for(facts.spec(mgr={"count": 2}), fresh).steps[-1]
     assert isinstance(alone, HostStep)
 
 
@@ -279,12 +279,12 @@ def test_service_monitors_are_created_if_wanted_and_available():
 def test_missing_service_monitors_are_reported_once_and_nothing_fails():
     found = room(Service(name="monitors"))
     assert lines(found, **MONITORING) == []
-    plan = planning.plan(facts.spec(mgr={"count": 2}, **MONITORING), found)
+    plan = plan_for(facts.spec(mgr={"count": 2}, **MONITORING), found)
     assert plan.converged
     (notice,) = plan.notices
     assert notice.code == "ServiceMonitorsNotServed"
     assert "install the Prometheus operator" in notice.message
-    assert planning.plan(facts.spec(mgr={"count": 2}), found).notices == ()
+    assert plan_for(facts.spec(mgr={"count": 2}), found).notices == ()
 
 
 def test_old_crash_reports_are_deleted_after_the_days_in_the_manifest():

@@ -1,16 +1,13 @@
 """An upgrade holds the autoscaler from its first restart to its end, on hosts and in pods."""
 
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 
 from orchestrator.ansible.arguments import settings
-from orchestrator.model.daemons.upgrade import Upgrade
-from orchestrator.model.facts import DaemonType
+from orchestrator.model.facts import Pool, Setting
 from orchestrator.model.plan import ConfigStep
 from orchestrator.planning import operations
-from orchestrator.planning.upgrades import autoscaler
 from tests.fakes import facts
 from tests.unit.planning.upgrades.test_turns import CORE, after, cluster, planned, upgraded
 
@@ -90,9 +87,24 @@ def test_status_shows_the_hold_and_a_release_waits_for_it(cluster):
 )
 def test_the_splits_of_ceph_21_are_announced(old, new, mode, option, codes):
     view = facts.view(
-        pools=(SimpleNamespace(parameters={"pg_autoscale_mode": mode}),),
-        config=(SimpleNamespace(name=option),),
+        pools=(Pool(id=1, name="data", parameters={"pg_autoscale_mode": mode}),),
+        config=(Setting(section="global", name=option, value="100"),),
+        versions={section: {f"ceph version {old}": 3} for section in ("mon", "overall")},
+        status={"health": {"status": "HEALTH_OK"}},
+        intents={},
     )
-    upgrade = Upgrade(sources=(old,), target=new, parts=(), current=DaemonType.MON)
-    found = replace(facts.healthy(), cluster=view, upgrade=upgrade)
-    assert [note.code for note in autoscaler.notices(found)] == codes
+    hosts = (
+        replace(
+            host,
+            pods=True,
+            ceph_version=new,
+            daemons=tuple(replace(daemon, version=old) for daemon in host.daemons),
+        )
+        for host in facts.healthy().hosts.values()
+    )
+    plan = planned(
+        facts.changed(facts.healthy(), *hosts, cluster=view),
+        cephVersion={"image": f"ceph:v{new}", "allowUnsupported": True},
+    )
+    assert plan.upgrade.target == new
+    assert [note.code for note in plan.notices if note.code == "PgsMaySplit"] == codes

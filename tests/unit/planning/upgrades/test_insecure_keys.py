@@ -2,9 +2,9 @@
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import AuthEntity
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 from tests.unit.planning.upgrades.test_turns import health
 
 CODES = ("AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS")
@@ -21,7 +21,7 @@ def steps(old_key, policy, generation):
         intents={"keys/osd": {"keyGeneration": generation}},
     )
     spec = facts.spec(security={"cephx": {"daemon": policy}})
-    plan = planning.plan(spec, facts.changed(facts.healthy(), cluster=view))
+    plan = plan_for(spec, facts.changed(facts.healthy(), cluster=view))
     (note,) = (note.message for note in plan.notices if note.code == "KeysInsecure")
     return note.partition("keep working; ")[2]
 

@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.packages import Policy
-from orchestrator.planning.upgrades import known_versions, releases, turns
+from orchestrator.planning.upgrades import known_versions, releases
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 @pytest.fixture(params=["hosts", "pods"])
@@ -31,7 +31,7 @@ def planned(request):
         )
         spec = facts.spec(cephVersion={"image": f"ceph:v{new}", **fields})
         seen = facts.changed(facts.healthy(), *hosts, cluster=view)
-        return planning.plan(spec, turns.mark_daemons_for_upgrade(spec, seen))
+        return plan_for(spec, seen)
 
     return plan
 

@@ -7,10 +7,6 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cep
     filesystems,
 )
 
-from orchestrator.kinds.filesystems import planning
-from orchestrator.model.objects import Objects
-from orchestrator.planning.upgrades import turns
-from tests.fakes import clusters
 from tests.unit.kinds.filesystems import test_filesystem_planning as files
 from tests.unit.planning.upgrades import test_turns
 from tests.unit.planning.upgrades.test_turns import CORE, after, codes, health, upgraded, with_mds
@@ -61,10 +57,9 @@ def test_fewer_ranks_are_confirmed_if_nothing_objects(status, version):
 
 
 def upgrading(seen, ranks, status, **fields):
-    wanted = Objects(cluster=clusters.cluster(**fields), children=(files.child(),))
     seen = after(with_mds(seen, max_mds=ranks, ranks=ranks), *CORE, status=status)
-    seen = turns.mark_daemons_for_upgrade(wanted.cluster.spec, seen)
-    return [obstacle.code for obstacle in seen.upgrade.obstacles], planning.plan(wanted, seen)
+    plan = test_turns.planned(seen, children=(files.child(),), **fields)
+    return [obstacle.code for obstacle in plan.upgrade.obstacles], plan
 
 
 def test_an_upgrade_waits_before_it_reduces_the_ranks(cluster):
@@ -86,4 +81,4 @@ def test_an_upgrade_with_one_rank_goes_on(cluster):
 )
 def test_an_upgrade_confirms_what_the_user_has_accepted(cluster, status, fields):
     obstacles, plan = upgrading(cluster, 2, status, **fields)
-    assert (obstacles, sent(plan, 2, "mds", "mds_alone")) == ([], [("1", True)])
+    assert (obstacles, sent(plan.first, 2, "mds", "mds_alone")) == ([], [("1", True)])

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.ansible import locking
 from orchestrator.ansible.arguments import variables
 from orchestrator.console import documents, plans
@@ -16,8 +15,9 @@ from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION, PAUSE_INTENT
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action
-from orchestrator.planning.upgrades import target, turns, upgrade_reasons
+from orchestrator.planning.upgrades import target
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 from tests.unit.kinds.filesystems import test_filesystem_planning as filesystems
 
 OLD, NEW = "18.2.7", "20.2.4"
@@ -69,10 +69,9 @@ def health(*codes, severity="HEALTH_WARN", muted=False):
     return {"health": {"status": severity, "checks": dict.fromkeys(codes, check)}}
 
 
-def planned(found, pause="false", **fields):
+def planned(found, pause="false", children=(), **fields):
     spec = facts.spec(mgr={"count": 2}, **fields)
-    found = turns.mark_daemons_for_upgrade(spec, found, {PAUSE_ANNOTATION: pause})
-    return upgrade_reasons.block_if_upgrade_unfinished(planning.plan(spec, found), found)
+    return plan_for(spec, found, children=children, annotations={PAUSE_ANNOTATION: pause})
 
 
 def upgraded(changes):
@@ -308,9 +307,7 @@ def test_the_upgrade_is_not_finished_before_the_mds(cluster):
 
 
 def filesystem_plan(found, pause="false"):
-    return filesystems.planned(
-        turns.mark_daemons_for_upgrade(facts.spec(), found, {PAUSE_ANNOTATION: pause})
-    )
+    return planned(found, pause, (filesystems.child(),))
 
 
 @pytest.mark.parametrize("cluster", ["pods"], indirect=True)
@@ -322,15 +319,16 @@ def test_mds_do_not_get_an_image_whose_version_is_not_known_yet(cluster, monkeyp
 
 
 def test_a_filesystem_is_left_alone_until_the_osds_are_upgraded(cluster):
-    assert filesystem_plan(after(with_mds(cluster), "mon", "mgr")).changes == ()
+    changes = filesystem_plan(after(with_mds(cluster), "mon", "mgr")).changes
+    assert [change.subject for change in changes] == ["osd.0"]
 
 
 @pytest.mark.parametrize("state", [{}, {"standby_replay": False, "ranks": 2}])
 def test_a_filesystem_has_one_rank_before_its_standby_is_upgraded(cluster, state):
     plan = filesystem_plan(after(with_mds(cluster, **state), *CORE))
     assert upgraded(plan.changes)[0] == "mds.files-b"
-    (before,) = plan.roles["mds"]["mds_alone"]
-    (afterwards,) = plan.roles["filesystems"]["filesystems_wanted"]
+    (before,) = plan.first.roles["mds"]["mds_alone"]
+    (afterwards,) = plan.first.roles["filesystems"]["filesystems_wanted"]
     assert {(one["max_mds"], one["standby_replay"]) for one in (before, afterwards)} == {(1, False)}
 
 

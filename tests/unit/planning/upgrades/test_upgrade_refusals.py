@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.daemons.packages import Policy
 from orchestrator.model.facts import DaemonType
 from orchestrator.planning.upgrades import turns, upgrade_refusals
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 
 def running(*versions, health="HEALTH_OK", image="20.2.4", pods=True):
@@ -113,7 +113,7 @@ def test_a_downgrade_is_always_refused(skip):
 def test_a_jump_is_refused_with_the_release_to_take_first(versions, required, words):
     found = running(*versions)
     found = facts.changed(found, cluster=replace(found.cluster, required_osd_release=required))
-    plan = planning.plan(facts.spec(skipUpgradeChecks=True), found)
+    plan = plan_for(facts.spec(skipUpgradeChecks=True), found)
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeTooFar", False)
     assert words in reason.message
@@ -132,7 +132,7 @@ def test_a_jump_is_refused_without_a_quorum_too():
 
 
 def test_a_refused_upgrade_changes_nothing():
-    plan = planning.plan(facts.spec(), running("19.2.3", health="HEALTH_ERR"))
+    plan = plan_for(facts.spec(), running("19.2.3", health="HEALTH_ERR"))
 
     (reason,) = plan.blocked
     assert (plan.steps, reason.code, reason.transient) == ((), "UpgradeRefused", True)
@@ -141,7 +141,7 @@ def test_a_refused_upgrade_changes_nothing():
 
 
 def test_a_deletion_is_not_refused_as_an_upgrade():
-    plan = planning.plan(facts.spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
+    plan = plan_for(facts.spec(), running("19.2.3", health="HEALTH_ERR"), deleting=True)
 
     assert "UpgradeRefused" not in [one.code for one in plan.blocked]
 

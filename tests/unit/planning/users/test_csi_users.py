@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, HealthMute, Owned, Service
 from orchestrator.planning.config import config
 from orchestrator.planning.services import host_services
 from orchestrator.planning.users import caps, csi_users
 from tests.fakes import facts
 from tests.fakes.foreign import MGRS
+from tests.fakes.plans import plan_for
 
 ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
 NEWEST = ("aes256k",)
@@ -160,7 +160,7 @@ def test_caps_of_the_newest_generation_are_kept():
 
 def test_a_converged_cluster_has_an_empty_plan():
     found = seen((*MGRS, *users("aes256k"), *users("aes", ".1")), BOTH, **OURS)
-    assert planning.plan(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()
+    assert plan_for(facts.spec(mgr={"count": 2}, **ASKED), found).steps == ()
 
 
 def rotated(generation, **more):

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, DaemonType
 from orchestrator.planning.users.caps import CAPS
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 USERS = ("client.admin", "client.crash", "mgr.a", "mgr.b", "osd.0")
 
@@ -21,7 +21,7 @@ def planned_without(lost, **first_osd):
     )
     osds = (replace(seen.cluster.osds[0], **first_osd), *seen.cluster.osds[1:])
     seen = replace(seen, cluster=replace(seen.cluster, auth=auth, osds=osds))
-    changes = planning.plan(facts.spec(mgr={"count": 2}), seen).changes
+    changes = plan_for(facts.spec(mgr={"count": 2}), seen).changes
     return {f"{change.action} {change.subject}" for change in changes}
 
 

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from orchestrator import planning
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts, Mgr, MgrModules
 from tests.fakes import facts
+from tests.fakes.plans import plan_for
 
 USERS = ("client.bootstrap-osd", "client.bootstrap-rgw", "client.bootstrap-mine", "mgr.a")
 
@@ -29,7 +29,7 @@ def only_mons(ours: str = "all", **cluster: Any) -> Facts:
 
 
 def made_and_removed(seen: Facts) -> list[str]:
-    steps = planning.plan(facts.spec(mgr={"count": 1}), seen).steps
+    steps = plan_for(facts.spec(mgr={"count": 1}), seen).steps
     changes = (f"{one.action} {one.subject}" for step in steps for one in step.changes)
     return [one for one in changes if one.startswith(("remove user", "create mgr"))]
 
