@@ -114,6 +114,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
+  sample: [{object: prometheus, code: Failed, message: prometheus does not serve}]
 actions:
   description: What was done, or would be done in check mode.
   returned: always
@@ -128,26 +134,42 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import managed_file
+from ..module_utils.common.failure import Failure, alone, report_messages
 from ..module_utils.daemon import addon_setup
 from ..module_utils.host import found_addons
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given, present = module.params, found_addons.names()
-    wanted = [addon_setup.Addon(entry, given) for entry in given["addons"]]
-    due = [addon for addon in wanted if not addon.is_current()]
-    gone = (
-        present if "*" in given["removed"] else [one for one in given["removed"] if one in present]
-    )
-    plain = (file for addon in due for file in addon.files() if not file.secret)
+    removed = present if "*" in given["removed"] else given["removed"]
+    actions: list[str] = []
+    shown: list[dict[str, Any]] = []
+    failures: list[Failure] = []
+    for name in (name for name in removed if name in present):
+        with alone(name, failures):
+            if not module.check_mode:
+                addon_setup.remove(name)
+            actions.append(f"remove {name}")
+    for addon in (addon_setup.Addon(entry, given) for entry in given["addons"]):
+        with alone(addon.name, failures):
+            if not addon.is_current():
+                shown += _set_up(addon, check_mode=module.check_mode)
+                actions.append(f"set up {addon.name}")
+            elif not module.check_mode:
+                addon.open_firewall()
+    result = {"changed": bool(actions), "actions": actions, "diff": shown}
+    if failures:
+        module.fail_json(**report_messages(failures), **result)
+    return result
+
+
+def _set_up(addon: addon_setup.Addon, *, check_mode: bool) -> list[dict[str, Any]]:
+    """Set the add-on up, and return the differences of its files that are not secret."""
+    plain = (file for file in addon.files() if not file.secret)
     shown = managed_file.diff(managed_file.outdated_files(plain))
-    if not module.check_mode:
-        for name in gone:
-            addon_setup.remove(name)
-        for addon in wanted:
-            addon.set_up() if addon in due else addon.open_firewall()
-    actions = [*(f"remove {name}" for name in gone), *(f"set up {addon.name}" for addon in due)]
-    return {"changed": bool(actions), "actions": actions, "diff": shown}
+    if not check_mode:
+        addon.set_up()
+    return [*shown]
 
 
 def main() -> None:

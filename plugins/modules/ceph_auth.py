@@ -145,6 +145,7 @@ keys:
 
 
 import errno
+from contextlib import contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -153,11 +154,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import cephx_keys, owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster, key_rotation, made_objects
-from ..module_utils.common.failure import Failure
+from ..module_utils.common.failure import ANY_ERROR, Failure, describe
 from ..module_utils.shared.stored import TAKEN_PREFIX
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
 _ROTATED_DAEMONS = (
     *("mgr.", "mds.", "client.rgw."),
@@ -179,16 +180,41 @@ class Change(NamedTuple):
     key_type: str = ""
 
 
-def observe(client: CephClient, entities: Sequence[str]) -> dict[str, User]:
-    """Read the caps and keys of the given Ceph users. Skip users that do not exist."""
+class Errors(dict[str, Exception]):
+    """The first error of each user that has failed. Nothing more is done for such a user."""
+
+    @contextmanager
+    def alone(self, entity: str) -> Iterator[None]:
+        """Keep an error of the block as that of this user, and go on."""
+        try:
+            yield
+        except ANY_ERROR as error:
+            self.setdefault(entity, error)
+
+    def others(self, users: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
+        """Return the users that have not failed."""
+        return [user for user in users if user["entity"] not in self]
+
+    def report(self) -> dict[str, Any]:
+        """Return the keys `msg`, `errno` and `failures` of the module's result."""
+        return {
+            "msg": "; ".join(f"{entity}: {describe(error)}" for entity, error in self.items()),
+            "errno": getattr(next(iter(self.values())), "errno", errno.EIO),
+            "failures": [vars(Failure(f"user {entity}", error)) for entity, error in self.items()],
+        }
+
+
+def observe(client: CephClient, entities: Sequence[str], errors: Errors) -> dict[str, User]:
+    """Return the caps and keys of the Ceph users that exist. A failed read goes into `errors`."""
     answers = client.together([("auth get", {"entity": entity}) for entity in entities])
-    found = {}
+    users = {}
     for entity, answer in zip(entities, answers):
-        if not isinstance(answer, CephError):
-            found[entity] = User(dict(answer[0]["caps"]), _newest_key(entity, answer[0]))
-        elif answer.errno != errno.ENOENT:
-            raise answer
-    return found
+        with errors.alone(entity):
+            if not isinstance(answer, CephError):
+                users[entity] = User(dict(answer[0]["caps"]), _newest_key(entity, answer[0]))
+            elif answer.errno != errno.ENOENT:
+                raise answer
+    return users
 
 
 def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
@@ -266,18 +292,13 @@ def _caps(user: Mapping[str, Any]) -> dict[str, str]:
 
 
 def apply(client: CephClient, changes: Sequence[Change]) -> dict[str, CephError]:
-    """Apply the changes. Return an error for each user whose change Ceph refused."""
-    refused: dict[str, CephError] = {}
+    """Apply the changes. Return the error of each user whose change has failed."""
     answers = client.together([_command(change) for change in changes])
-    for change, answer in zip(changes, answers):
-        error = (
-            _retry_new_key_type(client, change, answer) if isinstance(answer, CephError) else None
-        )
-        if error:
-            if not error.refused:
-                raise CephError(error.errno, f"{change.entity}: {error.message}") from error
-            refused[change.entity] = error
-    return refused
+    return {
+        change.entity: error
+        for change, answer in zip(changes, answers)
+        if isinstance(answer, CephError) and (error := _retry_new_key_type(client, change, answer))
+    }
 
 
 def _command(change: Change) -> tuple[str, dict[str, Any]]:
@@ -339,82 +360,99 @@ def diff(current: Mapping[str, User], changes: Sequence[Change]) -> dict[str, An
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    users = module.params["users"]
+    users, errors = module.params["users"], Errors()
     if module.check_mode and cluster.lacks_connection_files():
         changes = difference({}, users)
         return {"changed": bool(changes), "fsid": "", "keys": {}, "diff": diff({}, changes)}
     with cluster.connect(module.params) as client:
         users, ciphers = resolve_names_and_key_types(client, users, module.params["ciphers"])
-        entities = [user["entity"] for user in users]
-        current = observe(client, entities)
+        current = observe(client, [user["entity"] for user in users], errors)
+        rotated = _due_for_rotation(client, errors.others(users), errors)
+        users = errors.others(users)  # a user that cannot be read is not known to be absent
         record = _read_ownership_record(client, users)
         changes = difference(current, users, record.users)
-        shown, refused = diff(current, changes), dict[str, CephError]()
-        rotated = _due_for_rotation(client, users)
+        shown = diff(current, changes)
         if not module.check_mode:
             _allow_ciphers(client, ciphers)
-            noted = record_original_caps(record, current, users)
-            # Record new users before creating them. After an interruption, we then still know that
-            # we created them.
-            new = {one.entity for one in changes if one.verb == "add"}
-            noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
-            owned.write(client, record, noted)
-            if changes:
-                refused = apply(client, changes)
-                current = observe(client, entities)
-            done = [user for user in users if user["entity"] not in refused]
-            owned.write(client, noted, without_released_users(noted, done, new & refused.keys()))
-            current.update(_set_generations(client, done, rotated))
-            _record_adopted_users(client, done, current)
+            current = _change_users(client, users, record, current, errors)
+            current = _rotate_keys(client, users, rotated, current, errors)
+            for user in errors.others(users):
+                with errors.alone(user["entity"]):
+                    _record_adoption(client, user, current)
         fsid = cluster.fsid_of(client)
     keys = {entity: user.key for entity, user in current.items()}
     changed = bool(changes or ciphers or rotated)
     result = {"changed": changed, "fsid": fsid, "keys": keys, "diff": shown}
-    if refused:
-        text = "; ".join(f"{entity}: {error}" for entity, error in refused.items())
-        failures = [vars(Failure(f"user {entity}", error)) for entity, error in refused.items()]
-        number = next(iter(refused.values())).errno
-        module.fail_json(msg=text, errno=number, failures=failures, **result)
+    if errors:
+        module.fail_json(**errors.report(), **result)
     return result
 
 
-def _due_for_rotation(client: CephClient, users: Sequence[Mapping[str, Any]]) -> list[str]:
-    return [
-        user["entity"]
-        for user in users
-        if user["rotated"]
-        and key_rotation.is_client_behind(client, user["entity"], user["key_generation"])
-    ]
-
-
-def _set_generations(
-    client: CephClient, users: Sequence[Mapping[str, Any]], rotated: Sequence[str]
+def _change_users(
+    client: CephClient,
+    users: Sequence[Mapping[str, Any]],
+    record: owned.Owned,
+    current: dict[str, User],
+    errors: Errors,
 ) -> dict[str, User]:
-    """Rotate the keys of the users in `rotated`. Return these users with their new keys.
+    """Apply the changes and keep the ownership record. Return the users as they are then."""
+    changes = difference(current, users, record.users)
+    noted = record_original_caps(record, current, users)
+    # Record new users before creating them. After an interruption, we then still know that
+    # we created them.
+    new = {change.entity for change in changes if change.verb == "add"}
+    noted.clients.update(new & {user["entity"] for user in users if user["noted"]})
+    owned.write(client, record, noted)
+    failed = apply(client, changes) if changes else {}
+    errors.update(failed)
+    refused = {entity for entity in new & failed.keys() if failed[entity].refused}
+    owned.write(client, noted, without_released_users(noted, errors.others(users), refused))
+    return observe(client, [user["entity"] for user in users], errors) if changes else current
 
-    Also save each key's generation number in the config-key store.
-    """
-    for user in users:
+
+def _due_for_rotation(
+    client: CephClient, users: Sequence[Mapping[str, Any]], errors: Errors
+) -> list[str]:
+    due = []
+    for user in (user for user in users if user["rotated"]):
+        with errors.alone(user["entity"]):
+            if key_rotation.is_client_behind(client, user["entity"], user["key_generation"]):
+                due.append(user["entity"])
+    return due
+
+
+def _rotate_keys(
+    client: CephClient,
+    users: Sequence[Mapping[str, Any]],
+    due: Sequence[str],
+    current: Mapping[str, User],
+    errors: Errors,
+) -> dict[str, User]:
+    """Rotate the keys that are `due`, and store each key's generation. Return all users."""
+    for user in errors.others(users):
         entity, generation = user["entity"], user["key_generation"]
-        if entity in rotated:
-            key_rotation.rotate_client(client, entity, user["key_type"])
-        if entity in rotated or (generation and not user["rotated"]):
-            key_rotation.record_client(client, entity, generation)
-    return observe(client, rotated) if rotated else {}
+        with errors.alone(entity):
+            if entity in due:
+                key_rotation.rotate_client(client, entity, user["key_type"])
+            if entity in due or (generation and not user["rotated"]):
+                key_rotation.record_client(client, entity, generation)
+    unchanged = {entity: user for entity, user in current.items() if entity not in due}
+    return {**unchanged, **(observe(client, due, errors) if due else {})}
 
 
-def _record_adopted_users(
-    client: CephClient, users: Sequence[Mapping[str, Any]], current: Mapping[str, User]
+def _record_adoption(
+    client: CephClient, user: Mapping[str, Any], current: Mapping[str, User]
 ) -> None:
-    """Save in the cluster which Ceph users we have adopted (option `taken_over`).
+    """Save in the cluster that we have adopted this Ceph user (option `taken_over`), or forget it.
 
-    We also save a digest of each user's key. If somebody later creates a new user with the same
+    We also save a digest of the user's key. If somebody later creates a new user with the same
     name, the digest shows that it is a different user.
     """
-    for entity in (user["entity"] for user in users if user["taken_over"]):
+    entity = user["entity"]
+    if user["taken_over"]:
         text = f"{TAKEN_PREFIX}{owned.digest(current[entity].key)}"
         made_objects.write_record(client, "CephClient", entity, text)
-    for entity in (user["entity"] for user in users if user["noted"] and user["state"] == "absent"):
+    if user["noted"] and user["state"] == "absent":
         made_objects.delete_record(client, "CephClient", entity)
 
 

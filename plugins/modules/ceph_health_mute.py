@@ -38,6 +38,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
+  sample: [{object: health OSD_DOWN, code: Failed, message: access denied}]
 muted:
   description: Codes that were muted.
   returned: always
@@ -60,6 +66,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.ceph import owned
 from ..module_utils.ceph.ceph_client import CephClient, CephError
 from ..module_utils.cluster import cluster
+from ..module_utils.common.failure import Failure, report
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -79,14 +86,17 @@ def difference(
     return on, [code for code in unmuted if code in current and code not in muted]
 
 
-def apply(client: CephClient, to_mute: Collection[str], to_unmute: Collection[str]) -> None:
-    """Send all commands together, because the mons store mutes only once a second."""
+def apply(
+    client: CephClient, to_mute: Collection[str], to_unmute: Collection[str]
+) -> dict[str, CephError]:
+    """Mute and unmute the codes, and return the error of each that has failed.
+
+    All commands are sent together, because the mons store mutes only once a second.
+    """
     mutes = [("health mute", {"code": code, "sticky": True}) for code in to_mute]
     unmutes = [("health unmute", {"code": code}) for code in to_unmute]
-    errors = [one for one in client.together([*mutes, *unmutes]) if isinstance(one, CephError)]
-    if errors:
-        # A lost answer comes first: its code may be muted later, so it must stay in our record.
-        raise min(errors, key=lambda one: one.refused)
+    answers = zip([*to_mute, *to_unmute], client.together([*mutes, *unmutes]))
+    return {code: answer for code, answer in answers if isinstance(answer, CephError)}
 
 
 def updated_record(
@@ -105,38 +115,21 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         current, record = observe(client), owned.read(client)
         on, off = difference(current, muted, unmuted)
         claimed = updated_record(record, on, ())
-        released = updated_record(claimed, (), set(unmuted) - set(muted))
+        ended, errors = set(unmuted) - set(muted), dict[str, CephError]()
         if not module.check_mode:
             owned.write(client, record, claimed)
-            _apply_mutes(client, on, off, record)
-            owned.write(client, claimed, released)
-    changed = bool(on or off) or claimed.document() != released.document()
-    return result(current, on, off, changed=changed)
-
-
-def _apply_mutes(
-    client: CephClient,
-    to_mute: Collection[str],
-    to_unmute: Collection[str],
-    old_record: owned.Owned,
-) -> None:
-    """Mute and unmute the given health codes.
-
-    If Ceph refuses a command, first correct our stored list of mutes, and then raise the
-    error. The correction removes the requested codes that are still unmuted.
-    """
-    try:
-        apply(client, to_mute, to_unmute)
-    except CephError as error:
-        if error.refused:
-            current = observe(client)
-            made = [code for code in to_mute if current.get(code)]
-            owned.write(
-                client,
-                updated_record(old_record, to_mute, ()),
-                updated_record(old_record, made, ()),
-            )
-        raise
+            errors = apply(client, on, off)
+            # After a lost answer a code may still be muted later, so it stays in our record.
+            refused = {code for code in on if code in errors and errors[code].refused}
+            forgotten = (ended - errors.keys()) | (refused - record.mutes)
+            owned.write(client, claimed, updated_record(claimed, (), forgotten))
+    on, off = ([code for code in codes if code not in errors] for codes in (on, off))
+    is_released = not record.mutes.isdisjoint(ended - errors.keys())
+    done = result(current, on, off, changed=bool(on or off) or is_released)
+    if errors:
+        failures = [Failure(f"health {code}", error) for code, error in errors.items()]
+        module.fail_json(**report(failures), **done)
+    return done
 
 
 def result(

@@ -66,6 +66,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
+  sample: [{object: mgr module rook, code: Failed, message: all mgr daemons do not support it}]
 enabled:
   description: Modules that were turned on.
   returned: always
@@ -96,10 +102,11 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.ceph.ceph_client import CephClient, CephError, read_until
 from ..module_utils.cluster import cluster, earlier_values
+from ..module_utils.common.failure import Failure, alone, report
 from ..module_utils.shared import polling
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
     from contextlib import AbstractContextManager
 
 
@@ -192,22 +199,37 @@ def _without_forced_restart(wanted: Sequence[Mapping[str, Any]]) -> list[Mapping
     return [module for module in wanted if not module["restart"]]
 
 
-def restart(client: CephClient, names: Sequence[str], before: Modules, *, patience: float) -> None:
-    """Restart the named mgr modules by disabling and enabling them. Wait after each step."""
+def restart(
+    client: CephClient, names: Sequence[str], before: Modules, *, patience: float
+) -> list[Failure]:
+    """Disable and enable the mgr modules, and wait after each step. Return the failures."""
 
     def now() -> Modules:
         return read_until(time.monotonic() + patience, client, lambda: observe(client))
 
+    failures: list[Failure] = []
     for name in names:
-        client.command("mgr module disable", module=name)
-    until = time.monotonic() + _MOVING_SECONDS
-    while time.monotonic() < until and _is_disable_pending(now(), names, before):
+        with alone(_subject(name), failures):
+            client.command("mgr module disable", module=name)
+    off, until = _without_failed(names, failures), time.monotonic() + _MOVING_SECONDS
+    while time.monotonic() < until and _is_disable_pending(now(), off, before):
         time.sleep(_PAUSE / 4)
-    for name in names:
-        _force_enable(client, name)
-    until = time.monotonic() + patience
-    while names and time.monotonic() < until and not _are_modules_serving(now(), names, before):
+    for name in names:  # a module may be off although the answer to that was lost
+        with alone(_subject(name), failures if name in off else []):
+            _force_enable(client, name)
+    on, until = _without_failed(names, failures), time.monotonic() + patience
+    while on and time.monotonic() < until and not _are_modules_serving(now(), on, before):
         time.sleep(_PAUSE)
+    return failures
+
+
+def _subject(name: str) -> str:
+    return f"mgr module {name}"
+
+
+def _without_failed(names: Iterable[str], failures: Sequence[Failure]) -> list[str]:
+    failed = {failure.object for failure in failures}
+    return [name for name in names if _subject(name) not in failed]
 
 
 def _are_modules_serving(now: Modules, names: Sequence[str], before: Modules) -> bool:
@@ -274,21 +296,39 @@ def _recording(
     return earlier_values.recording(client, "mgr-modules", before, after, released)
 
 
+def _change_modules(
+    client: CephClient, current: Modules, changes: Mapping[str, bool], given: Mapping[str, Any]
+) -> list[Failure]:
+    """Turn each mgr module on or off, and keep its record. Return the failures."""
+    failures: list[Failure] = []
+    for name, entry in {entry["name"]: entry for entry in given["modules"]}.items():
+        own = {name: changes[name]} if name in changes else {}
+        recorded = own if given["record"] else {}
+        with alone(_subject(name), failures), _recording(client, recorded, [entry]):
+            apply(client, own, force=not current.available, patience=given["patience"])
+    return failures
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    wanted = module.params["modules"]
-    current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
+    wanted, patience = module.params["modules"], module.params["patience"]
     if module.check_mode and cluster.lacks_connection_files():
-        changes = difference(current, wanted)
-        restarts = []
-    else:
-        with cluster.connect(module.params) as client:
-            current = observe(client) if module.check_mode else wait_for_urls(client, wanted)
-            changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
-            if not module.check_mode:
-                force, patience = not current.available, module.params["patience"]
-                with _recording(client, changes if module.params["record"] else {}, wanted):
-                    apply(client, changes, force=force, patience=patience)
-                restart(client, restarts, current, patience=patience)
+        current = Modules(available=False, enabled=frozenset(), always_on=frozenset())
+        return _result(difference(current, wanted), [])
+    failures: list[Failure] = []
+    with cluster.connect(module.params) as client:
+        current = observe(client) if module.check_mode else wait_for_urls(client, wanted)
+        changes, restarts = difference(current, wanted), modules_to_restart(current, wanted)
+        if not module.check_mode:
+            failures += _change_modules(client, current, changes, module.params)
+            failures += restart(client, restarts, current, patience=patience)
+    made = {name: changes[name] for name in _without_failed(changes, failures)}
+    result = _result(made, _without_failed(restarts, failures))
+    if failures:
+        module.fail_json(**report(failures), **result)
+    return result
+
+
+def _result(changes: Mapping[str, bool], restarts: list[str]) -> dict[str, Any]:
     return {
         "changed": bool(changes or restarts),
         "restarted": restarts,

@@ -19,6 +19,8 @@ description:
   - A running daemon is restarted only if its environment or O(daemons[].restart_on) changes, or for
     O(upgraded). It never restarts because of C(ceph.conf).
   - A gateway or NFS server that runs and has failed to open its port is restarted too.
+  - If a gateway, MDS or NFS server fails, those of other stores, filesystems and NFS clusters go
+    on. The part of the id before the first dot, or else before the last dash, tells them apart.
   - Stores a record of each daemon in C(/var/lib/ceph-orchestrator).
   - An absent daemon is stopped and disabled. Its drop-in, its settings in C(ceph.conf) and its
     record are removed. O(daemons[].data) says what happens to its data.
@@ -129,6 +131,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+failures:
+  description: What has failed, each with C(object), C(code) and C(message).
+  returned: if single objects have failed
+  type: list
+  elements: dict
+  sample: [{object: rgw.objects.a, code: Failed, message: this host lacks /etc/ldap}]
 actions:
   description: What was done, in order.
   returned: always
@@ -163,6 +171,7 @@ from typing import TYPE_CHECKING, Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.common import layout, managed_file, program, records
+from ..module_utils.common.failure import ANY_ERROR, Failure, report_messages
 from ..module_utils.daemon import (
     container_setup,
     conversion,
@@ -176,9 +185,10 @@ from ..module_utils.daemon import (
 from ..module_utils.shared import daemon_types
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Callable, Mapping, Sequence
 
-_LISTS = ("actions", "daemons", "serving", "diff")
+_LISTS = ("actions", "daemons", "serving", "waiting", "diff")
+_OF_RESOURCES = ("mds", "nfs", "rgw")
 _STEP = {
     "argv": {"type": "list", "elements": "str", "required": True},
     "creates": {"type": "path", "required": True},
@@ -244,24 +254,72 @@ def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daem
     return actions
 
 
+class _DaemonSet:
+    """Daemons that fail together, such as the gateways of one store. Its steps run in order."""
+
+    def __init__(self, module: AnsibleModule, entries: Sequence[dict[str, Any]]) -> None:
+        self._module, self._entries = module, entries
+        self._gone: list[daemon_description.Daemon] = []
+        self._wanted: list[daemon_description.Daemon] = []
+        self._finish: Callable[[], dict[str, Any]] = dict
+        self.results: list[dict[str, Any]] = []
+        self.failures: list[Failure] = []
+
+    def take(self, step: Callable[[_DaemonSet], None]) -> None:
+        """Take the step, unless an earlier one has failed."""
+        try:
+            if not self.failures:
+                step(self)
+        except ANY_ERROR as error:
+            names = [f"{entry['type']}.{entry['id']}" for entry in self._entries]
+            self.failures = [Failure(name, error) for name in names or ["ceph.conf"]]
+
+    def read(self) -> None:
+        given = self._module.params
+        files = [daemon_description.parse_file(entry) for entry in given["files"]]
+        for entry in (_placed(entry, given) for entry in self._entries):
+            if entry["state"] == "absent":
+                self._gone.append(daemon_description.parse(entry))
+            else:
+                own = given_files.files(entry, given["secrets"])
+                self._wanted.append(daemon_description.parse(entry, [*files, *own]))
+
+    def remove(self) -> None:
+        if self._gone:
+            self.results.append(_remove_daemons(self._module, self._gone))
+
+    def start(self) -> None:
+        if self._wanted or not self._gone:
+            self._finish = _start_daemons(self._module, self._wanted)
+
+    def wait(self) -> None:
+        self.results.append(self._finish())
+
+
+def _set_name(entry: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return the type and the resource for ids such as `objects.a` and `files-a`, or nothing."""
+    name = entry["id"]
+    resource = name.partition(".")[0] if "." in name else name.rpartition("-")[0]
+    return (entry["type"], resource) if entry["type"] in _OF_RESOURCES else ()
+
+
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    files = [daemon_description.parse_file(entry) for entry in module.params["files"]]
-    entries = [_placed(entry, module.params) for entry in module.params["daemons"]]
-    gone = [daemon_description.parse(entry) for entry in entries if entry["state"] == "absent"]
-    given = [
-        daemon_description.parse(
-            entry, [*files, *given_files.files(entry, module.params["secrets"])]
-        )
-        for entry in entries
-        if entry["state"] == "present"
-    ]
-    taken = _remove_daemons(module, gone) if gone else {}
-    kept = _ensure_daemons(module, given) if given or not gone else {}
-    return {
-        "changed": any(part.get("changed", False) for part in (taken, kept)),
-        **{key: [*taken.get(key, ()), *kept.get(key, ())] for key in _LISTS},
-        "waiting": kept.get("waiting", []),
+    entries: dict[tuple[str, ...], list[dict[str, Any]]] = {}
+    for entry in module.params["daemons"]:
+        entries.setdefault(_set_name(entry), []).append(entry)
+    sets = [_DaemonSet(module, own) for own in entries.values()] or [_DaemonSet(module, [])]
+    # Each step is taken for all sets, so old daemons free their ports and new ones start together.
+    for step in (_DaemonSet.read, _DaemonSet.remove, _DaemonSet.start, _DaemonSet.wait):
+        for daemon_set in sets:
+            daemon_set.take(step)
+    parts = [part for daemon_set in sets for part in daemon_set.results]
+    result: dict[str, Any] = {
+        "changed": any(part.get("changed", False) for part in parts),
+        **{key: [item for part in parts for item in part.get(key, ())] for key in _LISTS},
     }
+    if failures := [failure for daemon_set in sets for failure in daemon_set.failures]:
+        module.fail_json(**report_messages(failures), **result)
+    return result
 
 
 def _remove_daemons(
@@ -285,9 +343,10 @@ def _remove_daemons(
     }
 
 
-def _ensure_daemons(
+def _start_daemons(
     module: AnsibleModule, wanted_daemons: list[daemon_description.Daemon]
-) -> dict[str, Any]:
+) -> Callable[[], dict[str, Any]]:
+    """Set the daemons up. Return a function that waits for them and returns the result."""
     given = module.params["descriptions"]
     known = [
         replace(one, described=records.read(one.type, one.id).description_for(one.record, given))
@@ -307,18 +366,14 @@ def _ensure_daemons(
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
-    serving: list[str] = []
+    began = time.time()
     if not module.check_mode:
-        began = time.time()
         for place in (one.place for one in daemons if one.unit in outdated):
             container_setup.renew_image(place)
-        daemon_setup.apply(changes, daemons, module.params["wait"])
-        daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
-        if module.params["serve_wait"]:
-            serving = serving_setup.wait(daemons, module.params["serve_wait"], began)
+        daemon_setup.begin(changes, daemons)
     restarted = set() if module.check_mode else set(changes.restart)
     started = restarted | (set() if module.check_mode else set(changes.start))
-    return {
+    result = {
         "changed": bool(prepared or changes.actions()),
         "actions": [*prepared, *changes.actions()],
         "daemons": [
@@ -330,10 +385,19 @@ def _ensure_daemons(
             }
             for one in daemons
         ],
-        "serving": serving,
         "waiting": [one.name for one in waiting],
         "diff": shown,
     }
+
+    def finish() -> dict[str, Any]:
+        if module.check_mode:
+            return result
+        daemon_setup.finish(changes, daemons, module.params["wait"], began)
+        daemon_upgrade.wait_for_installed_version(upgraded, module.params["wait"])
+        seconds = module.params["serve_wait"]
+        return {**result, "serving": serving_setup.wait(daemons, seconds, began) if seconds else []}
+
+    return finish
 
 
 def main() -> None:

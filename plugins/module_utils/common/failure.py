@@ -59,3 +59,9 @@ def report(failures: Sequence[Failure]) -> dict[str, Any]:
         objects.setdefault(failure.message, []).append(failure.object)
     causes = (f"{', '.join(names)}: {message}" for message, names in objects.items())
     return {"msg": "; ".join(causes), "failures": list(map(vars, failures))}
+
+
+def report_messages(failures: Sequence[Failure]) -> dict[str, Any]:
+    """Like `report`, for errors whose messages name their objects themselves."""
+    messages = dict.fromkeys(failure.message for failure in failures)
+    return {**report(failures), "msg": "; ".join(messages)}

@@ -6,7 +6,6 @@ import ast
 import json
 import os
 import shutil
-import time
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -215,7 +214,8 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
         changes.restart.append(daemon.unit)
 
 
-def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], seconds: float) -> None:
+def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> None:
+    """Make the changes, and do not wait for the daemons. `finish` must follow."""
     for file in changes.files:
         managed_file.write(file)
     for one in changes.folders:
@@ -223,7 +223,6 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
     for one, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
             _run(one, step)
-    began = time.time()
     serving_setup.kill_if_unused(changes.starting(daemons))
     for place in (one.place for one in daemons if one.unit in changes.start):
         container_setup.renew_image(place)
@@ -233,9 +232,16 @@ def apply(changes: Changes, daemons: Sequence[daemon_description.Daemon], second
     early = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
     for file in (file for file in changes.records if file.path in early):
         managed_file.write(file)
+
+
+def finish(
+    changes: Changes, daemons: Sequence[daemon_description.Daemon], seconds: float, since: float
+) -> None:
+    """Wait until the daemons run, and write the other records. An error has the log `since`."""
     if changes.start or changes.restart:
-        _wait([one.unit for one in daemons], seconds, began)
-    for file in (file for file in changes.records if file.path not in early):
+        _wait([one.unit for one in daemons], seconds, since)
+    late = {daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES}
+    for file in (file for file in changes.records if file.path in late):
         managed_file.write(file)
     for daemon in changes.starting(daemons):
         given_files.remove_others(daemon.data_dir, daemon.files)

@@ -61,7 +61,7 @@ def test_check_mode(run, ceph) -> None:
 def test_a_refusal_is_reported(run, ceph) -> None:
     muted(ceph)
     ceph.answers["health mute"] = CephError(errno.EACCES, "access denied")
-    assert run(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "access denied"
+    assert run(ceph_health_mute, muted=["OSD_DOWN"])["msg"] == "health OSD_DOWN: access denied"
 
 
 def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
@@ -75,7 +75,8 @@ def test_only_mutes_that_were_made_are_ours(run, ceph) -> None:
     muted(ceph, record={"mutes": ["OSDMAP_FLAGS"]})
     ceph.answers["health mute"] = mute
     ceph.answers["status"] = lambda: {"health": {"mutes": made}}
-    assert run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["msg"] == "no such check"
+    result = run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])
+    assert (result["msg"], result["muted"]) == ("health SLOW_OPS: no such check", ["OSD_DOWN"])
     records = [one for one in told(ceph) if isinstance(one, list)]
     assert records == [["OSDMAP_FLAGS", "OSD_DOWN", "SLOW_OPS"], ["OSDMAP_FLAGS", "OSD_DOWN"]]
 
@@ -93,8 +94,15 @@ def test_a_refusal_does_not_hide_a_lost_answer(run, ceph) -> None:
 
     muted(ceph)
     ceph.answers["health mute"] = mute
-    assert run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["msg"] == "SLOW_OPS"
-    assert [one for one in told(ceph) if isinstance(one, list)] == [["OSD_DOWN", "SLOW_OPS"]]
+    assert len(run(ceph_health_mute, muted=["OSD_DOWN", "SLOW_OPS"])["failures"]) == 2
+    assert told(ceph)[-1] == ["SLOW_OPS"]
+
+
+def test_a_refused_unmute_stays_recorded_and_the_others_do_not(run, ceph) -> None:
+    muted(ceph, "OSD_DOWN", "SLOW_OPS", record={"mutes": ["OSD_DOWN", "SLOW_OPS"]})
+    ceph.answers["health unmute"] = lambda code: code == "OSD_DOWN" and CephError(errno.EPERM, "no")
+    assert run(ceph_health_mute, unmuted=["OSD_DOWN", "SLOW_OPS"])["unmuted"] == ["SLOW_OPS"]
+    assert told(ceph)[-1] == ["OSD_DOWN"]
 
 
 def test_all_mutes_and_unmutes_are_sent_together(run, ceph, monkeypatch) -> None:

@@ -76,7 +76,8 @@ def test_the_time_for_new_tries_is_limited(run, ceph) -> None:
 
 def test_another_error_is_final(run, ceph) -> None:
     ceph.answers["mgr module enable"] = CephError(errno.EACCES, "access denied")
-    assert run(ceph_mgr_module, modules=[{"name": "prometheus"}])["msg"] == "access denied"
+    result = run(ceph_mgr_module, modules=[{"name": "prometheus"}])
+    assert result["msg"] == "mgr module prometheus: access denied"
     assert len(ceph.changes()) == 1
 
 

@@ -3,14 +3,20 @@
 import ast
 import errno
 import importlib
+from collections import defaultdict
+from types import SimpleNamespace
 
 import pytest
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common import failure, program
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.common.managed_file import (
     HostError,
 )
 
 from tests.contract.paths import ROOT
+from tests.fakes.descriptions import entry
 
 MODULES = "ansible_collections.ceph_orchestrator.ceph.plugins.modules"
 ERRORS = [ValueError("NUL"), OSError(errno.E2BIG, "too long"), KeyError("id"), RecursionError()]
@@ -46,6 +52,8 @@ LISTS = {
     "NFS clusters": ("ceph_nfs", {"clusters": named()}),
     "deleted NFS clusters": ("ceph_nfs", {"former_clusters": ["bad", "good"]}),
     "options": ("ceph_config", {"settings": named(section="global", value="1")}),
+    "mgr modules": ("ceph_mgr_module", {"modules": named()}),
+    "restarted mgr modules": ("ceph_mgr_module", {"modules": named(restart=True)}),
 }
 
 
@@ -69,6 +77,8 @@ def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
     ]
     ceph.answers |= {"osd dump": {"pools": pools}, "osd pool ls": pools, "config dump": []}
     ceph.answers |= {"fs dump": {"filesystems": []}, "config-key dump": {}, "fs ls": []}
+    enabled = ["bad", "good"] if case.startswith("restarted") else []
+    ceph.answers |= {"mgr module ls": {"enabled_modules": enabled}, "mgr dump": {"available": True}}
     monkeypatch.setattr(ceph, "command", failing(ceph.command))
     monkeypatch.setattr(ceph, "call", failing(lambda *_given: []), raising=False)
     monkeypatch.setattr(program, "run", failing(lambda *_given: "[]"))
@@ -78,6 +88,90 @@ def test_the_next_object_has_its_turn(case, error, ceph, run, monkeypatch):
 
     assert ("bad" in first["object"], type(error).__name__ in first["message"]) == (True, True)
     assert any("good" in words for words in asked)
+
+
+def recorder(calls, name, failing, answer=None):
+    """Return a fake that notes its calls, and fails for a bad object if its name is `failing`."""
+
+    def call(*words, **_arguments):
+        shown = repr(words)
+        if name == failing and "bad" in shown:
+            raise KeyError(name)
+        calls.append((name, "bad" if "bad" in shown else "good"))
+        return answer
+
+    return call
+
+
+@pytest.mark.parametrize("failing", ["remove", "is_current", "set_up"])
+def test_the_next_addon_has_its_turn(failing, run, monkeypatch):
+    module, calls = importlib.import_module(f"{MODULES}.ceph_addon"), []
+    monkeypatch.setattr(module.found_addons, "names", lambda: ["bad-old", "good-old"])
+    monkeypatch.setattr(module.addon_setup, "remove", recorder(calls, "remove", failing))
+    for name in ("is_current", "set_up"):
+        monkeypatch.setattr(module.addon_setup.Addon, name, recorder(calls, name, failing))
+
+    result = run(module, addons=named(), removed=["*"])
+
+    (cause,) = result["failures"]
+    assert cause["object"] == ("bad-old" if failing == "remove" else "bad")
+    assert {("remove", "good"), ("set_up", "good")} <= set(calls)
+    assert {"remove good-old", "set up good"} <= set(result["actions"])
+    assert len(result["actions"]) == 3
+
+
+STEPS = ["files", "check", "begin", "finish", "wait"]
+
+
+@pytest.mark.parametrize("failing", STEPS)
+@pytest.mark.parametrize(
+    "case",
+    [
+        ("rgw", ["bad.a", "bad.b"], ["good.a"]),
+        ("rgw", ["s3-bad.host.abcdef"], ["s3-good.a"]),
+        ("nfs", ["bad.a"], ["good.a"]),
+        ("mds", ["my-bad-a", "my-bad-b"], ["my-good-a"]),
+        ("mgr", ["bad", "good"], []),
+    ],
+)
+def test_a_daemon_fails_with_its_own_set_and_no_other(case, failing, run, monkeypatch):
+    module, calls = importlib.import_module(f"{MODULES}.ceph_systemd_daemon"), []
+    kind, failed, sound = case
+    setup, unit = module.daemon_setup, SimpleNamespace(running=True)
+    monkeypatch.setattr(module.program, "require", lambda _programs: None)
+    monkeypatch.setattr(module, "_prepare_places", lambda *_given: [])
+    monkeypatch.setattr(setup, "with_postponed_restart", lambda _daemons: [])
+    monkeypatch.setattr(
+        setup, "observe", lambda *_: SimpleNamespace(units=defaultdict(lambda: unit))
+    )
+    monkeypatch.setattr(setup, "difference", lambda *_given, **_named: setup.Changes())
+    owners = (module.given_files, setup, setup, setup, module.serving_setup)
+    for owner, name in zip(owners, STEPS, strict=True):
+        monkeypatch.setattr(owner, name, recorder(calls, name, failing, []))
+
+    daemons = [entry(kind, name) for name in (*failed, *sound)]
+    result = run(module, daemons=daemons, serve_wait=1, fsid="f")
+
+    assert [cause["object"] for cause in result["failures"]] == [f"{kind}.{x}" for x in failed]
+    assert [daemon["name"] for daemon in result["daemons"]] == [f"{kind}.{x}" for x in sound]
+    assert [name for name, whose in calls if whose == "good" and sound] == STEPS * len(sound)
+    assert {name for name, whose in calls if whose == "bad"} == {*STEPS[: STEPS.index(failing)]}
+
+
+@pytest.mark.parametrize("state", ["present", "absent"])
+@pytest.mark.parametrize("answer", [CephError(errno.EIO, "lost"), [], [{}]], ids=repr)
+def test_a_user_that_cannot_be_read_is_left_as_it_is(answer, state, ceph, run):
+    sound = [{"caps": {}, "key": "AQ=="}]
+    ceph.answers["auth get"] = lambda entity: answer if "bad" in entity else sound
+    ceph.answers["config-key get"] = {"clients": ["client.bad"]}
+    users = [{"entity": f"client.{name}", "caps": {"mon": "allow r"}} for name in ("bad", "good")]
+    users[0]["state"] = state
+
+    result = run(importlib.import_module(f"{MODULES}.ceph_auth"), users=users)
+
+    assert [cause["object"] for cause in result["failures"]] == ["user client.bad"]
+    assert ceph.changes() == [("auth caps", {"entity": "client.good", "caps": ["mon", "allow r"]})]
+    assert result["keys"] == {"client.good": "AQ=="}
 
 
 def test_a_keyring_that_cannot_be_written_holds_up_no_other(run, tmp_path, monkeypatch):

@@ -173,7 +173,8 @@ def any_owner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def made(one: daemon_description.Daemon) -> daemon_setup.Changes:
     missing = frozenset({step.creates for step in one.init})
     changes = daemon_setup.difference(state(one, missing=missing), [one])
-    daemon_setup.apply(changes, [one], 0)
+    daemon_setup.begin(changes, [one])
+    daemon_setup.finish(changes, [one], 0, 0)
     return changes
 
 
@@ -256,7 +257,7 @@ def test_a_unit_with_an_alias_starts_with_its_host_without_enable(
     monkeypatch.setattr(daemon_setup.systemctl, "run", lambda *words, **_: told.append(words))
     gateway = "ceph-radosgw@rgw.objects.a.service"
     units = [gateway, "ceph-mgr@a.service", "ceph.target"]
-    daemon_setup.apply(daemon_setup.Changes(enable=units), [], 1.0)
+    daemon_setup.begin(daemon_setup.Changes(enable=units), [])
     assert told[:2] == [
         ("add-wants", [gateway], "ceph-radosgw.target"),
         ("enable", ["ceph-mgr@a.service", "ceph.target"]),
