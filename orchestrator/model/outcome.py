@@ -23,11 +23,23 @@ class Cause:
         return f"{self.object}: {self.message}"
 
 
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """Why something has failed, and what to do about it if that is known."""
+
+    cause: str
+    remedy: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.cause}; remedy: {self.remedy}" if self.remedy else self.cause
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Failure:
     """A failed task on a host, with the error message from Ceph or Ansible. Secrets are removed.
 
     `causes` has what the modules on this host have reported about single objects.
+    `has_remedy` says that the message already tells what to do.
     """
 
     host: HostName
@@ -35,6 +47,7 @@ class Failure:
     message: str
     unreachable: bool = False
     causes: tuple[Cause, ...] = ()
+    has_remedy: bool = False
 
     def __str__(self) -> str:
         return f"{self.host}: {self.message}"

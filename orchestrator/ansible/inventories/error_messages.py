@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 
 from orchestrator.ansible.logins import failures
 from orchestrator.model.manifest.text import traces
+from orchestrator.model.outcome import Explanation
 
 _FAILED = re.compile(r"Completely failed to parse inventory source (?P<path>.+)")
 _REASON = re.compile(
@@ -49,16 +50,18 @@ _KEPT_LINES = 3
 Lines = Callable[[str], list[str]]
 
 
-def with_remedy(text: str) -> str:
+def with_remedy(text: str) -> Explanation:
     """Return the message of a failed task, with advice on how to fix it if we have any."""
     if "Finalization of task args" in text and (lookup := text.partition("The lookup plugin ")[2]):
         cause = lookup.partition(". Use -v")[0]
-        return f"the lookup {cause}; remedy: correct it in the inventory, such as in ceph_secrets"
+        return Explanation(
+            f"the lookup {cause}", "correct it in the inventory, such as in ceph_secrets"
+        )
     if login := failures.explained(text):
         return login
     text = text.removeprefix("Task failed: ")
-    found = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
-    return f"{text.rstrip('.')}; remedy: {found}" if found else _PADDING.sub("", text)
+    remedy = next((remedy for words, remedy in _REMEDIES.items() if words in text), "")
+    return Explanation(text.rstrip(".") if remedy else _PADDING.sub("", text), remedy)
 
 
 def inventory_error_message(stderr: str, lines_of: Lines = lambda _: []) -> str:

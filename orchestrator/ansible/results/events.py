@@ -16,14 +16,14 @@ from orchestrator.ansible.inventories import error_messages
 from orchestrator.ansible.results.differences import secret_changes_summary, task_differences
 from orchestrator.model.facts import Lock
 from orchestrator.model.names import HostName
-from orchestrator.model.outcome import REFUSED, Cause, Difference, Failure, Outcome
+from orchestrator.model.outcome import REFUSED, Cause, Difference, Explanation, Failure, Outcome
 
 FACTS_MODULE = "ceph_host_info"
 WAITING_MODULES = frozenset({"ceph_ready_info", "ceph_systemd_daemon", "ceph_filesystem"})
 LOCK_MODULE = "ceph_lock"
-_MODULE_DIED = (
-    "a module of Ansible ended without a result: it crashed, or was killed; "
-    "remedy: check the host's free memory and disk space, and run again"
+_MODULE_DIED = Explanation(
+    "a module of Ansible ended without a result: it crashed, or was killed",
+    "check the host's free memory and disk space, and run again",
 )
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
 _WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
@@ -170,10 +170,12 @@ class Fold:
     ) -> None:
         if "censored" in result and host in self.failures:
             return
+        explanation = _explain(result)
         self.failures[host] = Failure(
             host=host,
             task=str(data.get("task", "")),
-            message=failure_message(result),
+            message=str(explanation),
+            has_remedy=bool(explanation.remedy),
             unreachable=kind == "unreachable",
             causes=tuple(dict.fromkeys(self.causes.get(host, ()))),
         )
@@ -261,9 +263,16 @@ def failure_message(result: Mapping[str, Any]) -> str:
     For a loop, this joins the messages of the failed items, because the loop's own message says
     only that some items failed.
     """
+    return str(_explain(result))
+
+
+def _explain(result: Mapping[str, Any]) -> Explanation:
     items = [item for item in result.get("results") or () if _is_failed_item(item)]
     if items:
-        return "; ".join(dict.fromkeys(failure_message(item) for item in items))[:LONGEST_MESSAGE]
+        *others, last = dict.fromkeys(map(_explain, items))
+        return Explanation(
+            "; ".join([*map(str, others), last.cause])[:LONGEST_MESSAGE], last.remedy
+        )
     if str(result.get("msg")).startswith(_MODULE_DID_NOT_ANSWER):
         # Only the shell's words. What a module has printed before it died may hold secrets.
         printed = f"{result.get('module_stdout')}\n{result.get('module_stderr')}".splitlines()
@@ -274,7 +283,7 @@ def failure_message(result: Mapping[str, Any]) -> str:
         text = str(result.get(name) or "").strip()
         if text:
             return error_messages.with_remedy(text[:LONGEST_MESSAGE])
-    return "failed without a message"
+    return Explanation("failed without a message")
 
 
 def _is_failed_item(item: object) -> bool:

@@ -125,8 +125,12 @@ def _inventory_fields(source: Member | Host) -> dict[str, Any]:
 
 def _unreachable_host(member: Member, outcome: Outcome) -> Host:
     failures = [failure for failure in outcome.failures if failure.host == member.name]
-    error = failures[-1].message if failures else "unreachable"
-    return Host(name=member.name, reachable=False, error=error)
+    if not failures:
+        return Host(name=member.name, reachable=False, error="unreachable")
+    last = failures[-1]
+    return Host(
+        name=member.name, reachable=False, error=last.message, error_has_remedy=last.has_remedy
+    )
 
 
 def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:

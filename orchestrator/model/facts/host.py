@@ -170,6 +170,7 @@ class Host:
     """One host of the inventory, or one node of Kubernetes.
 
     - `refusal`: the reason code if the host is unreachable
+    - `error_has_remedy`: `error` already tells what to do
     - `address`: the address in the inventory, if it is an IP
     - `moving_addresses`: addresses that may move to another host, such as secondary IPs
     - `reached_at`: the IP at which Ansible reached the host
@@ -204,6 +205,7 @@ class Host:
     name: HostName
     reachable: bool = True
     error: str = ""
+    error_has_remedy: bool = False
     refusal: str = "HostUnreachable"
     groups: tuple[str, ...] = ()
     address: str = ""

@@ -230,7 +230,7 @@ def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
 
 def _unreachable_host_reason(host: Host) -> Reason:
     # Advice about groups would lead away from a remedy that the error has already.
-    is_clear = _is_declared_mon_host(host) or "; remedy: " in host.error
+    is_clear = _is_declared_mon_host(host) or host.error_has_remedy
     return Reason(
         code="ClusterStateUnknown",
         host=host.name,

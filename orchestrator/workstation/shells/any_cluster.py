@@ -34,7 +34,7 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
         done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
         silence = f"{host} is no file, and SSH does not reach it: {_last(done)}"
-        raise NoWayError(failures.explained(done.stderr) or silence)
+        raise NoWayError(str(failures.explained(done.stderr) or silence))
     if done.returncode:
         raise NoWayError(f"on {host}, {_why_silent(done)}")
     return done.stdout

@@ -107,7 +107,7 @@ def test_text_copied_from_a_web_page_is_named_as_the_cause(line, expected):
     ],
 )
 def test_a_remedy_is_added_to_ansibles_errors(said, told):
-    assert error_messages.with_remedy(said) == told
+    assert str(error_messages.with_remedy(said)) == told
 
 
 def test_an_ini_file_with_a_byte_order_mark_is_named_as_such() -> None:
@@ -134,4 +134,4 @@ def test_an_unreachable_host_is_told_in_the_words_of_ssh():
         "Make sure this host can be reached over ssh: "
     )
 
-    assert error_messages.with_remedy(padding + ssh) == ssh
+    assert str(error_messages.with_remedy(padding + ssh)) == ssh

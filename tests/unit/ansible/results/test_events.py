@@ -6,6 +6,7 @@ import sys
 import pytest
 
 from orchestrator.ansible.results.events import LONGEST_MESSAGE, Fold, failure_message
+from orchestrator.ansible.results.facts import Member, build_facts
 
 HOST = {"hostname": "store-a", "conf": {}, "daemons": [], "devices": []}
 REPORT = {"host": HOST, "cluster": None, "changed": False}
@@ -350,3 +351,14 @@ def test_a_killed_module_is_told_in_plain_words_and_without_its_output():
 def test_an_unreachable_host_counts_even_if_its_event_was_lost():
     (failure,) = folded(facts(), stats(dark={"store-b": 1}), rc=4).unreachable
     assert failure.host == "store-b"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"), [("Missing sudo password", True), ("a banner; remedy: none", False)]
+)
+def test_the_facts_say_whether_we_know_a_remedy_for_a_silent_host(text, expected):
+    outcome = folded(event("runner_on_unreachable", res={"msg": text}), rc=4)
+
+    host = build_facts([Member(name="store-a")], outcome).hosts["store-a"]
+
+    assert host.error_has_remedy is expected

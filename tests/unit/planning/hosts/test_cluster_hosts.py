@@ -155,6 +155,14 @@ def test_without_groups_a_silent_host_prevents_a_new_cluster():
     assert plan.blocked[0].message.endswith("put the cluster's hosts into groups mons, mgrs, osds")
 
 
+def test_advice_about_groups_is_left_out_if_the_error_has_a_remedy():
+    silent = replace(facts.silent("switch-a"), error="no sudo", error_has_remedy=True)
+
+    (reason,) = plan_for(SPEC, inventory(store("store-a"), silent)).blocked
+
+    assert reason.message.endswith("before every mon host has answered")
+
+
 def test_the_explanation_says_why_the_workstation_is_left_out():
     found = inventory(workstation(), store("store-a"))
 
