@@ -1,0 +1,151 @@
+"""Plain facts in which the gate has something to decide."""
+
+from dataclasses import replace
+
+from orchestrator.model.facts import (
+    AuthEntity,
+    Conf,
+    DaemonType,
+    Facts,
+    Mgr,
+    MonmapEntry,
+    MonMember,
+    StopAnswer,
+    StoredIdentity,
+    Taint,
+)
+from orchestrator.model.plan import PlacedMon
+from orchestrator.planning.mons.mons import mon_record
+from orchestrator.planning.retirement import host_requests
+from orchestrator.planning.users.caps import CAPS
+from tests.fakes import facts
+from tests.fakes.retirement import cluster as three_hosts
+
+KEY_GROUPS = ("admin", "mon", "mgr", "crash", "exporter", "osd")
+
+
+def cluster(hosts="abc", *, mons="abc", mgrs="ab", out_of_quorum=""):
+    """Return a sound cluster. Each letter stands for a host, and the first three have an OSD."""
+    addresses = {letter: f"192.0.2.{ord(letter) - ord('a') + 1}" for letter in hosts}
+    monmap = tuple(MonmapEntry(name=mon, addr=addresses[mon]) for mon in mons)
+    placed = {x: PlacedMon(name=x, host=f"store-{x}", address=addresses[x]) for x in mons}
+    conf = Conf(present=True, fsid=facts.OURS, mon_host=",".join(x.addrs for x in placed.values()))
+    machines = []
+    for number, letter in enumerate(hosts):
+        host = facts.host(f"store-{letter}", conf=conf, ceph_version="20.2.4")
+        daemons = [facts.mgr(letter)] if letter in mgrs else []
+        if letter in mons:
+            daemons.append(facts.mon(letter, record=mon_record(placed[letter]), monmap=monmap))
+        if number < 3:
+            daemons.append(facts.osd(number, host))
+            host = replace(host, devices=(facts.osd_disk("sdb", number),))
+        machines.append(replace(host, daemons=tuple(daemons)))
+    view = replace(
+        three_hosts().cluster,
+        mons=tuple(
+            MonMember(name=mon, rank=rank, addrs=facts.addrs(addresses[mon]))
+            for rank, mon in enumerate(mons)
+        ),
+        quorum_names=tuple(mon for mon in mons if mon not in out_of_quorum),
+        mgr=Mgr(available=True, active=mgrs[0], standbys=tuple(mgrs[1:])),
+    )
+    identity = StoredIdentity(fsid=facts.OURS, established=True)
+    return Facts(hosts=facts.hosts(*machines), cluster=view, identity=identity)
+
+
+# Each of the following returns an edit: a function from facts to facts.
+
+
+def ceph(**values):
+    return lambda seen: replace(seen, cluster=replace(seen.cluster, **values))
+
+
+def host(letters, **values):
+    def edit(seen):
+        return facts.changed(seen, *(replace(seen.hosts[f"store-{x}"], **values) for x in letters))
+
+    return edit
+
+
+def daemon(name, **values):
+    def edit(seen):
+        for placed in seen.hosts.values():
+            daemons = (replace(x, **values) if x.name == name else x for x in placed.daemons)
+            seen = facts.changed(seen, replace(placed, daemons=tuple(daemons)))
+        return seen
+
+    return edit
+
+
+def stored(requests):
+    return lambda seen: ceph(intents={**seen.cluster.intents, **requests})(seen)
+
+
+def restart(*names):
+    return stored({f"restart/{name}": {} for name in names})
+
+
+def outdated(name):
+    return daemon(name, record="earlier.settings")
+
+
+def maintenance(letter):
+    return lambda seen: host_requests.maintenance(
+        seen, f"store-{letter}", force=True
+    ).predict_facts(seen)
+
+
+def cordon(letter):
+    return host(
+        letter, taints=(Taint(key="node.kubernetes.io/unschedulable", effect="NoSchedule"),)
+    )
+
+
+def mons_belong_on(letters):
+    return host(letters, groups=("mons",))
+
+
+def osd_down(number):
+    def edit(seen):
+        osds = [replace(x, up=False) if x.id == number else x for x in seen.cluster.osds]
+        return ceph(osds=tuple(osds))(seen)
+
+    return edit
+
+
+def pgs(*states):
+    listed = [{"state_name": state, "count": 1} for state in states]
+    return ceph(status={"pgmap": {"num_pgs": len(states), "pgs_by_state": listed}})
+
+
+def may_stop(*osds):
+    return ceph(ok_to_stop=(StopAnswer(osd=osds[0], ok=True, osds=osds),))
+
+
+def may_not_stop(osd):
+    return ceph(ok_to_stop=(StopAnswer(osd=osd, ok=False, reason="pg 1.0 would become inactive"),))
+
+
+def pods(seen):
+    """Make each host a node of Kubernetes, and each daemon a pod that runs."""
+    for node in seen.hosts.values():
+        running = tuple(replace(x, running_seconds=3600.0) for x in node.daemons)
+        seen = facts.changed(seen, replace(node, pods=True, daemons=running))
+    return seen
+
+
+def old_keys(*groups):
+    """Let only the keys of these types of daemons be older than generation 2."""
+
+    def edit(seen):
+        kinds = (DaemonType.MGR, DaemonType.OSD)
+        users = (daemon.name for kind in kinds for _, daemon in seen.daemons(kind))
+        done = {f"keys/{x}": {"keyGeneration": 2} for x in KEY_GROUPS if x not in groups}
+        return ceph(
+            auth=tuple(AuthEntity(entity=x, caps=CAPS[x.partition(".")[0]]) for x in users),
+            versions={"overall": {"ceph version 20.2.4 (a)": 1}},
+            ciphers=("aes",),
+            intents={**seen.cluster.intents, **done},
+        )(seen)
+
+    return edit

@@ -1,0 +1,441 @@
+"""Each condition of the gate has a plan that is wrong without it."""
+
+import re
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from functools import reduce
+
+import pytest
+
+from orchestrator.model.daemons.packages import Policy
+from orchestrator.model.facts import DaemonType, Mgr, Outage, VolumeClaim
+from orchestrator.model.objects import Objects
+from orchestrator.reconcile import planner
+from tests.fakes import clusters
+from tests.fakes.gate_cases import (
+    ceph,
+    cluster,
+    cordon,
+    daemon,
+    host,
+    maintenance,
+    may_not_stop,
+    may_stop,
+    mons_belong_on,
+    old_keys,
+    osd_down,
+    outdated,
+    pgs,
+    pods,
+    restart,
+    stored,
+)
+from tests.fakes.retirement import asked, out
+
+DAEMON = re.compile(r"\b(?:mon|mgr|osd)\.\w+$")
+DELAY = re.compile(r"the change of (.*?) waits while (.*)")
+NEW_KEYS = {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
+TOLERANT = {"all": {"tolerations": [{"operator": "Exists"}]}}
+DEGRADED = pgs("active+undersized+degraded")
+FOUR, FIVE = cluster("abcd"), cluster("abcde", mons="abcde")
+THREE_MGRS = cluster(mgrs="abc")
+
+
+def plan(*edits, seen=None, mode=None, **spec):
+    """Plan for a cluster with as many mons and mgrs as `seen` has, unless `spec` differs."""
+    seen = seen or cluster()
+    counts = {kind: {"count": len(seen.daemons(DaemonType(kind)))} for kind in ("mon", "mgr")}
+    manifest = clusters.cluster(**{**counts, **spec})
+    edited = reduce(lambda facts, edit: edit(facts), edits, seen)
+    return planner.plan(Objects(cluster=manifest, children=()), edited, planner.Memory(mode=mode))
+
+
+def of_daemons(changes):
+    named = ((change.action, DAEMON.search(change.subject)) for change in changes)
+    return ", ".join(f"{action} {name[0]}" for action, name in named if name)
+
+
+def delays(planned):
+    """Return the gate's reasons, such as `mon.a: HostInMaintenance`."""
+    matches = ((DELAY.match(reason.message), reason.code) for reason in planned.blocked)
+    return "; ".join(f"{match[1]}: {code}" for match, code in matches if match)
+
+
+@dataclass
+class Case:
+    """`now` has the changes of daemons that are admitted, and `waits` the gate's reasons."""
+
+    edits: list
+    now: str = ""
+    waits: str = ""
+    seen: object = None
+    spec: dict = field(default_factory=dict)
+
+
+def forced_removal(seen):
+    return out(asked("remove", seen, force=True))
+
+
+def claim(*, deleting):
+    volume = VolumeClaim(name="rook-ceph-mon-a", mon="a", volume="pv", deleting=deleting)
+    return lambda seen: host("a", claims=(volume,))(daemon("mon.a", claim=volume.name)(seen))
+
+
+def kept_out(seen):
+    """Since the monmap changed, mon.c finds no peer that lets it in."""
+    for _, mon in seen.daemons(DaemonType.MON):
+        seen = daemon(mon.name, running_seconds=3600.0, monmap_age=100.0)(seen)
+    outage = Outage(since=datetime(2030, 1, 1, tzinfo=UTC), seconds=100.0)
+    return replace(daemon("mon.c", mon_state="probing")(seen), outages={"c": outage})
+
+
+def no_quorum(seen):
+    return replace(seen, cluster=None)
+
+
+def new_packages(seen):
+    for placed in seen.hosts.values():
+        daemons = tuple(replace(x, version="20.2.4") for x in placed.daemons)
+        seen = host(placed.name[-1], ceph_version="20.2.5", daemons=daemons)(seen)
+    seen = host("abc", package_policy=Policy.UNMANAGED)(seen)
+    counts = {"mon": 3, "mgr": 2, "osd": 3, "overall": 8}
+    versions = {kind: {"ceph version 20.2.4 (a)": count} for kind, count in counts.items()}
+    status = {**seen.cluster.status, "health": {"status": "HEALTH_OK"}}
+    return ceph(versions=versions, status=status, required_osd_release="tentacle")(seen)
+
+
+MONMAP = {
+    "a removal must not leave the quorum to a host in maintenance": Case(
+        [mons_belong_on("ac"), maintenance("c")],
+        waits="mon.b: HostInMaintenance",
+        spec={"mon": {"count": 2}},
+    ),
+    "an addition does not overtake that removal": Case(
+        [mons_belong_on("cd"), maintenance("c")],
+        waits="mon.b, mon.a: HostInMaintenance",
+        seen=FOUR,
+        spec={"mon": {"count": 2}},
+    ),
+    "other work does overtake it": Case(
+        [mons_belong_on("ac"), maintenance("c")],
+        now="create mgr.b",
+        waits="mon.b: HostInMaintenance",
+        seen=cluster(mgrs="a"),
+        spec={"mon": {"count": 2}, "mgr": {"count": 2}},
+    ),
+    "the repair of a mon overtakes it too": Case(
+        [mons_belong_on("ac"), maintenance("c"), daemon("mon.a", enabled=False)],
+        now="repair mon.a",
+        waits="mon.b: HostInMaintenance",
+        spec={"mon": {"count": 2}},
+    ),
+    "a mon that is added first counts for the removal": Case(
+        [mons_belong_on("acd"), maintenance("c")], now="create mon.d, remove mon.b", seen=FOUR
+    ),
+    "an addition overtakes a restart that waits": Case(
+        [mons_belong_on("acd"), maintenance("c"), outdated("mon.a")],
+        now="create mon.d, remove mon.b",
+        waits="mon.a: HostInMaintenance",
+        seen=FOUR,
+    ),
+    "a quorum that depends on a maintenance already may lose a mon that is out": Case(
+        [maintenance("c")],
+        now="remove mon.e, remove mon.d",
+        seen=cluster("abcde", mons="abcde", out_of_quorum="de"),
+        spec={"mon": {"count": 3}},
+    ),
+    "a new mon does not make up for one that is out": Case(
+        [mons_belong_on("acd"), maintenance("c")],
+        now="create mon.d, remove mon.b",
+        seen=cluster("abcd", out_of_quorum="b"),
+    ),
+}
+MONS = {
+    "a mon restarts to let another into the quorum": Case(
+        [kept_out], now="restart mon.b", seen=cluster(out_of_quorum="c")
+    ),
+    "but not while its host is in maintenance": Case(
+        [kept_out, maintenance("b")],
+        waits="mon.b: HostInMaintenance",
+        seen=cluster(out_of_quorum="c"),
+    ),
+    "without a quorum no mon is needed": Case([outdated("mon.a"), no_quorum], now="update mon.a"),
+    "a lone mon does not hold up a mgr": Case(
+        [mons_belong_on("a"), restart("mgr.a")],
+        now="restart mgr.a",
+        seen=cluster(mons="a"),
+        spec={"mon": {"count": 3}},
+    ),
+    "but it does not restart before the others are made": Case(
+        [mons_belong_on("a"), restart("mon.a")],
+        waits="mon.a: RestartWaits",
+        seen=cluster(mons="a"),
+        spec={"mon": {"count": 3}},
+    ),
+    "two do not either": Case(
+        [mons_belong_on("ab"), restart("mon.a")],
+        waits="mon.a: RestartWaits",
+        seen=cluster(mons="ab"),
+        spec={"mon": {"count": 3}},
+    ),
+    "two do if no more are wanted": Case(
+        [restart("mon.a")], now="restart mon.a", seen=cluster(mons="ab")
+    ),
+    "three do while two more are wanted": Case(
+        [restart("mon.a")], now="restart mon.a", spec={"mon": {"count": 5}}
+    ),
+    "two of three in quorum stay": Case(
+        [outdated("mon.a")], waits="mon.a: MonOutOfQuorum", seen=cluster(out_of_quorum="c")
+    ),
+    "the third may restart": Case(
+        [restart("mon.c")], now="restart mon.c", seen=cluster(out_of_quorum="c")
+    ),
+    "half of the mons are no majority": Case(
+        [maintenance("c"), restart("mon.a")],
+        waits="mon.a: HostInMaintenance",
+        seen=cluster("abcd", mons="abcd"),
+    ),
+    "five can spare two": Case(
+        [maintenance("c"), restart("mon.a")], now="restart mon.a", seen=FIVE
+    ),
+    "but not the one on a cordoned node": Case(
+        [pods, cordon("c"), restart("mon.c")], waits="mon.c: NodeCordoned", seen=FIVE
+    ),
+    "a cordon that it tolerates is none": Case(
+        [cordon("c"), restart("mon.a")], now="restart mon.a", spec={"placement": TOLERANT}
+    ),
+    "a mon keeps its pod while its PVC is deleted": Case(
+        [pods, claim(deleting=True), restart("mon.a")], waits="mon.a: RestartWaits"
+    ),
+    "a PVC alone is no objection": Case(
+        [pods, claim(deleting=False), restart("mon.a")], now="restart mon.a"
+    ),
+    "the request names the mons of a node in maintenance": Case(
+        [pods, maintenance("c"), restart("mon.a")], waits="mon.a: HostInMaintenance"
+    ),
+    "a mon without a quorum could not start again on a cordoned node": Case(
+        [pods, cordon("a"), outdated("mon.a"), no_quorum], waits="mon.a: NodeCordoned"
+    ),
+    "one whose pod is gone already may get new settings": Case(
+        [pods, cordon("a"), outdated("mon.a"), daemon("mon.a", running_seconds=-1.0), no_quorum],
+        now="update mon.a",
+    ),
+}
+MGRS = {
+    "the last one outside a maintenance stays": Case(
+        [maintenance("b"), outdated("mgr.a")], waits="mgr.a: HostInMaintenance"
+    ),
+    "and is not removed": Case(
+        [maintenance("a")], waits="mgr.b: HostInMaintenance", spec={"mgr": {"count": 1}}
+    ),
+    "a third mgr stands in": Case(
+        [maintenance("b"), outdated("mgr.a")], now="update mgr.a", seen=THREE_MGRS
+    ),
+    "unless Ceph does not list it": Case(
+        [
+            maintenance("b"),
+            outdated("mgr.a"),
+            ceph(mgr=Mgr(available=True, active="a", standbys=("b",))),
+        ],
+        waits="mgr.a: HostInMaintenance",
+        seen=THREE_MGRS,
+    ),
+    "the OSDs in maintenance do not keep a surplus mgr": Case(
+        [maintenance("c")], now="remove mgr.b", spec={"mgr": {"count": 1}}
+    ),
+    "Kubernetes moves the mgr of a node in maintenance": Case(
+        [pods, maintenance("b"), restart("mgr.a")], now="restart mgr.a"
+    ),
+    "and that of a cordoned node": Case([pods, cordon("b"), restart("mgr.a")], now="restart mgr.a"),
+    "a request that cannot be read holds up no mgr": Case(
+        [stored({"host/store-c": {"goal": "zzz"}}), restart("mgr.a")], now="restart mgr.a"
+    ),
+}
+OSDS = {
+    "a maintenance without OSDs holds up none": Case(
+        [maintenance("d"), restart("osd.0")], now="restart osd.0", seen=FIVE
+    ),
+    "the request names the OSDs of a node in maintenance": Case(
+        [pods, maintenance("c"), restart("osd.0")], waits="osd.0: HostInMaintenance"
+    ),
+    "a forced removal waits for the maintenance of another host": Case(
+        [forced_removal, maintenance("a")], waits="osd.2: HostInMaintenance"
+    ),
+    "but not for that of its own": Case([forced_removal, maintenance("c")], now="destroy osd.2"),
+    "a roll and a mon each get their reason": Case(
+        [maintenance("c"), outdated("mon.a"), outdated("osd.0")],
+        waits="osd.0: HostInMaintenance; mon.a: HostInMaintenance",
+    ),
+    "one that is evicted holds up the others": Case(
+        [pods, cordon("c"), osd_down(2), daemon("osd.2", running_seconds=-1.0), restart("osd.0")],
+        waits="osd.0: NodeCordoned",
+    ),
+    "a roll needs no count for the rest of its batch": Case(
+        [DEGRADED, outdated("osd.0"), outdated("osd.1"), may_stop(1, 0)],
+        now="update osd.0, update osd.1",
+    ),
+    "one that is down may be destroyed during a maintenance": Case(
+        [forced_removal, osd_down(2), maintenance("a")], now="destroy osd.2"
+    ),
+    "one that has failed on a cordoned node may restart": Case(
+        [cordon("c"), osd_down(2), daemon("osd.2", active="failed"), restart("osd.2")],
+        now="start osd.2, restart osd.2",
+    ),
+    "and it is not taken for evicted": Case(
+        [cordon("c"), osd_down(2), daemon("osd.2", active="failed"), may_stop(0), restart("osd.0")],
+        now="start osd.2, restart osd.0",
+    ),
+    "the manifest may ask for clean PGs": Case(
+        [pgs("active+remapped+backfilling"), restart("osd.0")],
+        waits="osd.0: PgsNotClean",
+        spec={"upgradeOSDRequiresHealthyPGs": True},
+    ),
+    "and gets them": Case(
+        [pgs("active+clean"), restart("osd.0")],
+        now="restart osd.0",
+        spec={"upgradeOSDRequiresHealthyPGs": True},
+    ),
+    "PGs that only move need no count": Case(
+        [pgs("active+remapped+backfilling"), restart("osd.0")], now="restart osd.0"
+    ),
+    **{
+        f"PGs that are {state} need a count": Case(
+            [pgs("active+clean", state), restart("osd.0")], waits="osd.0: RestartWaits"
+        )
+        for state in ("active+degraded", "active+undersized", "stale+active", "down", "incomplete")
+    },
+    "unless the manifest skips the checks": Case(
+        [DEGRADED, restart("osd.0")], now="restart osd.0", spec={"skipUpgradeChecks": True}
+    ),
+    "or the OSD is down": Case([DEGRADED, osd_down(0), restart("osd.0")], now="restart osd.0"),
+    "or it is no OSD": Case([DEGRADED, restart("mon.a")], now="restart mon.a"),
+    "the count for another OSD says nothing": Case(
+        [DEGRADED, may_stop(1), restart("osd.0")], waits="osd.0: RestartWaits"
+    ),
+    **{
+        f"odd states of PGs are no objection: {states}": Case(
+            [ceph(status={"pgmap": {"pgs_by_state": states}}), restart("osd.0")],
+            now="restart osd.0",
+        )
+        for states in (None, ["odd"])
+    },
+}
+KEYS = {
+    "a key does not overtake one that waits": Case(
+        [pods, old_keys("mon", "mgr"), cordon("c")],
+        waits="mon.a, mon.b, mon.c: NodeCordoned",
+        spec={"security": NEW_KEYS},
+    ),
+    "other work does overtake it": Case(
+        [pods, old_keys("mon"), cordon("c"), restart("mgr.a")],
+        now="restart mgr.a",
+        waits="mon.a, mon.b, mon.c: NodeCordoned",
+        spec={"security": NEW_KEYS},
+    ),
+    "a key overtakes other work that waits": Case(
+        [pods, old_keys("mgr"), cordon("c"), outdated("mon.a")],
+        now="rotate mgr.b, rotate mgr.a",
+        waits="mon.a: NodeCordoned",
+        spec={"security": NEW_KEYS},
+    ),
+}
+NEW_CEPH = {"cephVersion": {"image": "example.test/ceph:v20.2.5"}}
+MONS_UPGRADE = "upgrade mon.a, upgrade mon.b, upgrade mon.c"
+BEGUN_KEY = [old_keys("mgr"), stored({"keys/mgr/mgr.b": {"keyGeneration": 2, "oldKey": "old"}})]
+UPGRADE = {
+    "a daemon restarts in its turn": Case([new_packages], now=MONS_UPGRADE, spec=NEW_CEPH),
+    "and not before, for its key": Case(
+        [*BEGUN_KEY, new_packages], now=MONS_UPGRADE, waits="mgr.b: RestartWaits", spec=NEW_CEPH
+    ),
+    "unless it does not serve": Case(
+        [*BEGUN_KEY, new_packages, ceph(mgr=Mgr(available=True, active="a"))],
+        now=f"rotate mgr.b, {MONS_UPGRADE}",
+        spec=NEW_CEPH,
+    ),
+}
+TABLES = {"monmap": MONMAP, "mons": MONS, "mgrs": MGRS, "OSDs": OSDS, "keys": KEYS}
+TABLES["upgrade"] = UPGRADE
+CASES = {f"{topic}: {name}": table[name] for topic, table in TABLES.items() for name in table}
+
+
+@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+def test_what_the_gate_admits(case):
+    planned = plan(*case.edits, seen=case.seen, **case.spec)
+    assert (of_daemons(planned.changes), delays(planned)) == (case.now, case.waits)
+
+
+def test_changes_of_the_monmap_that_wait_keep_their_order():
+    planned = plan(mons_belong_on("cd"), maintenance("c"), seen=FOUR, mon={"count": 2})
+    assert of_daemons(planned.later) == "remove mon.b, create mon.d, remove mon.a"
+
+
+def test_a_delay_keeps_the_changes_that_were_to_follow():
+    planned = plan(maintenance("c"), restart("mon.a", "mon.b"))
+    assert of_daemons(planned.later) == "restart mon.a, restart mon.b"
+
+
+@pytest.mark.parametrize("name", ["mon.a", "osd.0"])
+def test_a_request_that_cannot_be_read_is_told_once(name):
+    planned = plan(stored({"host/store-c": {"goal": "zzz"}}), restart(name))
+    assert (planned.steps, [reason.code for reason in planned.blocked]) == (
+        (),
+        ["RequestUnreadable"],
+    )
+
+
+def test_a_mon_that_is_not_in_the_monmap_is_no_lone_mon():
+    edits = (restart("mon.b"), ceph(mons=cluster(mons="a").cluster.mons))
+    seen = cluster(mons="ab", out_of_quorum="b")
+    planned = plan(*edits, seen=seen, mode=planner.Restarts(), mon={"count": 3})
+    assert of_daemons(planned.changes) == "restart mon.b"
+
+
+@pytest.mark.parametrize(("edit", "is_told"), [(restart, True), (outdated, False)])
+def test_only_a_requested_restart_can_be_given_up(edit, is_told):
+    (reason,) = plan(maintenance("c"), edit("mon.a")).blocked
+    assert reason.message.endswith("orchestrator restart --cancel") is is_told
+
+
+def test_the_reason_has_cephs_answer():
+    (reason,) = plan(DEGRADED, may_not_stop(0), restart("osd.0")).blocked
+    assert reason.message.startswith("the change of osd.0 waits while pg 1.0 would become inactive")
+
+
+@pytest.mark.parametrize(
+    ("pgmap", "words"),
+    [
+        ({"num_pgs": 2}, "no state known, of 2"),
+        ({"num_pgs": 2, "pgs_by_state": [{"state_name": "peering"}]}, "no state known, of 2"),
+        ({"num_pgs": 0.0}, "Ceph did not tell their states"),
+    ],
+)
+def test_pgs_of_unknown_state_are_not_clean(pgmap, words):
+    edits = (ceph(status={"pgmap": pgmap}), restart("osd.0"))
+    (reason,) = plan(*edits, upgradeOSDRequiresHealthyPGs=True).blocked
+    assert f"placement groups are not clean ({words})" in reason.message
+
+
+ROLL = outdated("osd.1")
+QUESTIONS = {
+    "nothing is in doubt": ([restart("osd.0")], (), False),
+    "a restart asks": ([DEGRADED, restart("osd.0")], (0,), True),
+    "and waits with the answer": ([DEGRADED, may_not_stop(0), restart("osd.0")], (0,), False),
+    "it asks beside other work": ([DEGRADED, outdated("mgr.a"), restart("osd.0")], (0,), True),
+    "a roll asks first": ([DEGRADED, ROLL, restart("osd.0")], (1,), True),
+    "and goes on": ([DEGRADED, ROLL, may_stop(1), restart("osd.0")], (1,), False),
+    "unless it is refused": ([DEGRADED, ROLL, may_not_stop(1), restart("osd.0")], (0,), True),
+}
+
+
+@pytest.mark.parametrize(("edits", "osds", "asks"), QUESTIONS.values(), ids=QUESTIONS)
+def test_for_which_osd_the_next_look_counts_the_copies(edits, osds, asks):
+    planned = plan(*edits)
+    assert (planned.restarts.waiting, planned.asks) == (osds, asks)
+
+
+@pytest.mark.parametrize(("groups", "osd"), [(["osd"], 0), (["mon", "osd"], 2)])
+def test_the_count_is_for_the_first_step_that_could_run(groups, osd):
+    """The keys of the OSDs come after those of the mons, which wait for the cordon."""
+    edits = (pods, old_keys(*groups), cordon("d"), DEGRADED, restart("osd.2"))
+    planned = plan(*edits, seen=cluster("abcd", mons="abd"), security=NEW_KEYS)
+    assert (planned.restarts.waiting, planned.asks) == ((osd,), True)
