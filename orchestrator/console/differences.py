@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
 from orchestrator.console import escaping
-from orchestrator.console.documents import playbook
+from orchestrator.console.documents import failure_document, playbook
 from orchestrator.model.outcome import Difference, Outcome
 from orchestrator.model.plan import Step
 
@@ -44,7 +44,7 @@ def dry_run_documents(step_outcomes: Iterable[tuple[Step, Outcome]]) -> list[dic
         {
             "playbook": playbook(step),
             "differences": [asdict(one) for one in outcome.differences],
-            "failures": [asdict(one) for one in outcome.failures],
+            "failures": list(map(failure_document, outcome.failures)),
         }
         for step, outcome in step_outcomes
     ]

@@ -10,6 +10,7 @@ import yaml
 from orchestrator.ansible.arguments import variables
 from orchestrator.console import forecasts, links
 from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.outcome import Failure
 from orchestrator.model.plan import Change, Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
 
@@ -49,7 +50,7 @@ def result_document(result: Result) -> dict[str, Any]:
         "ok": not result.failed and result.plan.converged,
         "canceled": bool(outcome and outcome.canceled),
         "run": outcome.run if outcome else None,
-        "failures": [asdict(failure) for failure in outcome.failures] if outcome else [],
+        "failures": list(map(failure_document, outcome.failures)) if outcome else [],
         **plan_document(result.plan),
     }
 
@@ -97,3 +98,7 @@ def event_line(kind: str, event: Any) -> str:  # noqa: ANN401 - any of our froze
 def dumps_line(kind: str, document: Mapping[str, Any]) -> str:
     """Format a document as one line of JSON. The key `event` holds the given `kind`."""
     return json.dumps({"event": kind, **document})
+
+
+def failure_document(failure: Failure) -> dict[str, Any]:
+    return {name: value for name, value in asdict(failure).items() if name != "has_remedy"}
