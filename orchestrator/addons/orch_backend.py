@@ -16,8 +16,8 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
 from orchestrator.model.spec import CephCluster
+from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning import requested_restarts
 from orchestrator.planning.disks import refusals
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.shared.stored import ORCH_MODULE
@@ -69,7 +69,7 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
     """A mgr reads its modules when it starts. Return the role that asks for that, if needed."""
     hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
     names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
-    requests: list[dict[str, Any]] = [{f"{requested_restarts.PREFIX}{name}": {}} for name in names]
+    requests: list[dict[str, Any]] = [{StoredRequests.restarts.key(name): {}} for name in names]
     return {"intents": {"intents_stored": requests, "intents_days": 1}} if names else {}
 
 

@@ -95,7 +95,7 @@ def _files(facts: Facts) -> Files:
 
 
 def _peers(target: Target, facts: Facts) -> Iterator[str]:
-    return (f"the mirror peer {peer['secret']}" for peer in target.record(facts).get("peers") or ())
+    return (f"the mirror peer {peer.secret}" for peer in target.record(facts).peers)
 
 
 def _exports(filesystem: str, below: str, facts: Facts) -> Iterator[str]:

@@ -18,7 +18,7 @@ FIELD = "replication"
 
 def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
     """Return the state of all that the objects replicate. None if Ceph did not answer."""
-    if facts.cluster is None or facts.cluster.intents is None:
+    if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
     return tuple(
         state

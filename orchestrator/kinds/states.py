@@ -17,7 +17,8 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child
 from orchestrator.model.outcome import NOT_EMPTY, Cause, Failure, causes_of
-from orchestrator.model.plan import Change, Loss, ObjectPlan, Reason
+from orchestrator.model.plan import Change, ObjectPlan, Reason
+from orchestrator.model.stored_requests.records import Loss
 from orchestrator.status import condition_times
 
 READY = "Ready"
@@ -95,7 +96,7 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
 
 
 def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | None:
-    if facts.cluster is None or facts.cluster.intents is None:
+    if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
     return losses.recorded(facts.cluster).get(kind.label(child), ())
 

@@ -3,9 +3,6 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-INTENT = "adoption/cluster"
-"""The key of a record in the mons. The record describes the cluster before its adoption."""
-
 DAEMONS = "ceph-orchestrator/adopted-daemons"
 """The annotation that lists the adopted daemons of a filesystem or an object store.
 

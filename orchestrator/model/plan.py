@@ -20,6 +20,7 @@ from orchestrator.model.facts import NO_RESTARTS, DaemonType, HeldPort, Restarts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.names import Fsid, HostName, ObjectKey, OsdId
+from orchestrator.model.stored_requests.records import Loss
 from orchestrator.model.subjects import Subject
 
 
@@ -45,21 +46,6 @@ class Action(StrEnum):
     DISABLE = "disable"
     REMOVE = "remove"
     DESTROY = "destroy"
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Loss:
-    """Something that our record knows and Ceph has lost. See `applications.losses`.
-
-    - `owner`: the resource that it belongs to, as `Kind.label` names it
-    - `cost`: what does not come back with it
-    - `written`: when a run recorded the loss; empty before that run
-    """
-
-    owner: str = ""
-    subject: str
-    cost: str
-    written: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,18 +9,16 @@ from typing import Any
 
 from orchestrator.model.daemons import key_generations, overview, roster
 from orchestrator.model.disks import pace, retirement
-from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Source
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.records import KeyRecord
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves.what_if import Judge
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.retirement import in_service, reboots, retiring_osd
+from orchestrator.planning.retirement import in_service, retiring_osd
 from orchestrator.planning.upgrades import autoscaler, releases
 from orchestrator.shared.wording import join_limited, pluralize
-
-RESTART = "restart/"
-"""The keys of requested restarts begin with this, and end with the daemon's name."""
 
 _RUN, _RESUME, _MANIFEST = "orchestrator run", "orchestrator move resume", "the manifest"
 _OWNERS = {
@@ -53,11 +51,6 @@ class _Seen:
     spec: CephClusterSpec
     facts: Facts
     cluster: Cluster
-
-
-def requested_restarts(facts: Facts) -> set[str]:
-    intents = (facts.cluster.intents if facts.cluster else None) or ()
-    return {name.removeprefix(RESTART) for name in intents if name.startswith(RESTART)}
 
 
 def _hosts(seen: _Seen) -> Iterator[Operation]:
@@ -129,7 +122,7 @@ def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
 
 def _restarts(seen: _Seen) -> Iterator[Operation]:
     """The request for a daemon that was removed meanwhile does nothing, and expires."""
-    if not (requested := requested_restarts(seen.facts)):
+    if not (requested := seen.cluster.requests.restarts):
         return
     facts = in_service.without_leavers(seen.facts)
     if names := [x.name for x in roster.rows(facts) if x.name in requested]:
@@ -143,7 +136,7 @@ def _restarts(seen: _Seen) -> Iterator[Operation]:
 
 
 def _reboots(seen: _Seen) -> Iterator[Operation]:
-    if hosts := sorted(reboots.requests(seen.facts)):
+    if hosts := sorted(seen.cluster.requests.reboots):
         yield Operation(
             kind="reboot",
             subject=join_limited(hosts),
@@ -171,13 +164,13 @@ def _upgrade(seen: _Seen) -> Iterator[Operation]:
 
 
 def _key_rotation(seen: _Seen) -> Iterator[Operation]:
-    facts, stored = seen.facts, seen.cluster.intents or {}
+    facts, stored = seen.facts, seen.cluster.requests.cephx_keys
     wanted = key_generations.wanted_generation(seen.spec.security.cephx.daemon)
 
-    def is_new(record: Mapping[str, Any]) -> bool:
-        return key_generations.generation(record) >= wanted and "oldKey" not in record
+    def is_new(record: KeyRecord) -> bool:
+        return record.generation >= wanted and not record.is_unfinished
 
-    is_cut = any("oldKey" in record for record in stored.values())
+    is_cut = any(record.is_unfinished for record in stored.values())
     if not is_cut and is_new(key_generations.group_status(facts, members.GROUPS[-1])):
         return
     every = members.in_rotation_order(facts, seen.cluster)
@@ -248,7 +241,7 @@ TABLE: tuple[Callable[[_Seen], Iterator[Operation]], ...] = (
 
 def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
     """Return None if the mons did not tell what they store."""
-    if facts.cluster is None or facts.cluster.intents is None:
+    if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
     seen = _Seen(spec, facts, facts.cluster)
     return [operation for row in TABLE for operation in row(seen)]
@@ -258,7 +251,7 @@ def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
     """Name what must end before a release. A request that cannot be read may be anything."""
     found = (one for one in find_open(spec, facts) or () if one.holds_release)
     names = (" of ".join(filter(None, (one.kind, one.subject))) for one in found)
-    return [*names, *(f"the request {key}" for key in retirement.unreadable_request_keys(facts))]
+    return [*names, *(f"the request {key}" for key in facts.requests.unreadable_keys)]
 
 
 def into_status(

@@ -11,12 +11,11 @@ from orchestrator.model.daemons.roster import Row
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, Change, Plan, Reason, RestartStep
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import operations, stop_consent
+from orchestrator.planning import stop_consent
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.gate import Gate
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
-PREFIX, requested = operations.RESTART, operations.requested_restarts
 CODE = "RestartWaits"
 
 
@@ -42,7 +41,7 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
 
 
 def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    if not (names := requested(facts)) or facts.cluster is None or plan.admin_host is None:
+    if not (names := facts.requests.restarts) or facts.cluster is None or plan.admin_host is None:
         return plan
     queue, admin_host = in_order(names, facts), plan.admin_host
     changes = [

@@ -21,7 +21,7 @@ from orchestrator.model.applications import losses, redundancy, replication
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.plan import Loss
+from orchestrator.model.stored_requests.records import Loss
 from orchestrator.shared import wording
 
 SURVIVING_REASONS = frozenset({"ClusterCreated", "ClusterConnected"})
@@ -147,7 +147,7 @@ def with_losses(
     conditions: Sequence[Mapping[str, Any]], due: Sequence[Loss], cluster: Cluster, now: datetime
 ) -> list[Mapping[str, Any]]:
     """Update the condition NewAndEmpty, unless Ceph did not tell what is recorded."""
-    if cluster.intents is None:
+    if not cluster.requests.are_known:
         return list(conditions)
     others = [entry for entry in conditions if entry.get("type") != losses.CODE]
     earlier = (loss for of_owner in losses.recorded(cluster).values() for loss in of_owner)

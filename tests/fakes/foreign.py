@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.model.adoption import INTENT, HostAdoption, RunningOption
+from orchestrator.model.adoption import HostAdoption, RunningOption
 from orchestrator.model.facts import AuthEntity, DaemonType, Facts
 from orchestrator.planning.handover import as_found
 from tests.fakes import facts
@@ -36,7 +36,7 @@ def untouched(**view: Any) -> Facts:
 
 def adopted(**view: Any) -> Facts:
     """Return the facts of the foreign cluster after the orchestrator's first run adopted it."""
-    record = {INTENT: as_found.build_record(untouched().cluster)}
+    record = {"adoption/cluster": as_found.build_record(untouched().cluster).document}
     seen = replace(facts.healthy(), cluster=untouched(intents=record, **view).cluster)
     return on_hosts(seen, "abc", adoption=HostAdoption(recorded=True))
 

@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 
-from orchestrator.model.disks.retirement import DESTROYED, OsdGoal
+from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import CrushRule, Pool, RequestState
 from orchestrator.model.plan import ConfigStep
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.retirement import osd_requests
 from tests.fakes import facts
 from tests.fakes.plans import plan_for

@@ -19,7 +19,6 @@ from click.testing import CliRunner
 from lab.kubernetes import demo, operator_image
 from lab.kubernetes import pods as images
 from orchestrator.cli import cli
-from orchestrator.model.daemons.upgrade import TIMES_PREFIX
 from tests.applications import use, witness
 from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, manifest, pods, until_gone
 from tests.kubernetes.served import (
@@ -181,7 +180,7 @@ def test_standby_replay_was_off_while_the_mds_were_upgraded(old: Site) -> None:
 
 
 def test_the_time_of_each_part_is_recorded(old: Site) -> None:
-    stored = old.ceph("config-key", "dump", f"ceph-orchestrator/intents/{TIMES_PREFIX}{NEW}/")
+    stored = old.ceph("config-key", "dump", f"ceph-orchestrator/intents/upgrade/times/{NEW}/")
     times = {key.rpartition("/")[2]: json.loads(text) for key, text in stored.items()}
     assert times.keys() == set(ORDER)
     assert all(float(one["seconds"]) > 0 for one in times.values())

@@ -16,8 +16,8 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster imp
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.model.daemons.containers import Runtime
-from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.owner import Owner
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.recovery import choice
 from orchestrator.planning.retirement import host_requests, osd_requests
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError

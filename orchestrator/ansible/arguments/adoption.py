@@ -5,15 +5,15 @@ This module does no I/O.
 
 from typing import Any
 
-from orchestrator.model.adoption import INTENT
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import AdoptionStep
+from orchestrator.model.stored_requests import StoredRequests
 
 
 def step_variables(step: AdoptionStep) -> dict[str, Any]:
     return {
         "adoption_state": "released" if step.releases else "adopted",
-        "adoption_intents": {INTENT: step.record} if step.record else {},
+        "adoption_intents": {StoredRequests.adoption.key: step.record} if step.record else {},
         "adoption_settings": [
             {"section": one.section, "name": one.name, "value": one.value} for one in step.settings
         ],

@@ -5,9 +5,10 @@ This module does no I/O.
 
 from typing import Any
 
-from orchestrator.model.daemons.upgrade import ORDER, TIMES_PREFIX
+from orchestrator.model.daemons.upgrade import ORDER
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, MonStep, OsdStep, Step
+from orchestrator.model.stored_requests import StoredRequests
 
 
 def variables(step: Step, facts: Facts) -> dict[str, Any]:
@@ -21,13 +22,13 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
     if not changes:
         return {}
     version = facts.hosts[changes[0].host or step.admin_host].ceph_version
-    name = f"{TIMES_PREFIX}{version}/{changes[0].subject.noun}"
-    intents = (facts.cluster.intents if facts.cluster else None) or {}
+    name = f"{version}/{changes[0].subject.noun}"
+    times = facts.requests.upgrade_times.get(name)
     return {
         "upgrade_daemons": [str(one.subject) for one in changes],
         "upgrade_version": version,
-        "upgrade_times_name": name,
-        "upgrade_times": dict(intents.get(name, {})),
+        "upgrade_times_name": StoredRequests.upgrade_times.key(name),
+        "upgrade_times": dict(times.document) if times else {},
         **(_restart_variables(step, facts) if step.only_restarts else {}),
     }
 

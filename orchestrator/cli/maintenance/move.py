@@ -52,7 +52,7 @@ def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
     if target.inventories and mon_playbooks.store_on_last_host(station, "objects.yml", given):
         ending.stop(ending.CONVERGED, last_words)
     cluster, plan = daemons.look(station).cluster, station.plan()[0]
-    if not (cluster and plan.admin_host) or cluster.intents is None:
+    if not (cluster and plan.admin_host) or not cluster.requests.are_known:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
     if not cluster.move:
         ending.print_to_stderr("no throttled backfill is under way, so nothing was changed")

@@ -35,7 +35,7 @@ def osd() -> None:
 def drain(call: Invocation, ids: list[OsdId]) -> None:
     """Move all data off OSDs, and keep them running."""
     from orchestrator.cli.maintenance import retirement
-    from orchestrator.model.disks.retirement import OsdGoal
+    from orchestrator.model.stored_requests.retirements import OsdGoal
     from orchestrator.planning.retirement import osd_requests
 
     retirement.carry_out(call, partial(osd_requests.retire, ids=ids, goal=OsdGoal.DRAIN))
@@ -52,7 +52,7 @@ def remove(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> Non
     Their disks are not used again, even if the manifest selects them, until `osd forget`.
     """
     from orchestrator.cli.maintenance import retirement
-    from orchestrator.model.disks.retirement import OsdGoal
+    from orchestrator.model.stored_requests.retirements import OsdGoal
     from orchestrator.planning.retirement import osd_requests
 
     propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REMOVE, zap=zap, force=force)
@@ -71,7 +71,7 @@ def replace(call: Invocation, ids: list[OsdId], *, zap: bool, force: bool) -> No
     may be the old disk. A database on a metadata device is deleted, to make room for the new one.
     """
     from orchestrator.cli.maintenance import retirement
-    from orchestrator.model.disks.retirement import OsdGoal
+    from orchestrator.model.stored_requests.retirements import OsdGoal
     from orchestrator.planning.retirement import osd_requests
 
     propose = partial(osd_requests.retire, ids=ids, goal=OsdGoal.REPLACE, zap=zap, force=force)

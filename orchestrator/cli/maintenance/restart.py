@@ -49,7 +49,7 @@ def restart(  # noqa: PLR0913 - one for each option
     """
     from orchestrator.cli.common import reading, stations
     from orchestrator.console import documents
-    from orchestrator.planning import requested_restarts
+    from orchestrator.model.stored_requests import StoredRequests
     from orchestrator.reconcile.converge import Patience
     from orchestrator.workstation.procedures import mon_playbooks
     from orchestrator.workstation.procedures import restart as restarting
@@ -61,17 +61,13 @@ def restart(  # noqa: PLR0913 - one for each option
     facts, plan = daemons.look(station), station.plan()[0]
     if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
-    chosen = (
-        sorted(requested_restarts.requested(facts))
-        if cancel
-        else _choose(station, facts, names, types)
-    )
+    chosen = sorted(facts.requests.restarts) if cancel else _choose(station, facts, names, types)
     told = {"cancel" if cancel else "restart": chosen}
     text = f"{next(iter(told))}: {', '.join(chosen) or 'nothing is requested'}"
     echo(documents.dumps_line("request", told) if output == "json" else text)
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
-    keys = [f"{requested_restarts.PREFIX}{name}" for name in chosen]
+    keys = [StoredRequests.restarts.key(name) for name in chosen]
     stored = station.store_requests(plan, [] if cancel else keys, keys if cancel else [])
     mon_playbooks.require_ok(station, stored)
     if cancel:

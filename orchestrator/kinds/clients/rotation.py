@@ -10,6 +10,7 @@ from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.keys import releases
 
@@ -36,7 +37,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
         access.ceph_user_name(client),
         key_generations.wanted_generation(client.spec.security.cephx),
     )
-    present = key_generations.generation(record(client, facts) or client.cephx_status)
+    present = (record(client, facts) or KeyRecord.parse(client.cephx_status)).generation
     if not managed:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
     if wanted <= present:
@@ -49,12 +50,12 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
     return Rotation(options={"key_generation": wanted, "rotated": True}, changes=(change,))
 
 
-def record(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
+def record(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
     return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
 
 
 def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
-    if facts.cluster is None or facts.cluster.intents is None:
+    if facts.cluster is None or not facts.cluster.requests.are_known:
         return "Ceph did not tell which generation the key has"
     if (
         not facts.platform.has_secrets

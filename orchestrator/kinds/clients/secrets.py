@@ -53,4 +53,5 @@ def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     name = secret_name(client)
     there = any(one.name == name for one in user_secrets.owned_secrets(client, facts))
     key = rotation.record(client, facts)
-    return {"info": {"secretName": name} if there else {}, **({"cephx": dict(key)} if key else {})}
+    cephx = {"cephx": dict(key.document)} if key else {}
+    return {"info": {"secretName": name} if there else {}, **cephx}

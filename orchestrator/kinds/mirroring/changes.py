@@ -1,6 +1,6 @@
 """Compares the mirroring settings in a manifest with the stored settings and with Ceph's state."""
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -9,6 +9,7 @@ from orchestrator.kinds.mirroring import peers
 from orchestrator.kinds.mirroring.target import POOL, Target
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.stored_requests.records import MirroringRecord
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.shared.wording import pluralize
 
@@ -48,7 +49,7 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
 
     `entry` has the mirroring settings, as input for the Ansible module `ceph_mirroring`.
     """
-    if facts.cluster and facts.cluster.intents is None:
+    if facts.cluster and not facts.cluster.requests.are_known:
         return ObjectPlan(blocked=(UNKNOWN,))
     work = f"a snapshot schedule for the {target.subject}"
     held = failed_modules.blocking_reasons(facts, "rbd_support", work)
@@ -75,7 +76,7 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
     record = target.record(facts)
     if not record:
         return ObjectPlan()
-    if record.get("taken") and not asked:
+    if record.is_taken and not asked:
         reason = "somebody else turned it on, so it stays as it is"
         change = Change(action=Action.RELEASE, subject=target.subject, reason=reason)
         return _run(target, {"state": "released"}, (change,))
@@ -108,12 +109,12 @@ def _run(target: Target, entry: Entry, changes: tuple[Change, ...]) -> ObjectPla
     return ObjectPlan(changes=changes, roles=roles) if changes else ObjectPlan()
 
 
-def _interrupts(record: Entry, entry: Entry) -> bool:
+def _interrupts(record: MirroringRecord, entry: Entry) -> bool:
     """Return whether changing the settings from `record` to `entry` interrupts image mirroring."""
-    if record.get("mode") in {None, "init-only"} or "mode" not in entry:
+    if record.mode in {None, "init-only"} or "mode" not in entry:
         return False
     return bool(
-        entry["mode"] == "init-only" or entry["remote_namespace"] != record["remote_namespace"]
+        entry["mode"] == "init-only" or entry["remote_namespace"] != record.remote_namespace
     )
 
 
@@ -137,18 +138,24 @@ def _setting_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Cha
         yield Change(action=Action.ENABLE, subject=subject, reason=reason)
         return
     lost = ("the user of its token is missing",) if state.checked and not state.token else ()
-    unfinished = ("the last run did not finish it",) if record.get("unfinished") else ()
+    unfinished = ("the last run did not finish it",) if record.is_unfinished else ()
     if problems := unfinished or (*state.drifted, *lost):
         yield Change(action=Action.REPAIR, subject=subject, reason=", ".join(problems))
-    for name in ("mode", "remote_namespace"):
-        if name in entry and record.get(name, entry[name]) != entry[name]:
-            reason = f"'{entry[name]}' instead of '{record[name]}'"
+    for name, stored in (("mode", record.mode), ("remote_namespace", record.remote_namespace)):
+        if name in entry and stored is not None and stored != entry[name]:
+            reason = f"'{entry[name]}' instead of '{stored}'"
             yield Change(action=Action.SET, subject=subject.part(name, "in the"), reason=reason)
 
 
 def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change]:
+    record = target.record(facts)
+    stored: Mapping[str, Sequence[object]] = {
+        "directories": record.directories,
+        "schedules": record.schedules,
+        "retention": record.retention,
+    }
     for part, (name, consequence) in _ITEMS.items():
-        old, new = target.record(facts).get(part, ()), entry.get(part, ())
+        old, new = stored[part], entry.get(part, ())
         for action, items, reason in (
             (
                 Action.REMOVE,
@@ -162,7 +169,7 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
 
 
 def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator[Change]:
-    old = {one["secret"]: one for one in target.record(facts).get("peers", ())}
+    old = {peer.secret: peer for peer in target.record(facts).peers}
     lost = target.state(facts).lost_peers
 
     def change(action: Action, secret: str, reason: str) -> Change:
@@ -174,10 +181,14 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
         before = old.pop(one["secret"], None)
         if one["digest"] and (before is None or one["secret"] in lost):
             yield change(Action.CREATE, one["secret"], "its token is imported")
-        elif one["digest"] and before and any(before[key] != one[key] for key in one):
+        elif (
+            one["digest"]
+            and before
+            and (before.digest, before.kept) != (one["digest"], one["kept"])
+        ):
             yield change(Action.UPDATE, one["secret"], "its token is imported again")
     for secret, before in old.items() if all(one["digest"] for one in wanted) else ():
-        if before["kept"]:
+        if before.kept:
             yield change(Action.RELEASE, secret, "no CephRBDMirror names it; it stays in Ceph")
         else:
             yield change(Action.REMOVE, secret, "it has left the manifest; its copies stay")

@@ -34,7 +34,7 @@ def of_images(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replic
     """Judge a pool or namespace, unless it has neither a peer nor a mirrored image."""
     whole = Target(POOL, target.name)
     state, pool = target.state(facts), whole.state(facts)
-    has_peer = pool.info.get("peers") or whole.record(facts).get("peers")
+    has_peer = pool.info.get("peers") or whole.record(facts).peers
     if target.record(facts) and (has_peer or state.images or state.error):
         times = (group.copied for group in state.copies.groups)
         yield _worst(owner, target.thing, _image_verdicts(target, state, pool), times)
@@ -81,9 +81,9 @@ def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Verdic
 def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
     """Judge each directory that a filesystem sends. The receiver does not know them."""
     state, record = target.state(facts), target.record(facts)
-    if not (record.get("peers") or (record and state.peers)):
+    if not (record.peers or (record and state.peers)):
         return
-    for path in sorted({*state.directories, *record.get("directories", ())}):
+    for path in sorted({*state.directories, *record.directories}):
         times = (
             next((copy.copied for copy in peer.directories if copy.path == path), "")
             for peer in state.peers.values()

@@ -25,12 +25,12 @@ def plan(wanted: Objects, facts: Facts, *, needed: bool) -> ObjectPlan:
     generation = key_generations.wanted_generation(policy)
     typed = {"mirroring_peer_key_type": policy.key_type or ""}
     roles = {ROLE: {"mirroring_peer_key_generation": generation, **typed}}
-    if cluster and (cluster.intents is None or not cluster.auth):
+    if cluster and (not cluster.requests.are_known or not cluster.auth):
         return ObjectPlan(roles={ROLE: typed} if needed else {})
     if cluster is None or RBD_PEER_USER not in known.users(RBD_PEER_USER, cluster):
         first = generation == key_generations.FIRST
         return ObjectPlan(roles=({ROLE: typed} if first else roles) if needed else {})
-    if generation <= key_generations.generation(key_generations.peer_status(facts)):
+    if generation <= key_generations.peer_status(facts).generation:
         return ObjectPlan()
     if why := releases.why_too_old(cluster):
         text = f"{RBD_PEER_USER} keeps its key despite rbdMirrorPeer.keyGeneration: {why}"

@@ -42,7 +42,7 @@ def entries(names: Iterable[str], facts: Facts, *, kept: bool = False) -> list[d
 
 def from_daemons(pool: Target, wanted: Objects, facts: Facts) -> list[str]:
     """Return the names of the peer Secrets for this pool, taken from all CephRBDMirrors."""
-    imported = {peer["secret"] for peer in pool.record(facts).get("peers", ())}
+    imported = {peer.secret for peer in pool.record(facts).peers}
     return [
         name
         for name in _secrets_of_daemons(wanted)
@@ -86,7 +86,7 @@ def missing_tokens(
 
     Skip peers that Ceph has already imported, because they no longer need their Secret.
     """
-    imported = {one["secret"] for one in target.record(facts).get("peers", ())}
+    imported = {peer.secret for peer in target.record(facts).peers}
     working = imported - set(target.state(facts).lost_peers)
     for one in peers:
         if not one["digest"] and one["secret"] not in working:

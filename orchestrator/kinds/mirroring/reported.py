@@ -59,7 +59,7 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
 
 def notices(target: Target, facts: Facts) -> Iterator[Reason]:
     """Yield a notice if there is a peer, and no mirror daemon."""
-    state, peers = target.state(facts), target.record(facts).get("peers")
+    state, peers = target.state(facts), target.record(facts).peers
     kind = "CephRBDMirror" if target.kind == POOL else "CephFilesystemMirror"
     if peers and not state.error and not _has_daemon(target, state, facts):
         text = f"the {target.subject} has a peer, and no daemon of a {kind} runs here yet"

@@ -3,12 +3,11 @@
 It also looks up the target's current state in the gathered facts.
 """
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import Facts
+from orchestrator.model.stored_requests.records import MirroringRecord
 from orchestrator.model.subjects import Noun, Subject
 
 POOL, FILESYSTEM = "pool", "filesystem"
@@ -37,14 +36,13 @@ class Target:
         whole = Subject(Noun.POOL if self.kind == POOL else Noun.FILESYSTEM, self.name)
         return Subject(Noun.NAMESPACE, self.namespace, whole) if self.namespace else whole
 
-    def record(self, facts: Facts) -> Mapping[str, Any]:
+    def record(self, facts: Facts) -> MirroringRecord:
         """Return the stored mirroring settings of this pool, RADOS namespace or filesystem.
 
         Ignore settings that were stored for an earlier pool or filesystem with the same name.
         """
-        intents = facts.cluster.intents if facts.cluster else None
-        found = (intents or {}).get(f"mirroring/{self.key}", {})
-        return found if found and found.get("id") == self.parent_id(facts) else {}
+        record = facts.requests.mirroring.get(self.key)
+        return record if record and record.parent_id == self.parent_id(facts) else MirroringRecord()
 
     def parent_id(self, facts: Facts) -> int | None:
         """Return the id of the pool or filesystem. None if it does not exist."""

@@ -10,9 +10,11 @@ from orchestrator.kinds.object_stores import external, options, vault
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec, SecretValue, VolumeMount
 from orchestrator.model import certificates, unreadable_secrets
 from orchestrator.model.facts import Certificate, DaemonType, Facts
-from orchestrator.model.formats.raw import Raw, mapping_at, text_at
+from orchestrator.model.formats.raw import mapping_at, text_at
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.records import CertificateNote
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.options import option_values
 from orchestrator.planning.options.records import config_hash
@@ -124,14 +126,14 @@ class GatewaySecrets:
         return keys.get(source.key, "") if self.facts.platform.has_secrets else ""
 
     @property
-    def _noted(self) -> Raw:
+    def _noted(self) -> CertificateNote:
         """What the mons know of the certificates of pods, whose files no look reads."""
-        intents = (self.facts.cluster.intents if self.facts.cluster else None) or {}
-        return mapping_at(intents, f"certificate/{self.store}") if self._certificate_name else {}
+        note = self.facts.requests.certificates.get(self.store)
+        return note if note and self._certificate_name else CertificateNote()
 
     @property
     def _first_certificate(self) -> str:
-        return text_at(self._noted, "digest")
+        return self._noted.digest
 
     def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
         """Note the first certificate of the pods, and the names that they serve.
@@ -141,7 +143,7 @@ class GatewaySecrets:
         names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
         note = {"digest": self._first_certificate or self._mounted_certificate}
         note |= {"names": " ".join(names)} if names else {}
-        is_due = not self._first_certificate or (is_served and note != self._noted)
+        is_due = not self._first_certificate or (is_served and note != self._noted.document)
         if not (is_due and self._mounted_certificate):
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
@@ -149,7 +151,9 @@ class GatewaySecrets:
         why = "its names are noted, so that none gets lost" if self._first_certificate else why
         return ObjectPlan(
             changes=(Change(action=Action.SET, subject=subject, reason=why),),
-            roles={"intents": {"intents_stored": [{f"certificate/{self.store}": note}]}},
+            roles={
+                "intents": {"intents_stored": [{StoredRequests.certificates.key(self.store): note}]}
+            },
         )
 
     def with_new_certificate(self, change: Change) -> Change:
@@ -165,7 +169,7 @@ class GatewaySecrets:
     def lost_names(self, confirmed: Collection[str]) -> Iterator[Reason]:
         if self._certificate_name:
             served = certificates.names_of_store(self.store, self.facts)
-            served.update(text_at(self._noted, "names").split())
+            served.update(self._noted.names)
             user = f"object store {self.store}"
             yield from certificates.lost_names(
                 self._certificate_name, user, served, confirmed, self.facts
@@ -179,7 +183,7 @@ class GatewaySecrets:
         if self._first_certificate and is_gone:
             text = f"object store {self.store} needs the Secret {name}, for its certificate"
             yield Reason(code="SecretMissing", message=text, transient=True)
-        if self._mounted_certificate and cluster and cluster.intents is None:
+        if self._mounted_certificate and cluster and not cluster.requests.are_known:
             text = f"Ceph did not tell which certificate object store {self.store} has"
             yield Reason(code="CephUnanswered", message=text, transient=True)
 

@@ -11,7 +11,7 @@ from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Change
 from orchestrator.planning.options import earlier_values, option_values
 from orchestrator.planning.options.earlier_values import Dropped
-from orchestrator.shared.stored import EARLIER_VALUES, POOL_QUOTAS
+from orchestrator.shared.stored import POOL_QUOTAS
 
 _SCOPE = "pool/"
 _WORDS = (
@@ -23,7 +23,7 @@ _WORDS = (
 
 def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
     """Mark the creation of a pool if Ceph has had this pool before."""
-    pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).get("id")
+    pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).pool_id
     if pool_id is None and name not in _lost_without_record(cluster):
         return creation
     if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
@@ -34,8 +34,8 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 @derived
 def _lost_without_record(cluster: Cluster) -> frozenset[str]:
     """Earlier versions recorded no pools. But a lost pool leaves the CRUSH rule of its name."""
-    prefix = f"{EARLIER_VALUES}{_SCOPE}"
-    if cluster.intents is None or any(name.startswith(prefix) for name in cluster.intents):
+    requests = cluster.requests
+    if not requests.are_known or any(scope.startswith(_SCOPE) for scope in requests.earlier_values):
         return frozenset()
     unused = {rule.name for rule in cluster.crush_rules} - {
         pool.rule for pool in cluster.pools or ()
@@ -48,7 +48,7 @@ def _lost_without_record(cluster: Cluster) -> frozenset[str]:
 def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     """Return the quotas and parameters that we have set, and that the spec no longer has."""
     record = earlier_values.record(f"{_SCOPE}{pool.name}", cluster)
-    if not record.get("values") or record.get("id", pool.id) != pool.id:
+    if not record.values or record.pool_id not in {None, pool.id}:
         return earlier_values.NOTHING
     quotas = {"max_bytes": changes.quota_bytes(spec), "max_objects": spec.quotas.max_objects}
     named = {*changes.parameters(spec), *(name for name in quotas if quotas[name] is not None)}

@@ -194,7 +194,7 @@ def pool_status(child: Pool, facts: Facts) -> dict[str, Any]:
     if not target.record(facts):
         return {}
     polled = {} if child.spec.status_check.mirror.disabled else reported.of_images(target, facts)
-    return {**polled, "cephx": {"peerToken": dict(key_generations.peer_status(facts))}}
+    return {**polled, "cephx": {"peerToken": dict(key_generations.peer_status(facts).document)}}
 
 
 def namespace_status(child: Namespace, facts: Facts) -> dict[str, Any]:

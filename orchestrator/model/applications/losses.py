@@ -11,13 +11,14 @@ from dataclasses import asdict, replace
 
 from orchestrator.model.derived import derived, grouped
 from orchestrator.model.facts import Cluster
-from orchestrator.model.plan import Change, Loss, Reason
+from orchestrator.model.plan import Change, Reason
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.records import Loss
 
 CODE = "NewAndEmpty"
 """The code of the notice, the type of the condition, and the reason of the Event."""
 DAYS = 7
 """How long plan and status tell of a loss."""
-TOPIC = "lost/"
 
 
 def mark(change: Change, cost: str = "what it held is lost") -> Change:
@@ -37,12 +38,7 @@ def records(changes: Iterable[Change]) -> dict[str, dict[str, str]]:
 @derived
 def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
     """Return the losses of the last days, by their owner."""
-    intents = (cluster.intents if cluster else None) or {}
-    losses = (
-        Loss(**{field: str(record.get(field, "")) for field in Loss.__dataclass_fields__})
-        for name, record in intents.items()
-        if name.startswith(TOPIC)
-    )
+    losses = cluster.requests.losses.values() if cluster else ()
     return grouped(losses, lambda loss: loss.owner)
 
 
@@ -83,4 +79,4 @@ def _after_the_run(alike: Sequence[Loss]) -> str:
 
 
 def _record_name(loss: Loss) -> str:
-    return re.sub(r"[^\w./-]", "-", f"{TOPIC}{loss.owner}/{loss.subject}")
+    return re.sub(r"[^\w./-]", "-", StoredRequests.losses.key(f"{loss.owner}/{loss.subject}"))

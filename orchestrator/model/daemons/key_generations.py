@@ -11,9 +11,10 @@ from typing import Any
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.spec.security import KeyPolicy
+from orchestrator.model.stored_requests.records import FIRST_GENERATION, KeyRecord
 from orchestrator.shared.stored import RBD_PEER_USER
 
-FIRST = 1
+FIRST = FIRST_GENERATION
 STATUS_FIELDS = {
     "admin": "admin",
     "mon": "mon",
@@ -39,33 +40,27 @@ def wanted_generation(policy: KeyPolicy) -> int:
     return max(FIRST, asked)
 
 
-def record(facts: Facts, name: str) -> Mapping[str, Any]:
-    """Return the key rotation state that the mons store under `name`, or {}.
+def record(facts: Facts, name: str) -> KeyRecord:
+    """Return the key rotation state that the mons store under `name`, or an empty one.
 
     For example, the name `osd` stands for the keys of all OSDs. The name `osd/osd.3` stands
     for the key of one OSD.
     """
-    intents = facts.cluster.intents if facts.cluster else None
-    return (intents or {}).get(f"keys/{name}", {})
-
-
-def generation(entry: Mapping[str, Any]) -> int:
-    found = entry.get("keyGeneration")
-    return max(FIRST, found) if isinstance(found, int) else FIRST
+    return facts.requests.cephx_keys.get(name, KeyRecord())
 
 
 def is_unfinished(facts: Facts, name: str) -> bool:
     """Return whether the rotation of one key, such as `osd/osd.3`, has begun and not ended."""
-    return "oldKey" in record(facts, name)
+    return record(facts, name).is_unfinished
 
 
 def is_rotating(facts: Facts, *groups: str) -> bool:
     """Return whether a key rotation is in progress for any of `groups`, such as `mds` or `rgw`."""
-    intents = facts.cluster.intents if facts.cluster else None
-    return any(name.startswith(f"keys/{group}/") for name in intents or () for group in groups)
+    prefixes = tuple(f"{group}/" for group in groups)
+    return any(name.startswith(prefixes) for name in facts.requests.cephx_keys)
 
 
-def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
+def group_status(facts: Facts, group: str) -> KeyRecord:
     """Return the `status.cephx` entry for one group of keys, such as `osd` or `admin`.
 
     If we have rotated these keys, return our stored rotation state. Otherwise copy the entry from
@@ -77,16 +72,17 @@ def group_status(facts: Facts, group: str) -> Mapping[str, Any]:
     """
     listed = group if group in STATUS_FIELDS else "mgr"
     inherited = None if record(facts, listed) else facts.cephx_status.get(STATUS_FIELDS[listed])
-    return record(facts, group) or inherited or {"keyGeneration": FIRST}
+    return record(facts, group) or KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 
 
-def peer_status(facts: Facts) -> Mapping[str, Any]:
+def peer_status(facts: Facts) -> KeyRecord:
     """Return the `status.cephx` entry for the key that RBD mirror peers use.
 
     If we never rotated this key, the previous entry is kept, because Rook may have rotated the key.
     """
     inherited = facts.cephx_status.get("rbdMirrorPeer")
-    return record(facts, f"client/{RBD_PEER_USER}") or inherited or {"keyGeneration": FIRST}
+    stored = record(facts, f"client/{RBD_PEER_USER}")
+    return stored or KeyRecord.parse(inherited or {"keyGeneration": FIRST})
 
 
 def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
@@ -101,12 +97,14 @@ def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
 
 def cluster_status(facts: Facts) -> dict[str, Any]:
     """Return `status.cephx` for a CephCluster, or {} if the generation numbers are unknown."""
-    if facts.cluster is None or facts.cluster.intents is None:
+    if facts.cluster is None or not facts.cluster.requests.are_known:
         return {}
-    groups = {field: dict(group_status(facts, group)) for group, field in STATUS_FIELDS.items()}
+    groups = {
+        field: dict(group_status(facts, group).document) for group, field in STATUS_FIELDS.items()
+    }
     types = {one.entity: one.key_type for one in facts.cluster.auth}
     if RBD_PEER_USER in types:
-        groups["rbdMirrorPeer"] = dict(peer_status(facts))
+        groups["rbdMirrorPeer"] = dict(peer_status(facts).document)
     return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}
 
 
@@ -118,7 +116,7 @@ def _csi_status(facts: Facts, key_types: Mapping[str, str]) -> dict[str, Any]:
     key_type = key_types[users[max(users)]]
     return {
         "csi": {
-            **(before if generation(before) == newest else {}),
+            **(before if KeyRecord.parse(before).generation == newest else {}),
             **({"keyType": key_type} if key_type else {}),
             "keyGeneration": newest,
             "priorKeyCount": len(users) - 1,
@@ -131,5 +129,5 @@ def daemon_status(facts: Facts, group: str) -> dict[str, Any]:
 
     The result is empty before the first key rotation.
     """
-    found = record(facts, group)
-    return {"cephx": {"daemon": dict(found)}} if found else {}
+    stored = record(facts, group)
+    return {"cephx": {"daemon": dict(stored.document)}} if stored else {}

@@ -10,9 +10,9 @@ from orchestrator.model import certificates
 from orchestrator.model.disks import pace, retirement
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.mons import last_backup
 from orchestrator.model.objects import Objects
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 
 FIELD = "overview"
 MOST_NAMES = 50
@@ -85,10 +85,10 @@ def after_look(
     """Return the status with a new overview."""
     silent = [host for host in facts.hosts.values() if not (host.reachable or host.failed_in_run)]
     overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in silent]}
-    if facts.cluster and facts.cluster.intents is not None:
+    if facts.requests.are_known:
         overview["requests"] = list(_open_requests(facts))
-        if made := last_backup.made(facts.cluster):
-            overview["lastBackup"] = made
+        if (backup := facts.requests.last_backup) and backup.made:
+            overview["lastBackup"] = backup.made
     if facts.cluster:
         overview = _with_move(overview, facts.cluster, facts.pace)
     return with_counts({**status, FIELD: overview}, facts, wanted, stamp, dashboard)
@@ -122,8 +122,8 @@ def with_counts(
 
 
 def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str, Any]:
-    if FIELD in status and (made := last_backup.made(cluster)):
-        status = {**status, FIELD: {**status[FIELD], "lastBackup": made}}
+    if FIELD in status and (backup := cluster.requests.last_backup) and backup.made:
+        status = {**status, FIELD: {**status[FIELD], "lastBackup": backup.made}}
     if FIELD in status:
         status = {**status, FIELD: _with_move(status[FIELD], cluster, pace.shown(cluster, status))}
     return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
@@ -163,15 +163,14 @@ def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
     for request in retirement.host_requests(facts):
         if not request.done or request.host in facts.hosts:
             yield {"goal": str(request.goal), "host": request.host}
-    for key in (facts.cluster and facts.cluster.intents) or ():
-        if key.startswith("reboot/"):
-            yield {"goal": "reboot", "host": key.removeprefix("reboot/")}
+    for host in facts.requests.reboots:
+        yield {"goal": "reboot", "host": host}
     for osd in retirement.osd_requests(facts):
-        if not (osd.done and osd.goal is retirement.OsdGoal.REMOVE) and not _has_heir(osd, facts):
+        if not (osd.done and osd.goal is OsdGoal.REMOVE) and not _has_heir(osd, facts):
             yield {"goal": str(osd.goal), "host": osd.host, "osd": osd.id}
 
 
-def _has_heir(request: retirement.OsdRequest, facts: Facts) -> bool:
+def _has_heir(request: OsdRequest, facts: Facts) -> bool:
     old = {request.uuid, retirement.DESTROYED}
     osds = facts.cluster.osds if facts.cluster else ()
     return any(osd.id == request.id and osd.uuid not in old for osd in osds)

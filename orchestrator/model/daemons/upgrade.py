@@ -7,24 +7,11 @@ from orchestrator.model.daemons.daemon_types import DaemonType
 ORDER = tuple(DaemonType)
 """The order in which the types of Ceph daemons must be upgraded."""
 
-PAUSE_INTENT = "upgrade/pause"
-"""The key under which `orchestrator upgrade pause` stores its request in the mons.
-
-For example, if the request's field `before` is `osd`, the upgrade pauses before the OSDs.
-"""
-
 PAUSE_ANNOTATION = "ceph-orchestrator/pause-upgrade"
 PAUSE_VALUES = ("true", "false", *map(str, ORDER))
 """The valid values of the annotation `pause-upgrade`.
 
 If the value is a daemon type, the upgrade pauses before the daemons of that type.
-"""
-
-
-TIMES_PREFIX = "upgrade/times/"
-"""The prefix of the keys under which the mons store the durations of upgrades.
-
-`upgrade/times/VERSION/TYPE` says how long the upgrade of one daemon type took.
 """
 
 

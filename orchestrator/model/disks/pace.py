@@ -10,7 +10,7 @@ from typing import Any
 from orchestrator.model.disks.forecast import Move, time_text
 from orchestrator.model.facts import Cluster
 from orchestrator.model.formats.raw import value_at
-from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
+from orchestrator.model.stored_requests.requests import StoredMove
 from orchestrator.shared.wording import format_bytes, join_limited, pluralize
 
 SHARE, HOURS = "ceph-orchestrator/move-share", "ceph-orchestrator/move-hours"
@@ -74,16 +74,16 @@ def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
                 yield name, "is not known", f"write {alike}"
 
 
-def record(cluster: Cluster) -> Mapping[str, Any]:
-    return (cluster.intents or {}).get(MOVE_INTENT, {})
+def record(cluster: Cluster) -> StoredMove:
+    return cluster.requests.move or StoredMove()
 
 
 def stored(cluster: Cluster) -> Pace:
-    return Pace(record(cluster).get("share", 1.0), record(cluster).get("hours", ""))
+    return Pace(record(cluster).share, record(cluster).hours)
 
 
 def requested_state(cluster: Cluster) -> str:
-    return str((cluster.intents or {}).get(MOVE_REQUEST, {}).get("wish", ""))
+    return request.state if (request := cluster.requests.move_request) else ""
 
 
 def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:

@@ -63,6 +63,7 @@ from orchestrator.model.facts.host import (
 )
 from orchestrator.model.names import NO_FSID, DaemonName, Fsid, HostName, OsdId
 from orchestrator.model.platform import Platform
+from orchestrator.model.stored_requests import UNKNOWN, StoredRequests
 
 __all__ = [
     "NO_FSID",
@@ -223,6 +224,11 @@ class Facts:
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
         """Return a copy with new facts for the given hosts and for the cluster."""
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
+
+    @property
+    def requests(self) -> StoredRequests:
+        """What the mons store for us. It is unknown if there is no `cluster`."""
+        return self.cluster.requests if self.cluster else UNKNOWN
 
     @property
     def platform(self) -> Platform:

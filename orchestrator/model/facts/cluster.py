@@ -11,11 +11,13 @@ from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.applications.realms import Realm
 from orchestrator.model.applications.store_contents import ObjectStores
 from orchestrator.model.daemons.containers import Cephadm
+from orchestrator.model.derived import derived
 from orchestrator.model.disks.forecast import Forecast, Move
 from orchestrator.model.facts.host import (
     Lock,
 )
 from orchestrator.model.names import Fsid, OsdId
+from orchestrator.model.stored_requests import StoredRequests
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -301,7 +303,7 @@ class Cluster:
     - `tiebreaker`: the name of the tiebreaker mon; empty unless stretch mode is on
     - `pools`, `filesystems`: None if unknown
     - `intents`: the saved progress of work that takes several runs, such as a key rotation. The
-      keys have the form "topic/name". None if unknown.
+      keys have the form "topic/name". None if unknown. Read them as `requests`.
     - `made`: our records of the resources that we created, such as RGW users. The mons cannot list
       such resources. Maps kind and name to a hash of the settings. None if unknown.
     - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
@@ -359,3 +361,9 @@ class Cluster:
     errors: tuple[str, ...] = ()
     unanswered: tuple[str, ...] = ()
     ok_to_stop: tuple[StopAnswer, ...] | None = None
+
+    @property
+    @derived
+    def requests(self) -> StoredRequests:
+        """The typed values of `intents`."""
+        return StoredRequests(self.intents)

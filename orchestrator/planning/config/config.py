@@ -293,7 +293,7 @@ def _current_values(cluster: Cluster | None) -> Current:
     """An option of ours that a gentle move has borrowed counts with the value that it gets back."""
     if cluster is None:
         return {}
-    borrowed = pace.record(cluster).get("options", {})
+    borrowed = pace.record(cluster).options
     return {(one.who, one.name): one.value for one in cluster.config} | {
         (who, name): value
         for who, options in cluster.owned.settings.items()

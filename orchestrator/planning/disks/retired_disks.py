@@ -10,8 +10,9 @@ from shlex import quote
 
 from orchestrator.model.disks import logical_volumes
 from orchestrator.model.disks.decisions import Decision, State
-from orchestrator.model.disks.retirement import DESTROYED, OsdGoal, OsdRequest
+from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import Cluster, Device, Host
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.planning.disks.refusals import Tree
 from orchestrator.planning.disks.selection import mark_skipped
 from orchestrator.planning.disks.selectors import device_names

@@ -12,6 +12,7 @@ from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdRequest
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.disks import (
@@ -47,7 +48,7 @@ class Survey:
     @cached_property
     def assignment(self) -> storage_nodes.Assignment:
         requests = retirement.host_requests(self.facts)
-        drained = [one.host for one in requests if one.goal is retirement.HostGoal.DRAIN]
+        drained = [one.host for one in requests if one.goal is HostGoal.DRAIN]
         return storage_nodes.assign(self.spec, self.hosts, drained)
 
     @cached_property
@@ -85,7 +86,7 @@ class Survey:
         }
 
     @cached_property
-    def requests(self) -> tuple[retirement.OsdRequest, ...]:
+    def requests(self) -> tuple[OsdRequest, ...]:
         """The stored requests to drain, remove or replace OSDs."""
         return retirement.osd_requests(self.facts)
 

@@ -1,10 +1,9 @@
 """Decides whether a cluster is adopted, and which of its original settings we must keep."""
 
 from collections.abc import Mapping
-from typing import Any
 
-from orchestrator.model.adoption import INTENT
 from orchestrator.model.facts import AuthEntity, Cluster, Facts, Host
+from orchestrator.model.stored_requests.records import AdoptionRecord
 
 CRASH = "client.crash"
 
@@ -34,21 +33,13 @@ def is_untouched(host: Host) -> bool:
 def is_adopted(facts: Facts) -> bool:
     """Return whether the cluster is adopted, or will be in the next run."""
     hosts = facts.hosts.values()
-    if stored_record(facts.cluster) or any(host.adoption.recorded for host in hosts):
+    if facts.requests.adoption or any(host.adoption.recorded for host in hosts):
         return True
     built = any(one.data for host in hosts if is_untouched(host) for one in host.daemons)
     return built and not any(one.record for host in hosts for one in host.daemons)
 
 
-def stored_record(cluster: Cluster | None) -> Mapping[str, Any]:
-    """Return the cluster's original state, which was stored in Ceph during the adoption.
-
-    The value comes from `build_record`. The result is empty if nothing is stored.
-    """
-    return (cluster.intents or {}).get(INTENT, {}) if cluster else {}
-
-
-def build_record(cluster: Cluster) -> dict[str, Any]:
+def build_record(cluster: Cluster) -> AdoptionRecord:
     """Return the facts that we save when we adopt a cluster.
 
     They are the mon addresses, the caps of Ceph users, and whether `client.crash` exists.
@@ -58,17 +49,17 @@ def build_record(cluster: Cluster) -> dict[str, Any]:
     for user in cluster.auth:
         if (kind := _kind_of(user)) and user.caps not in caps.setdefault(kind, []):
             caps[kind].append(dict(user.caps))
-    return {
-        "mons": sorted(address for mon in cluster.mons for address in mon.addrs),
-        "caps": caps,
-        "crash_user": any(user.entity == CRASH for user in cluster.auth),
-    }
+    return AdoptionRecord(
+        mons=tuple(sorted(address for mon in cluster.mons for address in mon.addrs)),
+        caps={kind: tuple(variants) for kind, variants in caps.items()},
+        had_crash_user=any(user.entity == CRASH for user in cluster.auth),
+    )
 
 
 def had_only_v2(cluster: Cluster | None) -> bool:
     """Return whether the mons had no v1 address when the cluster was adopted."""
-    mons = (stored_record(cluster) or build_record(cluster)).get("mons", ()) if cluster else ()
-    return bool(mons) and all(address.startswith("v2:") for address in mons)
+    mons = (cluster.requests.adoption or build_record(cluster)).mons if cluster else ()
+    return bool(mons) and all(address.startswith("v2:") for address in mons or ())
 
 
 def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
@@ -77,8 +68,8 @@ def keeps_caps(facts: Facts, user: AuthEntity) -> bool:
     Caps are compared per type of user. For example, `osd.3` keeps its caps if any OSD had
     the same caps at the time of the adoption.
     """
-    if found := stored_record(facts.cluster):
-        return user.caps in found.get("caps", {}).get(_kind_of(user), ())
+    if record := facts.requests.adoption:
+        return user.caps in record.caps.get(_kind_of(user), ())
     return is_adopted(facts)
 
 

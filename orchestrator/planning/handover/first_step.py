@@ -36,10 +36,10 @@ def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
         for one in facts.hosts.values()
         if (one.daemons or one.name in changed) and as_found.is_untouched(one)
     ]
-    unknown = cluster and (not cluster.auth or cluster.intents is None)
+    unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
     if unknown and hosts:
         return Plan(blocked=(*plan.blocked, UNANSWERED), fsid=plan.fsid)
-    due = cluster and not unknown and not as_found.stored_record(cluster)
+    due = cluster and not unknown and not cluster.requests.adoption
     seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
     if due and cluster and not seen.issuperset(cluster.quorum_names):
         # A mon in quorum was found on no host, perhaps because its host is missing from the
@@ -54,7 +54,7 @@ def prepend_adoption_step(plan: Plan, facts: Facts) -> Plan:
         mons=plan.first.mons,
         admin_host=plan.first.admin_host,
         hosts=tuple(AdoptedHost(host=host.name) for host in hosts),
-        record=as_found.build_record(cluster) if due and cluster else {},
+        record=as_found.build_record(cluster).document if due and cluster else {},
     )
     return replace(plan, steps=(step, *plan.steps))
 

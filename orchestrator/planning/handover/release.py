@@ -51,12 +51,12 @@ def plan(usual: Plan, seen: Facts, operations: Sequence[str]) -> Plan:
     if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
         return to_cephadm.plan(usual, facts, cluster, usual.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_records(host)]
-    found, now = as_found.stored_record(cluster), as_found.build_record(cluster)
+    found, now = cluster.requests.adoption, as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
     if not found:
         return Plan(blocked=(NOT_ADOPTED,)) if hosts else Plan(notices=notices, fsid=usual.fsid)
-    moved = found.get("mons") != now["mons"]
-    added = now["crash_user"] and not found.get("crash_user", True)
+    moved = found.mons != now.mons
+    added = now.had_crash_user and not found.had_crash_user
     step = AdoptionStep(
         changes=(
             *(_change(host, mons_changed=moved) for host in hosts),
@@ -75,7 +75,7 @@ def plan(usual: Plan, seen: Facts, operations: Sequence[str]) -> Plan:
 
 
 def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
-    if cluster.intents is None or cluster.unanswered or not cluster.auth:
+    if not cluster.requests.are_known or cluster.unanswered or not cluster.auth:
         yield NO_ANSWER
     yield from whole_cluster.missing_daemons(facts, cluster)
     for host in facts.hosts.values():

@@ -9,9 +9,9 @@ from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Cluster, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
+from orchestrator.model.stored_requests.records import AdoptionRecord
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import as_found, from_cephadm
-from orchestrator.shared.stored import CEPHADM_INTENT
 from orchestrator.shared.wording import join_limited
 
 _OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")
@@ -23,8 +23,8 @@ Daemons = Mapping[str, Mapping[str, str]]
 
 
 def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> Plan:
-    intents = cluster.intents or {}
-    if from_cephadm.is_in_charge(facts) and CEPHADM_INTENT not in intents:
+    taken_over = cluster.requests.cephadm
+    if from_cephadm.is_in_charge(facts) and taken_over is None:
         return Plan(fsid=usual.fsid)
     if refused := [
         Reason(code="ReleaseWaits", message=text) for text in _obstacles(facts, cluster)
@@ -34,8 +34,8 @@ def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> P
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
     ]
     daemons = {host.hostname: dict(_services(host, cluster)) for host in hosts}
-    before = intents.get(CEPHADM_INTENT, {}).get("daemons", {})
-    changed, found = _changed_services(before, daemons), as_found.stored_record(cluster)
+    changed = _changed_services(taken_over.daemons if taken_over else {}, daemons)
+    adoption = cluster.requests.adoption or AdoptionRecord()
     collects = any(one.startswith("crash.") for host in hosts for one in host.containers.made_here)
     variables = {
         "cephadm_task": "hand_back",
@@ -43,10 +43,8 @@ def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> P
         "cephadm_daemons": daemons,
         "cephadm_changed_services": {name: _settings(name, hosts, cluster) for name in changed},
         "adoption_state": "released",
-        "adoption_mons_changed": found.get("mons") != as_found.build_record(cluster)["mons"],
-        "adoption_removed_users": []
-        if collects or found.get("crash_user", True)
-        else [as_found.CRASH],
+        "adoption_mons_changed": adoption.mons != as_found.build_record(cluster).mons,
+        "adoption_removed_users": [] if collects or adoption.had_crash_user else [as_found.CRASH],
     }
     step = CephadmStep(
         changes=tuple(_changes(hosts, changed, daemons)),

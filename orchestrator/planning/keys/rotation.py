@@ -17,6 +17,7 @@ from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
+from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import stop_consent
 from orchestrator.planning.context import Context
@@ -62,10 +63,10 @@ class Rotation:
     def resumed_steps(self) -> Iterator[KeyStep]:
         for one in self._unfinished:
             record = key_generations.record(self.context.facts, one.record_name)
-            served = set(one.hosts) <= set(record.get("hosts") or ())
+            served = set(one.hosts) <= set(record.hosts)
             in_reach = one.hosts and not isinstance(one.obstacle, Rest)
             if in_reach and not (served and self._silent_hosts):
-                yield self._step([one], key_generations.generation(record))
+                yield self._step([one], record.generation)
         yield from self._restarts_of_excluded_mons()
 
     def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
@@ -75,13 +76,13 @@ class Rotation:
         """
         facts = self.context.facts
         key = key_generations.record(facts, "mon/mon.")
-        if not key or key_generations.is_unfinished(facts, "mon/mon."):
+        if not key or key.is_unfinished:
             return
         quorum = {f"mon.{name}" for name in self.cluster.quorum_names}
         for one in self._members:
             excluded = not one.has_key and not one.obstacle and one.name not in quorum
             if excluded and key_generations.record(facts, one.record_name) != key:
-                yield self._step([one], key_generations.generation(key))
+                yield self._step([one], key.generation)
 
     def new_steps(self) -> Iterator[KeyStep]:
         if not self._due_groups or self._obstacle:
@@ -149,7 +150,7 @@ class Rotation:
 
     def _is_behind(self, group: str) -> bool:
         status = key_generations.group_status(self.context.facts, group)
-        return key_generations.generation(status) < self._generation
+        return status.generation < self._generation
 
     @cached_property
     def _due_groups(self) -> list[str]:
@@ -162,7 +163,7 @@ class Rotation:
 
     @cached_property
     def _unfinished(self) -> list[Member]:
-        facts, known = self.context.facts, self._members if self.cluster.intents else ()
+        facts, known = self.context.facts, self._members if self.cluster.requests.cephx_keys else ()
         return [one for one in known if key_generations.is_unfinished(facts, one.record_name)]
 
     @cached_property
@@ -172,7 +173,7 @@ class Rotation:
             for one in self._members
             if one.group in self._due_groups and one not in self._unfinished
             for record in [key_generations.record(self.context.facts, one.record_name)]
-            if key_generations.generation(record) < self._generation
+            if record.generation < self._generation
         ]
 
     @cached_property
@@ -209,7 +210,7 @@ class Rotation:
     def _disturbances(self) -> Iterator[str]:
         cluster, facts = self.cluster, self.context.facts
         running = releases.running_versions(cluster)
-        if cluster.intents is None or not cluster.auth or cluster.unanswered or not running:
+        if not cluster.requests.are_known or not cluster.auth or cluster.unanswered or not running:
             yield "Ceph does not answer all questions"
         if len(running) > 1:
             yield "the daemons run different versions of Ceph"
@@ -217,7 +218,7 @@ class Rotation:
             if mon.name not in cluster.quorum_names:
                 yield f"mon.{mon.name} is out of quorum"
         for request in retirement.host_requests(facts):
-            if request.goal is retirement.HostGoal.MAINTENANCE:
+            if request.goal is HostGoal.MAINTENANCE:
                 yield f"{request.host} is in maintenance"
         too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
         silent = not all(host.reachable for host in facts.hosts.values())

@@ -8,6 +8,7 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.formats import durations
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.network import addresses
 
@@ -64,7 +65,7 @@ class Judge:
         if silent or not mon.address:
             return ""
         for request in retirement.host_requests(self.facts):
-            if request.goal is retirement.HostGoal.DRAIN and mon.name in request.mons:
+            if request.goal is HostGoal.DRAIN and mon.name in request.mons:
                 return f"{request.host} is drained"
         if self.facts.platform.places_daemons:
             return "its node is gone"

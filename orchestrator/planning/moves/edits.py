@@ -18,6 +18,7 @@ from orchestrator.model.plan import (
     RetirementStep,
     Step,
 )
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
 
@@ -85,7 +86,7 @@ def _of_device(
 
 
 def _initial_weights(cluster: Cluster) -> list[str]:
-    if "osd/osd_crush_initial_weight" in pace.record(cluster).get("options", ()):
+    if "osd/osd_crush_initial_weight" in pace.record(cluster).options:
         return []
     return [x.value for x in cluster.config if x.name == "osd_crush_initial_weight" and not x.mask]
 
@@ -95,7 +96,7 @@ def _orders(step: RetirementStep) -> list[Mapping[str, Any]]:
 
 
 def _of_order(order: Mapping[str, Any], facts: Facts) -> Edit | None:
-    if order["action"] == "store" and order["request"]["goal"] == retirement.OsdGoal.REPLACE:
+    if order["action"] == "store" and order["request"]["goal"] == OsdGoal.REPLACE:
         return {"key": order["key"], "osd": order["request"]["id"], "reweight": 0}
     request = next((x for x in retirement.osd_requests(facts) if x.key == order["key"]), None)
     if request is None:

@@ -63,7 +63,7 @@ def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
 def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
     """Add the step that makes new OSDs start empty, before the first step that creates one."""
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
-    if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).get("replaced", ())}:
+    if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
         return plan
     first = tuple(takewhile(lambda one: not makes_osds(one), plan.steps))
     return replace(plan, steps=(*first, _hold(plan, speed, replaced), *plan.steps[len(first) :]))

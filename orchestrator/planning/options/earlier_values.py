@@ -6,13 +6,12 @@ earlier value back. Otherwise it stays. Without a record it was never ours.
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from orchestrator.model.facts import Cluster
 from orchestrator.model.plan import Action, Change
+from orchestrator.model.stored_requests.records import EarlierValue, EarlierValues
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.options import option_values
-from orchestrator.shared.stored import EARLIER_VALUES
 
 WHY = "the manifest no longer sets it"
 
@@ -36,23 +35,24 @@ def release(subject: Subject) -> Change:
     return Change(action=Action.RELEASE, subject=subject, reason=f"{WHY}, and it stays as it is")
 
 
-def record(scope: str, cluster: Cluster | None) -> Mapping[str, Any]:
-    return ((cluster.intents if cluster else None) or {}).get(f"{EARLIER_VALUES}{scope}", {})
+def record(scope: str, cluster: Cluster | None) -> EarlierValues:
+    stored = cluster.requests.earlier_values.get(scope) if cluster else None
+    return stored or EarlierValues()
 
 
 def dropped(
-    stored: Mapping[str, Any], in_manifest: Collection[str], current: Mapping[str, object]
+    stored: EarlierValues, in_manifest: Collection[str], current: Mapping[str, object]
 ) -> Dropped:
-    values = stored.get("values", {})
+    values = stored.values
     names = tuple(name for name in sorted(values) if name not in in_manifest)
     back = {
-        name: values[name]["before"]
+        name: values[name].before
         for name in names
         if _goes_back(values[name], str(current.get(name, "0")))
     }
     return Dropped(names=names, back=back)
 
 
-def _goes_back(entry: Mapping[str, Any], present: str) -> bool:
-    is_ours = any(option_values.are_equivalent(present, ours) for ours in entry["ours"])
-    return is_ours and not option_values.are_equivalent(present, entry["before"])
+def _goes_back(entry: EarlierValue, present: str) -> bool:
+    is_ours = any(option_values.are_equivalent(present, ours) for ours in entry.ours)
+    return is_ours and not option_values.are_equivalent(present, entry.before)

@@ -9,10 +9,10 @@ The manifest turns this on with `removeOSDsIfOutAndSafeToRemove`. The rules are 
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
 from orchestrator.model.plan import AbsentStep, Reason, Remains
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
 

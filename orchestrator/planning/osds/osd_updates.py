@@ -16,6 +16,7 @@ from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.osds import claim_groups
@@ -75,7 +76,7 @@ class Updates:
         if not (facts.cluster and allowed) or retirement.are_requests_unknown(facts):
             return ()
         requests = (one for one in retirement.osd_requests(facts) if not one.done)
-        leaving = {one.id for one in requests if one.goal is not retirement.OsdGoal.KEEP}
+        leaving = {one.id for one in requests if one.goal is not OsdGoal.KEEP}
         return tuple(one for one in facts.cluster.grown_osds if one.id not in leaving)
 
     @property

@@ -9,6 +9,7 @@ from orchestrator.model.daemons.upgrade import ORDER, Upgrade
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
+from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.planning.packages import needs
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
@@ -82,7 +83,7 @@ def _managed_hosts(facts: Facts) -> list[Host]:
 
 def in_maintenance(facts: Facts) -> set[str]:
     requests = retirement.host_requests(facts)
-    return {one.host for one in requests if one.goal is retirement.HostGoal.MAINTENANCE}
+    return {one.host for one in requests if one.goal is HostGoal.MAINTENANCE}
 
 
 def is_new(facts: Facts) -> bool:

@@ -4,10 +4,16 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, Source
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host, Osd
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName
+from orchestrator.model.stored_requests.retirements import (
+    HostGoal,
+    HostRequest,
+    OsdGoal,
+    OsdRequest,
+    Source,
+)
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd
 from orchestrator.planning.retirement.proposal import (
@@ -39,7 +45,7 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
     requests = (
         replace(one, source=earlier.get(one.key, Source.HOST_DRAIN))
         for one in osds.stored
-        if isinstance(one, retirement.OsdRequest)
+        if isinstance(one, OsdRequest)
     )
     is_resting = stored and stored.goal is HostGoal.MAINTENANCE
     ended = ["  end its maintenance"] if is_resting else []

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import HostGoal, HostRequest
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
 from orchestrator.model.plan import AbsentStep, Action, Plan, Reason, Remains, Step
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import retired_disks

@@ -7,8 +7,8 @@ from types import MappingProxyType
 from orchestrator.model.daemons import inventory_groups
 from orchestrator.model.daemons.turn import Rest, Turn
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import HostGoal, OsdGoal
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
 

@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import OsdGoal, OsdRequest, Source
 from orchestrator.model.facts import Cluster, Daemon, Facts, Osd
 from orchestrator.model.plan import Action, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd, succession
@@ -29,7 +29,7 @@ def work(
 
     A request is obsolete if its annotation was removed, or if its Node exists again.
     """
-    if facts.platform.stores_objects and cluster.intents is not None:
+    if facts.platform.stores_objects and cluster.requests.are_known:
         yield from _annotations(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
             yield from _gone_nodes(facts, cluster, osds)
@@ -73,7 +73,7 @@ def _new_replacements(
     stored = {one.request.uuid: one.request for one in osds}
     asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
     asked -= {uuid for uuid, request in stored.items() if request.destroys}
-    for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.intents is not None):
+    for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.requests.are_known):
         request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])

@@ -4,9 +4,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import DESTROYED, OsdGoal, OsdRequest, Source
+from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import Cluster, Facts, Host, Osd
 from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest, Source
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.disks.refusals import Tree

@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from orchestrator.model.disks.retirement import OsdGoal, OsdRequest
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.disks import retired_disks

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 
 from orchestrator.model.disks import retirement
 from orchestrator.model.disks.decisions import Decision
-from orchestrator.model.disks.retirement import HostGoal, OsdGoal, Request
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Action, Plan, RetirementStep
+from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, OsdRequest, Request
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.retirement import osd_steps, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
@@ -47,7 +47,7 @@ class Proposal:
         """Say why the data of these OSDs cannot leave, by the plan for the predicted facts."""
         if not (forecast := plan.forecast):
             return ""
-        osds = {one.id for one in self.stored if isinstance(one, retirement.OsdRequest)}
+        osds = {one.id for one in self.stored if isinstance(one, OsdRequest)}
         keys = {x["key"] for x in forecast.asked if x.get("osd") in osds and not x.get("forced")}
         codes = {"ClientsTooOld"} if keys else set()
         if any(map(forecast.objection, keys)):
@@ -74,12 +74,12 @@ class Proposal:
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
         """Return whether the orchestrator and Ceph have done all they can for this command."""
         cluster = facts.cluster
-        if cluster is None or cluster.intents is None or "osds" in cluster.unanswered:
+        if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
             return False
         move, keys = cluster.move, {one.key for one in self.stored}
         is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
         own = (*self.stored, *self.forgotten)
-        if is_moving and any(isinstance(one, retirement.OsdRequest) for one in own):
+        if is_moving and any(isinstance(one, OsdRequest) for one in own):
             return False  # the gentle move must end, and give back what it has borrowed
         hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
         osds = (one for one in retiring_osd.find_all(facts) if one.request.key in keys)
@@ -92,11 +92,8 @@ class Proposal:
 
         For example, a later command may have turned an OSD's drain into a removal.
         """
-        intents = facts.cluster.intents if facts.cluster else None
         lasting = (one for one in self.stored if one.goal not in {OsdGoal.KEEP, HostGoal.RETURN})
-        return intents is not None and any(
-            intents.get(one.key, {}).get("goal") != one.goal for one in lasting
-        )
+        return facts.requests.are_known and not all(map(facts.requests.has_goal_of, lasting))
 
 
 def _is_at_rest(osd: RetiringOsd, plan: Plan) -> bool:
@@ -108,7 +105,7 @@ def _is_at_rest(osd: RetiringOsd, plan: Plan) -> bool:
     return request.done and not (request.needs_wipe and osd.host)
 
 
-def _is_new_disk(decision: Decision, request: retirement.OsdRequest) -> bool:
+def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     """Return whether the disk gets the new OSD, or only its metadata device prevents that."""
     if decision.wanted:
         return request.id in decision.wanted.osd_ids
@@ -117,9 +114,8 @@ def _is_new_disk(decision: Decision, request: retirement.OsdRequest) -> bool:
 
 
 def _work(action: Action, verb: str, request: Request) -> RetirementChange:
-    document = retirement.documents([request])[request.key]
-    order = {"key": request.key, "action": verb, "request": document}
-    name = request.name if isinstance(request, retirement.OsdRequest) else request.host
+    order = {"key": request.key, "action": verb, "request": request.document}
+    name = request.name if isinstance(request, OsdRequest) else request.host
     subject = Subject(Noun.PART, f"request for {name}")
     return RetirementChange(action, subject, request.host, request.goal, {"orders": order})
 
@@ -129,6 +125,6 @@ def require_cluster(facts: Facts) -> Cluster:
     cluster = facts.cluster
     if cluster is None:
         raise RefusedError("the mons do not answer; `orchestrator plan` says why")
-    if cluster.intents is None or "osds" in cluster.unanswered:
+    if not cluster.requests.are_known or "osds" in cluster.unanswered:
         raise RefusedError(f"Ceph did not answer: {'; '.join(cluster.errors)}; try again")
     return cluster

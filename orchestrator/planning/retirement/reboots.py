@@ -15,6 +15,8 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.requests import RebootRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import stop_consent
 from orchestrator.planning.retirement import host_requests, work
@@ -23,17 +25,13 @@ from orchestrator.planning.retirement.work import RetirementChange
 from orchestrator.planning.upgrades import releases
 from orchestrator.shared.wording import format_duration, join_limited, pluralize
 
-PREFIX, LAST = "reboot/", "reboots/last"
-MARKS = "marks"
-"""A request without this key is of release 0.2, which did not mark its maintenances."""
 _UNSETTLED = re.compile("recover|peering|activating|stale|unknown")
 
 Group = tuple[HostName, ...]
 
 
-def requests(facts: Facts) -> dict[HostName, Mapping[str, Any]]:
-    stored = ((facts.cluster and facts.cluster.intents) or {}).items()
-    return {HostName(key[len(PREFIX) :]): one for key, one in stored if key.startswith(PREFIX)}
+def requests(facts: Facts) -> dict[HostName, RebootRequest]:
+    return {HostName(name): request for name, request in facts.requests.reboots.items()}
 
 
 def boot_of(host: Host) -> str:
@@ -42,7 +40,7 @@ def boot_of(host: Host) -> str:
 
 def has_begun(facts: Facts, name: HostName) -> bool:
     """Return whether the host has gone down for its request."""
-    boot, host = requests(facts).get(name, {}).get("boot"), facts.hosts[name]
+    boot, host = facts.requests.reboots.get(name, RebootRequest()).boot, facts.hosts[name]
     return bool(boot) and (not host.reachable or boot != boot_of(host))
 
 
@@ -50,8 +48,8 @@ def foreign_request(facts: Facts, name: HostName) -> str:
     """Say if somebody else has drained the host, or put it into maintenance."""
     request = retirement.host_request(facts, name)
     is_ours = request and request.for_reboot
-    own = requests(facts).get(name, {})
-    is_unmarked = "boot" in own and MARKS not in own and not retirement.is_drained(facts, name)
+    own = facts.requests.reboots.get(name, RebootRequest())
+    is_unmarked = not own.marks_maintenance and not retirement.is_drained(facts, name)
     why = "" if is_ours or is_unmarked else retirement.host_refusal(facts, name)
     return why and f"{name}: {why}; see `orchestrator host return`"
 
@@ -63,8 +61,9 @@ def choose(facts: Facts, names: Sequence[HostName], *, only_asking: bool) -> lis
         raise NotFoundError(
             f"the cluster has no host {name}; it has {join_limited([*facts.hosts])}"
         )
-    if left := [name for name in facts.hosts if name in requests(facts)]:
-        if names and {*names} != {*left} and sorted(names) != requests(facts)[left[0]].get("names"):
+    if left := [name for name in facts.hosts if name in facts.requests.reboots]:
+        earlier_names = facts.requests.reboots[left[0]].names
+        if names and {*names} != {*left} and tuple(sorted(names)) != earlier_names:
             raise RefusedError(
                 f"an earlier reboot has not ended for {join_limited(left)}; go on with --all, or "
                 "give it up with --cancel"
@@ -134,14 +133,14 @@ def lines(facts: Facts, order: Sequence[Group]) -> Iterator[str]:
             yield f"   warning: {service} runs nowhere else, and has no service meanwhile"
         for name in (x for host in group for x in facts.hosts[host].containers.unmanaged):
             yield f"   warning: {name} of cephadm stops with the host"
-    seconds = (require_cluster(facts).intents or {}).get(LAST, {}).get("seconds")
+    seconds = last.seconds if (last := require_cluster(facts).requests.last_reboot) else 0
     time = f"about {format_duration(seconds * len(order))}" if seconds else "not known yet"
     yield f"{pluralize(len(order), 'round')}; time by the last reboot in this cluster: {time}"
 
 
 def unsettled_reasons(facts: Facts) -> Iterator[str]:
     """Say what has not settled since the last reboot or failover."""
-    if not (cluster := facts.cluster) or cluster.intents is None or cluster.unanswered:
+    if not (cluster := facts.cluster) or not cluster.requests.are_known or cluster.unanswered:
         yield "Ceph does not answer"
         return
     if not cluster.mgr.available:
@@ -164,14 +163,14 @@ def other_versions(host: Host) -> Iterator[str]:
             )
 
 
-def missing(facts: Facts, before: Mapping[HostName, Mapping[str, Any]]) -> Iterator[str]:
+def missing(facts: Facts, before: Mapping[HostName, RebootRequest]) -> Iterator[str]:
     """Say why hosts are not back. `before` has their requests, as the mons may not answer."""
     for name, request in before.items():
         if not (host := facts.hosts.get(name)) or not host.reachable:
             yield f"{name} is unreachable"
-        elif boot_of(host) == request["boot"]:
+        elif boot_of(host) == request.boot:
             yield f"{name} has not gone down yet"
-        elif gone := sorted({*request["daemons"]} - {*serving(facts, (name,))}):
+        elif gone := sorted({*request.daemons} - {*serving(facts, (name,))}):
             yield f"{name} is up without {join_limited(gone)}"
 
 
@@ -187,13 +186,14 @@ def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[Retireme
 
 
 def hand_over(facts: Facts, group: Group) -> Iterator[RetirementChange]:
-    order = {"key": f"host/{group[0]}", "action": "hand_over", "users": serving(facts, group)}
+    key = StoredRequests.hosts.key(group[0])
+    order = {"key": key, "action": "hand_over", "users": serving(facts, group)}
     yield _work(Action.RELEASE, group[0], "standbys take over", {"orders": order})
 
 
 def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[RetirementChange]:
     for name in (name for name in group if not foreign_request(facts, name)):
-        order = {"key": f"host/{name}", "action": "return"}
+        order = {"key": StoredRequests.hosts.key(name), "action": "return"}
         yield _work(Action.RELEASE, name, "it returns to service", {"orders": order})
 
 

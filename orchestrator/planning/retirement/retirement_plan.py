@@ -69,7 +69,7 @@ def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]
         why = "; ".join(cluster.errors)
         text = f"the stored requests cannot be read, so stopped daemons stay stopped, {held}: {why}"
         yield Reason(code="RequestUnreadable", message=text, transient=True)
-    for key in retirement.unreadable_request_keys(facts):
+    for key in facts.requests.unreadable_keys:
         text = (
             f"the stored request {key} is not understood, so {held}; remove it with "
             f"`orchestrator dismiss {shlex.quote(key)}`"

@@ -6,8 +6,9 @@ from functools import cached_property
 from typing import NamedTuple
 
 from orchestrator.model.disks import retirement
-from orchestrator.model.disks.retirement import DESTROYED, OsdGoal, OsdRequest
+from orchestrator.model.disks.retirement import DESTROYED
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd, RequestState
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.planning.disks.retired_disks import data_devices
 from orchestrator.planning.retirement import movement
 

@@ -10,9 +10,9 @@ from functools import cached_property
 
 from orchestrator.model.disks import logical_volumes, retirement
 from orchestrator.model.disks.decisions import Mode
-from orchestrator.model.disks.retirement import OsdGoal, OsdRequest
 from orchestrator.model.facts import Device, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.planning.disks import metadata, retired_disks
 from orchestrator.planning.disks.osd_settings import OsdSettings
 from orchestrator.planning.disks.refusals import Tree, request_refusals

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from orchestrator.model.disks import retirement
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Plan, RetirementStep
+from orchestrator.model.stored_requests.retirements import Request
 from orchestrator.model.subjects import Subject
 
 
@@ -40,9 +40,9 @@ class RetirementChange:
         )
 
 
-def store_order(request: retirement.Request) -> dict[str, Any]:
+def store_order(request: Request) -> dict[str, Any]:
     """Return the value of `RetirementChange.in_ceph` that stores a request."""
-    document = retirement.documents([request])[request.key]
+    document = request.document
     return {"orders": {"key": request.key, "action": "store", "request": document}}
 
 

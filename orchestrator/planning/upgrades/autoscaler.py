@@ -11,7 +11,6 @@ from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, ConfigStep, Plan, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.upgrades import known_versions, releases, target, turns
-from orchestrator.shared.stored import AUTOSCALER_INTENT
 
 FLAG, _TARGET = "noautoscale", "mon_target_pg_per_osd"
 _SUBJECT = Subject(Noun.PART, FLAG)
@@ -25,7 +24,7 @@ RELEASE = Change(action=Action.UNSET, subject=_SUBJECT, reason="the upgrade has 
 
 def is_held(cluster: Cluster | None) -> bool:
     """Return whether the mons have the note that the flag is ours."""
-    return cluster is not None and AUTOSCALER_INTENT in (cluster.intents or {})
+    return cluster is not None and cluster.requests.autoscaler_hold is not None
 
 
 def hold_before_restarts(plan: Plan, facts: Facts) -> Plan:

@@ -59,7 +59,7 @@ def _rotation_step(spec: CephClusterSpec, facts: Facts, old_keys: list[str]) -> 
             "these daemons; if they are gone for good, remove the keys with `ceph auth rm`"
         )
     policy = spec.security.cephx.daemon
-    reached = key_generations.generation(key_generations.group_status(facts, "osd"))  # the last
+    reached = key_generations.group_status(facts, "osd").generation  # the last
     missing = {
         f"keyType: {SECURE}": policy.key_type != SECURE,
         "keyRotationPolicy: KeyGeneration": policy.key_rotation_policy != "KeyGeneration",

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, PAUSE_INTENT, Obstacle, Part
+from orchestrator.model.daemons.upgrade import ORDER, PAUSE_ANNOTATION, Obstacle, Part
 from orchestrator.model.facts import Cluster, DaemonType
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.upgrades import health_checks, mds_ranks
@@ -17,8 +17,8 @@ def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[
     """
     if (value := annotations.get(PAUSE_ANNOTATION, "false")) != "false":
         yield value if value in ORDER else "", f"remove the annotation {PAUSE_ANNOTATION}"
-    if cluster and (intent := (cluster.intents or {}).get(PAUSE_INTENT)) is not None:
-        yield str(intent.get("before") or ""), "run `orchestrator upgrade resume`"
+    if cluster and (pause := cluster.requests.upgrade_pause):
+        yield pause.before, "run `orchestrator upgrade resume`"
 
 
 def pause_obstacles(
@@ -39,7 +39,7 @@ def safety_obstacles(
     `part` is the progress of the daemon type that is upgraded now. `begun` is true if at least
     one mon already has the new version.
     """
-    if cluster.intents is None or not cluster.versions:
+    if not cluster.requests.are_known or not cluster.versions:
         text = "Ceph did not tell which versions run, or whether the upgrade is paused"
         yield Obstacle(code="UpgradeWaits", message=text)
         return

@@ -4,10 +4,9 @@ The progress is not stored. It is computed from the versions that the daemons an
 """
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.daemons.upgrade import TIMES_PREFIX, Duration, Part
+from orchestrator.model.daemons.upgrade import Duration, Part
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
@@ -99,14 +98,11 @@ def _durations(cluster: Cluster, kind: DaemonType) -> Iterator[tuple[float, Dura
 
     Damaged records are skipped.
     """
-    for name, record in (cluster.intents or {}).items():
-        version, _, part = name.removeprefix(TIMES_PREFIX).partition("/")
-        if name.startswith(TIMES_PREFIX) and part == kind:
-            with suppress(KeyError, TypeError, ValueError):
-                duration = Duration(
-                    version=version,
-                    daemons=int(record["daemons"]),
-                    seconds=float(record["seconds"]),
-                    elapsed=float(record["ended"]) - float(record["began"]),
-                )
-                yield float(record["ended"]), duration
+    for name, record in cluster.requests.upgrade_times.items():
+        version, _, part = name.partition("/")
+        if part == kind and (times := record.measured):
+            elapsed = times.ended - times.began
+            duration = Duration(
+                version=version, daemons=times.daemons, seconds=times.seconds, elapsed=elapsed
+            )
+            yield times.ended, duration

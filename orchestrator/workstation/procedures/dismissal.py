@@ -1,8 +1,8 @@
 """Removes notes and unreadable requests from the mons' store, for `orchestrator dismiss`."""
 
 from orchestrator.model.applications import losses
-from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, Facts
+from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.workstation.on_hosts import Workstation
 from orchestrator.workstation.procedures import BlockedError, mon_playbooks
 
@@ -23,13 +23,13 @@ def dismiss(station: Workstation, name: str) -> list[str]:
 
 def records(facts: Facts, cluster: Cluster, name: str) -> list[str]:
     """A request that can be read is never among them: its own command also undoes its flags."""
-    if cluster.intents is None:
+    if not cluster.requests.are_known:
         if any(f"/intents/{name} is not a JSON object" in error for error in cluster.errors):
             return [name]
         raise BlockedError(f"Error: {_SILENT}")
     if name == losses.CODE:
-        return [key for key in cluster.intents if key.startswith(losses.TOPIC)]
-    if name in retirement.unreadable_request_keys(facts):
+        return list(map(StoredRequests.losses.key, cluster.requests.losses))
+    if name in facts.requests.unreadable_keys:
         return [name]
     raise BlockedError(
         f"refused: {name} is neither {losses.CODE} nor an unreadable request; "

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any
 
 from orchestrator.ansible.arguments.variables import Variables
 from orchestrator.console import escaping
@@ -11,6 +10,9 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Outcome
+from orchestrator.model.stored_requests import StoredRequests
+from orchestrator.model.stored_requests.records import LastReboot
+from orchestrator.model.stored_requests.requests import RebootRequest
 from orchestrator.planning import locks, requested_restarts
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement import reboots, work
@@ -38,9 +40,9 @@ class RebootOptions:
     force: bool
 
     @property
-    def record(self) -> dict[str, Any]:
-        hooks = [name for name in ("before", "after") if getattr(self, name)]
-        return {"names": sorted(self.names), "hooks": hooks}
+    def request(self) -> RebootRequest:
+        hooks = tuple(name for name in ("before", "after") if getattr(self, name))
+        return RebootRequest(names=tuple(sorted(self.names)), hooks=hooks)
 
 
 class Reboot:
@@ -81,7 +83,7 @@ class Reboot:
         only_asking = arguments.if_needed and not arguments.before
         names = reboots.choose(facts, arguments.names, only_asking=only_asking)
         for request in reboots.requests(facts).values():
-            for hook in {*request.get("hooks", ())} - {*arguments.record["hooks"]}:
+            for hook in {*request.hooks} - {*arguments.request.hooks}:
                 raise RefusedError(
                     f"this reboot began with --{hook}; give it again, or use --cancel"
                 )
@@ -96,7 +98,7 @@ class Reboot:
 
     def carry_out(self, order: Sequence[Group]) -> None:
         if not reboots.requests(self._facts):
-            self._store({name: self._arguments.record for group in order for name in group})
+            self._store({name: self._arguments.request for group in order for name in group})
         for group in order:
             self._reboot_group(group)
 
@@ -113,13 +115,12 @@ class Reboot:
         self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
         self._require_ok(self._order(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
-            self._write(
-                {reboots.LAST: {"seconds": round(self._patience.clock() - began)}}, _REMEMBERED_DAYS
-            )
+            last = LastReboot(seconds=round(self._patience.clock() - began))
+            self._write({StoredRequests.last_reboot.key: last.document}, _REMEMBERED_DAYS)
         self._store({}, group)
         self._say(f"{names}: {'back and serving' if down else 'needs no reboot'}")
 
-    def _bring_down(self, group: Group) -> dict[HostName, Mapping[str, Any]]:
+    def _bring_down(self, group: Group) -> dict[HostName, RebootRequest]:
         arguments, why = self._arguments, f"{', '.join(group)} may not stop"
         self._wait(why, lambda: self._try_maintenance(group))
         served = {name: reboots.serving(self._facts, (name,)) for name in group}
@@ -132,13 +133,10 @@ class Reboot:
         if active or arguments.before:
             self._wait(why, lambda: self._try_maintenance(group))
         hosts = (self._facts.hosts[name] for name in group)
-        down: dict[HostName, Mapping[str, Any]] = {
-            host.name: {
-                **arguments.record,
-                reboots.MARKS: True,
-                "boot": reboots.boot_of(host),
-                "daemons": served[host.name],
-            }
+        down = {
+            host.name: replace(
+                arguments.request, boot=reboots.boot_of(host), daemons=tuple(served[host.name])
+            )
             for host in hosts
             if host.wants_reboot or not arguments.if_needed
         }
@@ -195,9 +193,10 @@ class Reboot:
         step = next(work.steps(plan, works), None)
         return self._station.request(step) if step else None
 
-    def _store(self, new: Mapping[HostName, Mapping[str, Any]], done: Collection[str] = ()) -> None:
-        stored = {f"{reboots.PREFIX}{name}": request for name, request in new.items()}
-        self._write(stored, _OPEN_DAYS, [f"{reboots.PREFIX}{name}" for name in done])
+    def _store(self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()) -> None:
+        key = StoredRequests.reboots.key
+        stored = {key(name): request.document for name, request in new.items()}
+        self._write(stored, _OPEN_DAYS, [key(name) for name in done])
 
     def _write(
         self, stored: Mapping[str, object], days: int, removed: Collection[str] = ()

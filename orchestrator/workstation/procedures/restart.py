@@ -80,6 +80,6 @@ def _await(station: Workstation, names: Collection[str], patience: Patience) -> 
 
 
 def _unfinished(facts: Facts, names: Collection[str]) -> list[str]:
-    is_known = facts.cluster and facts.cluster.intents is not None
+    is_known = facts.requests.are_known
     done = {row.name for row in roster.rows(facts) if row.serves and is_known}
-    return sorted(set(names) - (done - requested_restarts.requested(facts)))
+    return sorted(set(names) - (done - facts.requests.restarts.keys()))

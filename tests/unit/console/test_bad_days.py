@@ -9,10 +9,11 @@ from rich.console import Console
 from orchestrator import status
 from orchestrator.console.statuses import status_table
 from orchestrator.model.daemons import overview
-from orchestrator.model.disks.retirement import HostGoal, HostRequest, OsdGoal, with_requests
+from orchestrator.model.disks.retirement import with_requests
 from orchestrator.model.facts import DaemonType
 from orchestrator.model.formats.times import timestamp
 from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest, OsdGoal
 from orchestrator.planning import operations
 from tests.fakes import facts, retirement
 from tests.fakes.clusters import cluster

@@ -15,6 +15,7 @@ from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPor
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Plan
+from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.keys import members
 from tests.fakes import clusters, facts
 from tests.unit.kinds.nfs.test_nfs_planning import fresh, with_host, with_view
@@ -136,7 +137,7 @@ def test_the_last_daemon_is_named_if_its_host_is_away(kind, off, other, warnings
         user = AuthEntity(entity=DaemonType(kind).about.entity("s.a"), caps={})
         seen = with_view(with_host(seen, "store-a", reachable=False, daemons=()), auth=(user,))
     else:
-        request = retirement.HostRequest(host="store-a", goal=retirement.HostGoal.MAINTENANCE)
+        request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
         seen = retirement.with_requests(seen, [request])
     plan = planned(kind, seen)
     reasons = plan.blocked if off else plan.notices  # a run without service has not converged
@@ -158,7 +159,7 @@ def test_a_lower_count_removes_the_stuck_gateway_and_never_the_last_that_serves(
 
 
 def test_a_lower_count_leaves_more_than_the_gateway_in_maintenance():
-    request = retirement.HostRequest(host="store-a", goal=retirement.HostGoal.MAINTENANCE)
+    request = HostRequest(host="store-a", goal=HostGoal.MAINTENANCE)
     seen = retirement.with_requests(running("rgw", {}, {}), [request])
     plan = planned("rgw", seen, gateway={"port": 80, "instances": 1})
     assert (turns(plan), codes(plan)) == (("", "b"), ["HostInMaintenance"])

@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.disks.volume_claims import ClaimedOsd, ClaimJob, JobState, VolumeClaim
 from orchestrator.model.facts import DaemonType, Osd, StopAnswer
 from orchestrator.model.plan import ClaimStep
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.osds import osds
 from orchestrator.planning.retirement import osd_requests
 from orchestrator.planning.retirement.proposal import RefusedError

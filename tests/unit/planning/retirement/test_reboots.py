@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.stored_requests.requests import RebootRequest
 from orchestrator.planning.retirement import host_requests, reboots
 from orchestrator.planning.retirement.proposal import RefusedError
 from tests.fakes import facts
@@ -43,7 +44,7 @@ def test_a_later_call_begins_with_the_host_that_is_down():
     ],
 )
 def test_a_host_is_back_with_another_boot_and_all_daemons(found, why):
-    assert list(reboots.missing(found, {"store-c": BEGUN})) == why
+    assert list(reboots.missing(found, {"store-c": RebootRequest.parse(BEGUN)})) == why
 
 
 def test_a_reboot_does_not_upgrade():
@@ -61,7 +62,7 @@ def test_a_reboot_goes_on_with_its_own_maintenance_and_ends_no_other(for_reboot)
         assert reboots.choose(found, (), only_asking=False) == ["store-c"]
 
 
-@pytest.mark.parametrize(("marks", "ends"), [({reboots.MARKS: True}, 0), ({}, 1)])
+@pytest.mark.parametrize(("marks", "ends"), [({"marks": True}, 0), ({}, 1)])
 def test_a_maintenance_that_a_colleague_took_over_stays_unless_release_0_2_began_it(marks, ends):
     found = in_ceph(cluster(), intents={"reboot/store-c": {"boot": "1", **marks}})
     found = host_requests.maintenance(found, "store-c").predict_facts(found)

@@ -6,9 +6,9 @@ import pytest
 
 from orchestrator.adoption import storage
 from orchestrator.model.disks.forecast import Move
-from orchestrator.model.disks.retirement import OsdGoal
 from orchestrator.model.facts import LvmOsd, OsdLabel
 from orchestrator.model.plan import Plan
+from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import host_requests, osd_requests, succession
 from orchestrator.planning.retirement.proposal import RefusedError

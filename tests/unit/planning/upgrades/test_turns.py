@@ -11,7 +11,7 @@ import pytest
 from orchestrator.ansible import locking
 from orchestrator.ansible.arguments import variables
 from orchestrator.console import documents, plans
-from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION, PAUSE_INTENT
+from orchestrator.model.daemons.upgrade import PAUSE_ANNOTATION
 from orchestrator.model.facts import DaemonType, StopAnswer
 from orchestrator.model.names import ClusterKey
 from orchestrator.model.plan import Action
@@ -205,7 +205,7 @@ def test_a_newer_patch_release_behind_the_same_tag_is_no_upgrade(cluster):
     ("before", "paused"), [("true", True), ("mon", True), ("mgr", True), ("osd", False)]
 )
 def test_both_kinds_of_pause_hold_from_the_named_daemons_on(cluster, before, paused):
-    stored = after(cluster, "mon", intents={PAUSE_INTENT: {"before": before}})
+    stored = after(cluster, "mon", intents={"upgrade/pause": {"before": before}})
     for plan in (planned(stored), planned(after(cluster, "mon"), pause=before)):
         assert codes(plan) == ["UpgradePaused"] * paused
         assert bool(upgraded(plan.changes)) is not paused

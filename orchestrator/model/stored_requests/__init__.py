@@ -1,0 +1,76 @@
+"""The table of the requests and records in the mons' config-key store.
+
+Only this package reads the JSON documents of `Cluster.intents`. All other code reads the typed
+values of `Cluster.requests`, and takes the keys that it writes from the same rows:
+
+    cluster.requests.reboots["store-a"].boot
+    StoredRequests.reboots.key("store-a")
+
+Fields of a newer release are ignored. A value that is written back or published keeps its whole
+`document`. An invalid OSD request or host request is unreadable, and `unreadable_keys` names it. In
+all other documents, a field of a wrong type counts as missing.
+"""
+
+from collections.abc import Iterable, Mapping
+from functools import cached_property
+from typing import Any
+
+from orchestrator.model.formats.raw import Raw, text_at
+from orchestrator.model.stored_requests import records, requests, retirements
+from orchestrator.model.stored_requests.retirements import HostRequest, OsdRequest, Request
+from orchestrator.model.stored_requests.rows import Key, Prefix
+from orchestrator.shared import stored
+
+
+class StoredRequests:
+    """What the mons store for us. Each row is parsed once, when it is first read.
+
+    If the mons did not list the documents, `are_known` is false and all rows are empty.
+    """
+
+    # Requests, which are open until they are carried out or canceled.
+    osds = Prefix(retirements.OSD_PREFIX, OsdRequest.parse)  # by "ID/UUID"
+    hosts = Prefix(retirements.HOST_PREFIX, HostRequest.parse)
+    restarts = Prefix("restart/", requests.RestartRequest.parse)  # by daemon
+    reboots = Prefix("reboot/", requests.RebootRequest.parse)  # by host
+    move = Key(stored.MOVE_INTENT, requests.StoredMove.parse)
+    move_request = Key(stored.MOVE_REQUEST, requests.MoveRequest.parse)
+    upgrade_pause = Key("upgrade/pause", requests.UpgradePause.parse)
+    autoscaler_hold = Key(stored.AUTOSCALER_INTENT, requests.AutoscalerHold.parse)
+
+    # Records of what was done or found.
+    cephx_keys = Prefix("keys/", records.KeyRecord.parse)  # by "GROUP" or "GROUP/USER"
+    upgrade_times = Prefix("upgrade/times/", records.UpgradeTimes.parse)  # by "VERSION/TYPE"
+    last_reboot = Key("reboots/last", records.LastReboot.parse)
+    last_backup = Key("backup/last", records.LastBackup.parse)
+    adoption = Key("adoption/cluster", records.AdoptionRecord.parse)
+    cephadm = Key(stored.CEPHADM_INTENT, records.CephadmRecord.parse)
+    earlier_values = Prefix(stored.EARLIER_VALUES, records.EarlierValues.parse)  # by scope
+    losses = Prefix("lost/", records.Loss.parse)  # by "OWNER/SUBJECT"
+    certificates = Prefix("certificate/", records.CertificateNote.parse)  # by object store
+    mirroring = Prefix("mirroring/", records.MirroringRecord.parse)  # by "pool/NAME" and so on
+
+    def __init__(self, documents: Mapping[str, Raw] | None) -> None:
+        self.are_known = documents is not None
+        self._documents: Mapping[str, Raw] = documents or {}
+
+    @cached_property
+    def unreadable_keys(self) -> tuple[str, ...]:
+        """The sorted keys of the invalid OSD requests and host requests."""
+        prefixes = (StoredRequests.osds.prefix, StoredRequests.hosts.prefix)
+        keys = {key for key in self._documents if key.startswith(prefixes)}
+        readable: tuple[Request, ...] = (*self.osds.values(), *self.hosts.values())
+        return tuple(sorted(keys - {request.key for request in readable}))
+
+    def has_goal_of(self, request: Request) -> bool:
+        """Return whether the document under the request's key has its goal, even if unreadable."""
+        return text_at(self._documents, request.key, "goal") == request.goal
+
+    def documents_after(self, added: Iterable[Request], removed: Iterable[str]) -> dict[str, Any]:
+        """Return all documents, with `added` stored and the keys in `removed` deleted."""
+        gone = set(removed)
+        kept = {key: document for key, document in self._documents.items() if key not in gone}
+        return kept | {request.key: request.document for request in added}
+
+
+UNKNOWN = StoredRequests(None)

@@ -1,0 +1,107 @@
+"""The stored requests of restarts, reboots, gentle moves and upgrades."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, Self
+
+from orchestrator.model.formats.raw import Raw, items_at, mapping_at, number_at, text_at
+
+
+@dataclass(frozen=True, slots=True)
+class RestartRequest:
+    """A request to restart the daemon that its key names."""
+
+    @classmethod
+    def parse(cls, _document: Raw) -> Self:
+        return cls()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RebootRequest:
+    """A request to reboot the host that its key names.
+
+    - `names`, `hooks`: the hosts and the options `before` and `after` that the command was given
+    - `boot`, `daemons`: the host's boot and serving daemons, stored just before it goes down
+    - `marks_maintenance`: false in a request of release 0.2, which did not set `for_reboot`
+    """
+
+    names: tuple[str, ...] = ()
+    hooks: tuple[str, ...] = ()
+    boot: str = ""
+    daemons: tuple[str, ...] = ()
+    marks_maintenance: bool = True
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        return cls(
+            names=items_at(document, "names", str),
+            hooks=items_at(document, "hooks", str),
+            boot=text_at(document, "boot"),
+            daemons=items_at(document, "daemons", str),
+            marks_maintenance="marks" in document or "boot" not in document,
+        )
+
+    @property
+    def document(self) -> dict[str, Any]:
+        begun = {"marks": True, "boot": self.boot, "daemons": list(self.daemons)}
+        return {
+            "names": list(self.names),
+            "hooks": list(self.hooks),
+            **(begun if self.boot else {}),
+        }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredMove:
+    """What planning needs of the state of a gentle move. The module `ceph_move` writes it.
+
+    - `share`, `hours`: the pace
+    - `replaced`: the ids of OSDs that come in again
+    - `options`: the former value of each option that the move has set, by "SECTION/NAME"
+    """
+
+    share: float = 1.0
+    hours: str = ""
+    replaced: tuple[int, ...] = ()
+    options: Mapping[str, str | None] = field(default_factory=dict)
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        share = number_at(document, "share")
+        return cls(
+            share=1.0 if share is None else share,
+            hours=text_at(document, "hours"),
+            replaced=items_at(document, "replaced", int),
+            options=mapping_at(document, "options"),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MoveRequest:
+    """An admin's request for the gentle move. Its `state` is `pause` or `undo`."""
+
+    state: str
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        return cls(state=text_at(document, "wish"))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UpgradePause:
+    """A request to pause the upgrade `before` a type of daemon, or at once if that is empty."""
+
+    before: str
+
+    @classmethod
+    def parse(cls, document: Raw) -> Self:
+        return cls(before=text_at(document, "before"))
+
+
+@dataclass(frozen=True, slots=True)
+class AutoscalerHold:
+    """The note that an upgrade has set the flag `noautoscale`, and so must unset it."""
+
+    @classmethod
+    def parse(cls, _document: Raw) -> Self:
+        return cls()

@@ -1,0 +1,73 @@
+"""The two types of rows in the table of stored requests: for one key, and for a prefix.
+
+Read from the class `StoredRequests`, a row is itself, and gives its key to writers. Read from an
+instance, it is the parsed value. The value is kept as `functools.cached_property` keeps it.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Generic, Protocol, Self, TypeVar, overload
+
+from orchestrator.model.formats.raw import Raw
+
+Value = TypeVar("Value")
+
+
+class _Store(Protocol):
+    _documents: Mapping[str, Raw]
+
+
+class _Row:
+    def __set_name__(self, owner: type, attribute: str) -> None:
+        self._attribute = attribute
+
+
+class Key(_Row, Generic[Value]):
+    """A row for one document. Its value is None if the document is not stored."""
+
+    def __init__(self, key: str, parse: Callable[[Raw], Value | None]) -> None:
+        self.key, self._parse = key, parse
+
+    @overload
+    def __get__(self, store: None, owner: type) -> Self: ...
+    @overload
+    def __get__(self, store: _Store, owner: type) -> Value | None: ...
+    def __get__(self, store: _Store | None, owner: type) -> Self | Value | None:
+        if store is None:
+            return self
+        document = store._documents.get(self.key)  # noqa: SLF001 - a row is part of its class
+        value = None if document is None else self._parse(document)
+        vars(store)[self._attribute] = value
+        return value
+
+
+class Prefix(_Row, Generic[Value]):
+    """A row for all documents whose keys have a prefix. The rest of a key is the document's name.
+
+    Its value maps names to parsed documents, without those for which `parse` returns None.
+    """
+
+    def __init__(self, prefix: str, parse: Callable[[Raw], Value | None]) -> None:
+        self.prefix, self._parse = prefix, parse
+
+    def key(self, name: str) -> str:
+        return f"{self.prefix}{name}"
+
+    @overload
+    def __get__(self, store: None, owner: type) -> Self: ...
+    @overload
+    def __get__(self, store: _Store, owner: type) -> Mapping[str, Value]: ...
+    def __get__(self, store: _Store | None, owner: type) -> Self | Mapping[str, Value]:
+        if store is None:
+            return self
+        values = {
+            key.removeprefix(self.prefix): value
+            for key, document in store._documents.items()  # noqa: SLF001 - as above
+            if key.startswith(self.prefix) and (value := self.parse(key, document)) is not None
+        }
+        vars(store)[self._attribute] = values
+        return values
+
+    def parse(self, key: str, document: Raw) -> Value | None:
+        """Return the typed document. One that names another key than its own is unreadable."""
+        value = self._parse(document)
+        return value if getattr(value, "key", key) == key else None
