@@ -1,8 +1,14 @@
 ---
+# Makes or changes mgrs. The mons must have a quorum. These files in roles/mgr/tasks run in this order:
+#
+#   keyrings.yml   makes the user mgr.ID of each mgr, and writes its keyring
+#   modules.yml    enables and disables mgr modules
+#   start.yml      starts the mgrs, and waits until they are active or standby
+#   dashboard.yml  gives the dashboard its certificate and its admin
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Run the mgrs
+- name: Write the mgrs' keyrings, enable the mgr modules, and start the mgrs
   hosts: "{{ ceph_targets | default('mgrs') }}"
   gather_facts: false
   become: true

@@ -1,8 +1,15 @@
 ---
+# Makes the mons of a new cluster, adds mons, or changes them. These files in roles/mon/tasks run in this order:
+#
+#   preflight.yml  checks that no host belongs to another cluster
+#   keyrings.yml   writes the fsid, and the keyrings of mon. and client.admin
+#   mkfs.yml       makes the monmap, runs `ceph-mon --mkfs` for each new mon, and starts the mons
+#   quorum.yml     waits until these mons are in quorum; without that the run ends on all hosts
+#   settings.yml   sets the first options, muted warnings and full ratios
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Run the mons
+- name: Write the keyrings, run ceph-mon --mkfs, and form the quorum
   hosts: "{{ ceph_targets | default('mons') }}"
   gather_facts: false
   become: true

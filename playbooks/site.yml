@@ -1,10 +1,10 @@
 ---
 # Makes a whole cluster in one run: first the mons, then the mgrs, then the OSDs. By default these groups have the
-# hosts. A planner gives the hosts of each play.
+# hosts. A planner gives the hosts of each play. mon.yml, mgr.yml and osd.yml list the steps of these three plays.
 - name: Lock the cluster
   ansible.builtin.import_playbook: lock.yml
 
-- name: Run the mons
+- name: Write the keyrings, run ceph-mon --mkfs, and form the quorum
   hosts: "{{ mon_targets | default('mons') }}"
   gather_facts: false
   become: true
@@ -12,7 +12,7 @@
     - role: ceph_orchestrator.ceph.mon
 
 # Without a quorum the run has already ended on all hosts in the role of the mons.
-- name: Run the mgrs
+- name: Write the mgrs' keyrings, enable the mgr modules, and start the mgrs
   hosts: "{{ mgr_targets | default('mgrs') }}"
   gather_facts: false
   become: true
@@ -22,7 +22,7 @@
         name: ceph_orchestrator.ceph.mgr
         rolespec_validate: false  # the check would evaluate all of ceph_secrets
 
-- name: Run the OSDs
+- name: Prepare and activate the OSDs
   hosts: "{{ osd_targets | default('osds') }}"
   gather_facts: false
   become: true

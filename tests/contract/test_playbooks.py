@@ -1,5 +1,6 @@
 """Each playbook for a step holds the lock while it works, and collects facts at its end."""
 
+import re
 from pathlib import Path
 from typing import Any
 
@@ -61,8 +62,16 @@ def test_site_yml_has_the_plays_of_all_daemons(name: str) -> None:
     assert shared == {**own, "hosts": f"{{{{ {name}_targets | default('{name}s') }}}}"}
 
 
+@pytest.mark.parametrize("name", ["mon", "mgr", "osd"])
+def test_the_playbook_of_a_daemon_lists_the_task_files_of_its_role_in_order(name: str) -> None:
+    playbook = (ROOT / "playbooks" / f"{name}.yml").read_text()
+    role = (ROOT / "roles" / name / "tasks" / "main.yml").read_text()
+    listed = re.findall(r"^#   (\w+\.yml) ", playbook, re.MULTILINE)
+    assert listed == re.findall(r"_tasks: (\w+\.yml)", role)
+
+
 def test_without_a_quorum_a_run_ends_for_all_hosts() -> None:
-    tasks = yaml.safe_load((ROOT / "roles" / "mon" / "tasks" / "run.yml").read_text())
+    tasks = yaml.safe_load((ROOT / "roles" / "mon" / "tasks" / "quorum.yml").read_text())
     (task,) = [one for one in tasks if one["name"] == "Make sure that the mons are in quorum"]
     assert task["any_errors_fatal"] is True
 

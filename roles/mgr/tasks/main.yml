@@ -9,10 +9,19 @@
     daemon_mgr_hosts: "{{ [] if ceph_targets is defined else _mgr_group }}"
   tags: always
 
-- name: Make the mgrs' keys
-  ansible.builtin.import_tasks: prepare.yml
+- name: Write the keyrings
+  ansible.builtin.import_tasks: keyrings.yml
   tags: mgr_prepare
 
-- name: Run the mgrs
-  ansible.builtin.import_tasks: run.yml
+- name: Enable the mgr modules
+  ansible.builtin.import_tasks: modules.yml
+  tags: mgr_run
+
+- name: Start the mgrs
+  ansible.builtin.import_tasks: start.yml
+  tags: mgr_run
+
+- name: Set up the dashboard
+  ansible.builtin.include_tasks: dashboard.yml
+  when: mgr_dashboard | length > 0
   tags: mgr_run

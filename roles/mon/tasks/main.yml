@@ -22,10 +22,27 @@
   run_once: true
   tags: mon_preflight
 
-- name: Write the cluster's identity
-  ansible.builtin.import_tasks: prepare.yml
+- name: Write the keyrings
+  ansible.builtin.import_tasks: keyrings.yml
   tags: mon_prepare
 
-- name: Run the mons
-  ansible.builtin.import_tasks: run.yml
+- name: Read the monmap that new mons join
+  ceph_orchestrator.ceph.ceph_ready_info:
+    fsid: "{{ _mon_identity.fsid }}"
+    wait: 0
+  register: _mon_seen
+  delegate_to: "{{ _mon_identity.seed | default(_cluster_quorum_host, true) }}"
+  when: _mon_joining
+  tags: mon_prepare
+
+- name: Run ceph-mon --mkfs and start the mons
+  ansible.builtin.import_tasks: mkfs.yml
+  tags: mon_run
+
+- name: Form the quorum
+  ansible.builtin.import_tasks: quorum.yml
+  tags: mon_run
+
+- name: Make the first settings
+  ansible.builtin.import_tasks: settings.yml
   tags: mon_run

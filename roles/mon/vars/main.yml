@@ -32,42 +32,8 @@ _mon_conf:
     public_network: "{{ ceph_public_network | default('') }}"
     cluster_network: "{{ ceph_cluster_network | default('') }}"
 
-# One description for all mons of a host. `{id}` and `{addrs}` are replaced by each mon's own values.
-_mon_description:
-  type: mon
-  data_dir: /var/lib/ceph/mon/ceph-{id}
-  settings:
-    public_addrv: "{addrs}"
-  init:
-    - argv: >-
-        {{ ['monmaptool', '--create', '--clobber', '--fsid', _mon_identity.fsid]
-           + (_mon_monmap | ceph_orchestrator.ceph.monmap_arguments)
-           + ['/run/ceph-mon.{id}.monmap'] }}
-      creates: /var/lib/ceph/mon/ceph-{id}/store.db
-    - argv: "{{ '/run/ceph-mon.{id}.monmap' | ceph_orchestrator.ceph.lowest_rank_last('{id}') }}"
-      creates: /var/lib/ceph/mon/ceph-{id}/store.db
-    - argv:
-        - ceph-mon
-        - --mkfs
-        - --id={id}
-        - --fsid={{ _mon_identity.fsid }}
-        - --monmap=/run/ceph-mon.{id}.monmap
-        - --keyring=/etc/ceph/ceph.mon.keyring
-        - --mon-data=/var/lib/ceph/mon/ceph-{id}/.mkfs
-        # This runs as root and would make a log file to which the mon itself cannot write.
-        - --log-to-file=false
-      creates: /var/lib/ceph/mon/ceph-{id}/store.db
-      staging: /var/lib/ceph/mon/ceph-{id}/.mkfs
-    - argv:
-        - install
-        - --owner=ceph
-        - --group=ceph
-        - --mode=0600
-        - /etc/ceph/ceph.mon.keyring
-        - /var/lib/ceph/mon/ceph-{id}/keyring
-      creates: /var/lib/ceph/mon/ceph-{id}/keyring
-
-_mon_restarted: "{{ _mon_instances | selectattr('id', 'in', mon_restarts) | list }}"
+_mon_names: "{{ _mon_daemons | ceph_orchestrator.ceph.daemon_descriptions({'type': 'mon'}) }}"
+_mon_restarted: "{{ _mon_names | selectattr('id', 'in', mon_restarts) | list }}"
 # The mons of this run. A plan may have more mons on the same hosts for later.
 _mon_planned: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='mon_daemons', default=[]) | flatten }}"
 _mon_handled: "{{ (_mon_planned if ceph_targets is defined else _cluster_mons) | map(attribute='id') | list }}"
@@ -76,11 +42,10 @@ _mon_present: >-
 # If a mon with new addresses is not in quorum yet, the next run notices it.
 _mon_awaited: "{{ _mon_present | map(attribute='name') | difference(_mon_spoken.outside | default([])) }}"
 _mon_outside_ids: "{{ _mon_ready.missing | map('regex_replace', '^mon[.]', '') }}"
-_mon_outside: "{{ _mon_instances | selectattr('id', 'in', _mon_outside_ids) | list }}"
-_mon_instances: >-
+_mon_outside: "{{ _mon_names | selectattr('id', 'in', _mon_outside_ids) | list }}"
+_mon_addressed: >-
   {{ _mon_daemons | ceph_orchestrator.ceph.with_addrs
-     | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({}))
-     | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}
+     | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}
 
 _mon_absent:
   type: mon

@@ -12,16 +12,16 @@
   when: osd_claimed | length == 0
   tags: osd_preflight
 
-- name: Make OSDs on blank devices
+- name: Prepare OSDs on blank devices
   ansible.builtin.import_tasks: prepare.yml
   when: osd_claimed | length == 0
   tags: osd_prepare
 
-- name: Update the keys of OSDs
-  ansible.builtin.import_tasks: keys.yml
+- name: Update the keyrings of OSDs
+  ansible.builtin.import_tasks: keyrings.yml
   when: osd_rekeyed | length > 0
   tags: osd_run
 
-- name: Run the OSDs
-  ansible.builtin.import_tasks: run.yml
+- name: Activate the OSDs
+  ansible.builtin.import_tasks: activate.yml
   tags: osd_run

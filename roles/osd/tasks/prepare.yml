@@ -3,7 +3,7 @@
   when: _osd_any_blank
   block:
     # This fails without a quorum, before any device is written.
-    - name: Make the keys for making OSDs
+    - name: Make the bootstrap-osd key
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: ["{{ _osd_bootstrap }}", "{{ _osd_cleaner }}"]
@@ -12,7 +12,7 @@
       run_once: true
       no_log: true
 
-    - name: Prepare the blank devices of this host
+    - name: Prepare the blank devices with ceph-volume
       ceph_orchestrator.ceph.ceph_osd:
         fsid: "{{ _osd_fsid }}"
         conf: "{{ _osd_conf }}"
@@ -29,7 +29,7 @@
         msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"
   always:
     # A user that existed before stays, and gets its former caps back.
-    - name: Remove the keys for making OSDs
+    - name: Remove the bootstrap-osd key
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ _osd_fsid }}"
         users: "{{ _osd_users | ceph_orchestrator.ceph.absent_users }}"

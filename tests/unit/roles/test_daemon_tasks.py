@@ -29,6 +29,7 @@ class ActionModule(ActionBase):
         return {"missing": task_vars.get("not_ready", [])}
 """
 MON = {"address": "192.0.2.1", "addrs": "[v2:192.0.2.1:3301,v1:192.0.2.1:6790]"}
+FILES = {"mon": ("mkfs", "quorum", "settings"), "mgr": ("modules", "start"), "rgw": ("run",)}
 MANAGED = {"ceph_firewall": "managed"}
 COMMON = {
     "ansible_connection": "local",
@@ -66,9 +67,11 @@ def copy_collection(target: Path) -> None:
 
 
 def play(case: str) -> dict[str, Any]:
-    role = {"name": f"ceph_orchestrator.ceph.{case.partition('_')[0]}", "tasks_from": "run"}
-    task = {"ansible.builtin.include_role": role, "vars": {**COMMON, **CASES[case]}}
-    return {"hosts": case, "gather_facts": False, "tasks": [task]}
+    name = case.partition("_")[0]
+    roles = ({"name": f"ceph_orchestrator.ceph.{name}", "tasks_from": file} for file in FILES[name])
+    variables = {**COMMON, **CASES[case]}
+    tasks = [{"ansible.builtin.include_role": role, "vars": variables} for role in roles]
+    return {"hosts": case, "gather_facts": False, "tasks": tasks}
 
 
 @pytest.fixture(scope="module")

@@ -1,5 +1,5 @@
 ---
-- name: Make the keys
+- name: Make the users and their keyrings
   when: _mgr_daemons | length > 0
   block:
     # This fails without a quorum, before anything is changed.
@@ -22,6 +22,6 @@
           {{ _mgr_daemons | ceph_orchestrator.ceph.filled(_mgr_keyring)
              | ceph_orchestrator.ceph.with_keys(_mgr_auth['keys']) }}
   rescue:
-    - name: Report why there are no keys
+    - name: Report why there are no keyrings
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg | default('a task failed on another host') }}"

@@ -1,15 +1,5 @@
 ---
-# This comes before the first mgr starts, so that it starts with the modules.
-- name: Turn the modules on and off
-  ceph_orchestrator.ceph.ceph_mgr_module:
-    fsid: "{{ _mgr_fsid }}"
-    modules: "{{ mgr_modules }}"
-    record: true
-  delegate_to: "{{ _cluster_quorum_host }}"
-  run_once: true
-  when: mgr_modules | length > 0
-
-- name: Run the mgrs of this host
+- name: Start the mgrs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     rolespec_validate: false
@@ -43,7 +33,3 @@
     that: _mgr_missing | length == 0
     fail_msg: "not ready: {{ _mgr_missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
     quiet: true
-
-- name: Set up the dashboard
-  ansible.builtin.include_tasks: dashboard.yml
-  when: mgr_dashboard | length > 0

@@ -24,7 +24,8 @@
   ansible.builtin.import_tasks: consent.yml
   when: _osd_restarts | length > 0
 
-- name: Run the OSDs of this host
+# Before each start, files/ceph_osd_activate.py finds the OSD's device by its label and fills the OSD's folder.
+- name: Activate and start the OSDs of this host
   ansible.builtin.import_role:
     name: ceph_orchestrator.ceph.daemon
     rolespec_validate: false
@@ -49,7 +50,7 @@
   vars:
     daemon_instances: "{{ _osd_work.forced | ceph_orchestrator.ceph.daemon_descriptions(_osd_description) }}"
 
-- name: Wait for the OSDs
+- name: Wait until the OSDs are up
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_awaited | ceph_orchestrator.ceph.filled(_osd_wait) }}"

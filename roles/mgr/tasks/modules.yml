@@ -1,0 +1,10 @@
+---
+# This comes before the first mgr starts, so that it starts with the modules.
+- name: Enable and disable mgr modules
+  ceph_orchestrator.ceph.ceph_mgr_module:
+    fsid: "{{ _mgr_fsid }}"
+    modules: "{{ mgr_modules }}"
+    record: true
+  delegate_to: "{{ _cluster_quorum_host }}"
+  run_once: true
+  when: mgr_modules | length > 0

@@ -1,0 +1,46 @@
+---
+# A command of `init` runs only if the file in `creates` is missing. In Kubernetes the mon's pod makes its store.
+- name: Make the store of each new mon with ceph-mon --mkfs, and start the mons
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    rolespec_validate: false
+  when: _mon_daemons | length > 0
+  vars:
+    daemon_conf: "{{ _mon_conf }}"
+    daemon_instances: "{{ _mon_addressed | ceph_orchestrator.ceph.daemon_descriptions(_mon_description) }}"
+    daemon_ports: "{{ _mon_daemons | ceph_orchestrator.ceph.tcp_ports }}"
+    daemon_enabled: "{{ not _mon_identity.new }}"
+    # One description for all mons of a host. `{id}` and `{addrs}` are replaced by each mon's own values.
+    _mon_description:
+      type: mon
+      data_dir: /var/lib/ceph/mon/ceph-{id}
+      settings:
+        public_addrv: "{addrs}"
+      init:
+        - argv: >-
+            {{ ['monmaptool', '--create', '--clobber', '--fsid', _mon_identity.fsid]
+               + (_mon_monmap | ceph_orchestrator.ceph.monmap_arguments)
+               + ['/run/ceph-mon.{id}.monmap'] }}
+          creates: /var/lib/ceph/mon/ceph-{id}/store.db
+        - argv: "{{ '/run/ceph-mon.{id}.monmap' | ceph_orchestrator.ceph.lowest_rank_last('{id}') }}"
+          creates: /var/lib/ceph/mon/ceph-{id}/store.db
+        - argv:
+            - ceph-mon
+            - --mkfs
+            - --id={id}
+            - --fsid={{ _mon_identity.fsid }}
+            - --monmap=/run/ceph-mon.{id}.monmap
+            - --keyring=/etc/ceph/ceph.mon.keyring
+            - --mon-data=/var/lib/ceph/mon/ceph-{id}/.mkfs
+            # This runs as root and would make a log file to which the mon itself cannot write.
+            - --log-to-file=false
+          creates: /var/lib/ceph/mon/ceph-{id}/store.db
+          staging: /var/lib/ceph/mon/ceph-{id}/.mkfs
+        - argv:
+            - install
+            - --owner=ceph
+            - --group=ceph
+            - --mode=0600
+            - /etc/ceph/ceph.mon.keyring
+            - /var/lib/ceph/mon/ceph-{id}/keyring
+          creates: /var/lib/ceph/mon/ceph-{id}/keyring

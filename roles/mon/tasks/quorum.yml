@@ -1,0 +1,55 @@
+---
+- name: Change the mons' addresses in the monmap
+  ceph_orchestrator.ceph.ceph_mon:
+    fsid: "{{ _mon_identity.fsid }}"
+    mons: "{{ _mon_members | ceph_orchestrator.ceph.present_mons(mon_readdressed) }}"
+    wait: "{{ mon_quorum_timeout }}"
+  register: _mon_spoken
+  delegate_to: "{{ _cluster_quorum_host }}"
+  run_once: true
+  when: mon_readdressed | length > 0
+
+- name: Restart mons that keep another mon out of quorum
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: restart
+    rolespec_validate: false
+  when: _mon_restarted | length > 0
+  vars:
+    daemon_instances: "{{ _mon_restarted }}"
+
+- name: Wait for the quorum
+  ceph_orchestrator.ceph.ceph_ready_info:
+    fsid: "{{ _mon_identity.fsid }}"
+    mons: "{{ _mon_awaited }}"
+    first_quorum: "{{ _mon_identity.new }}"
+    wait: "{{ mon_quorum_timeout }}"
+    fail: false
+  register: _mon_ready
+  delegate_to: "{{ _cluster_quorum_host }}"
+  run_once: true
+
+- name: Ask why mons are not in quorum
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: explain
+    rolespec_validate: false
+  vars:
+    daemon_instances: "{{ _mon_outside }}"
+  when: _mon_outside | length > 0
+
+- name: Make sure that the mons are in quorum
+  ansible.builtin.assert:
+    that: _mon_ready.missing | length == 0 or ansible_check_mode
+    fail_msg: "not in quorum: {{ _mon_ready.missing | join(', ') }}. {{ daemon_explained.text | default('') }}"
+    quiet: true
+  any_errors_fatal: true
+
+- name: Tell the supervisor that the mons are in quorum
+  ansible.builtin.import_role:
+    name: ceph_orchestrator.ceph.daemon
+    tasks_from: quorum
+    rolespec_validate: false
+  vars:
+    daemon_mons: "{{ _mon_present }}"
+    daemon_enabled: "{{ not _mon_identity.new }}"
