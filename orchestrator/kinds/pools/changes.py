@@ -14,8 +14,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, CrushRule, Pool
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.options import option_values
-from orchestrator.shared import quantities, wording
+from orchestrator.shared import pool_parameters, quantities, wording
 
 
 def pool_changes(
@@ -157,12 +156,10 @@ def parameters(spec: PoolSpec) -> Mapping[str, str]:
 
 def _parameter_changes(spec: PoolSpec, existing: Pool) -> Iterator[tuple[Delta, str]]:
     present = {**existing.parameters, "crush_rule": existing.rule}
-    for name, value in sorted(parameters(spec).items()):
-        current = present.get(name, "unset" if value == "unset" else "0")
-        if not option_values.are_equivalent(current, value):
-            moved = _data_movement_text(existing, name, value)
-            delta = Delta(name, value, present.get(name, ""))
-            yield delta, f"{value} instead of {delta.was or 'nothing'}{moved}"
+    for name, value in sorted(pool_parameters.differing(parameters(spec), present).items()):
+        moved = _data_movement_text(existing, name, value)
+        delta = Delta(name, value, present.get(name, ""))
+        yield delta, f"{value} instead of {delta.was or 'nothing'}{moved}"
 
 
 def _data_movement_text(existing: Pool, parameter: str, value: str) -> str:

@@ -9,8 +9,9 @@ from orchestrator.model.applications import losses
 from orchestrator.model.derived import derived
 from orchestrator.model.facts import Cluster, Pool
 from orchestrator.model.plan import Change
-from orchestrator.planning.options import earlier_values, option_values
+from orchestrator.planning.options import earlier_values
 from orchestrator.planning.options.earlier_values import Dropped
+from orchestrator.shared import pool_parameters
 from orchestrator.shared.stored import POOL_QUOTAS
 
 _SCOPE = "pool/"
@@ -56,12 +57,10 @@ def dropped_settings(spec: PoolSpec, pool: Pool, cluster: Cluster) -> Dropped:
     current |= {"max_bytes": str(pool.max_bytes), "max_objects": str(pool.max_objects)}
     dropped = earlier_values.dropped(record, named, current)
     back = {
-        name: value
+        name: _value_to_restore(name, before, spec, pool, cluster)
         for name, before in dropped.back.items()
-        for value in [_value_to_restore(name, before, spec, pool, cluster)]
-        if not option_values.are_equivalent(current.get(name, "0"), value)
     }
-    return replace(dropped, back=back)
+    return replace(dropped, back=pool_parameters.differing(back, current))
 
 
 def with_earlier_values(spec: PoolSpec, dropped: Dropped) -> PoolSpec:
@@ -88,7 +87,7 @@ def _value_to_restore(name: str, before: str, spec: PoolSpec, pool: Pool, cluste
         option = "osd_pool_default_pg_autoscale_mode"
         modes = {setting.who: setting.value for setting in cluster.config if setting.name == option}
         return modes.get("mon", modes.get("global", "on"))
-    return before or ("unset" if name in _WORDS else "0")
+    return before or (pool_parameters.UNSET if name in _WORDS else "0")
 
 
 def _min_size(before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:

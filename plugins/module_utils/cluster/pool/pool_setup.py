@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from ...shared import config_value
+from ...shared import config_value, pool_parameters
 from ..commands import Command
 from ..made_objects import NEW_POOL
 from .pools import OWNER
@@ -187,9 +187,8 @@ def _parameter_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:
     current = {**existing.get("parameters", {}), "crush_rule": existing.get("rule", "")}
     if "size" in existing and any(_size_commands(wanted, existing)):
         current.pop("min_size", None)  # the mons reset it with each new size
-    for name, value in wanted["parameters"].items():
-        if not config_value.are_equivalent(str(current.get(name, "0")), str(value)):
-            yield _pool_set_command(wanted["name"], name, str(value))
+    for name, value in pool_parameters.differing(wanted["parameters"], current).items():
+        yield _pool_set_command(wanted["name"], name, value)
 
 
 def _application_commands(wanted: Pool, existing: Pool) -> Iterator[Command]:

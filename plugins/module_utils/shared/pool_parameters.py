@@ -1,0 +1,29 @@
+"""Compares the parameters of `ceph osd pool set`, for both the plan and the module `ceph_pool`."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from . import config_value
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+UNSET = "unset"
+
+
+def differing(wanted: Mapping[str, object], current: Mapping[str, object]) -> dict[str, str]:
+    """Return the parameters that must be set, with their wanted values.
+
+    Ceph does not list a parameter that was cleared, which is done with 0 or with `unset`.
+    """
+    texts = {name: str(value) for name, value in wanted.items()}
+    return {
+        name: value
+        for name, value in texts.items()
+        if not config_value.are_equivalent(str(current.get(name, _cleared(value))), value)
+    }
+
+
+def _cleared(wanted: str) -> str:
+    return UNSET if wanted == UNSET else "0"
