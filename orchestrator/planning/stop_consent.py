@@ -8,12 +8,13 @@ missing, all OSDs keep running. The manifest can also require that all placement
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from types import MappingProxyType
-from typing import Any
+from typing import cast
 
 from orchestrator.model.facts import Cluster, StopAnswer
 from orchestrator.model.formats.raw import mapping_at
 from orchestrator.model.names import OsdId
 from orchestrator.model.spec import CephClusterSpec, patterns
+from orchestrator.shared.gate_facts import PgCount, PgMap
 
 HEALTHY_PGS = (
     r"^(active\+clean|active\+clean\+scrubbing|active\+clean\+scrubbing\+deep"
@@ -37,12 +38,12 @@ With fewer OSDs the check almost always fails, so it is skipped, as in Rook.
 """
 
 
-def pgmap(cluster: Cluster | None) -> Mapping[str, Any]:
+def pgmap(cluster: Cluster | None) -> PgMap:
     """Return what Ceph's status says about placement groups.
 
     The result is empty if that is unknown.
     """
-    return mapping_at(cluster.status, "pgmap") if cluster else {}
+    return cast("PgMap", mapping_at(cluster.status, "pgmap")) if cluster else {}
 
 
 def is_whole(cluster: Cluster) -> bool:
@@ -53,33 +54,39 @@ def is_whole(cluster: Cluster) -> bool:
     return have_all_copies(pgmap(cluster))
 
 
-def have_all_copies(pgmap: Mapping[str, Any]) -> bool:
-    states = pgmap.get("pgs_by_state")
-    listed = states if isinstance(states, list) else []
-    names = [str(one.get("state_name", "")) for one in listed if isinstance(one, Mapping)]
-    return not any(word in name for name in names for word in WEAK)
+def have_all_copies(pgmap: PgMap) -> bool:
+    return not any(word in name for name, _ in _pgs_by_state(pgmap) for word in WEAK)
 
 
-def are_pgs_healthy(pgmap: Mapping[str, Any], pattern: str = "") -> bool:
+def are_pgs_healthy(pgmap: PgMap, pattern: str = "") -> bool:
     """Return whether the state of every placement group matches `pattern`.
 
     If `pattern` is empty, Rook's default is used.
     """
-    total = pgmap.get("num_pgs")
-    if not isinstance(total, int):
-        return False
-    states = [_state(entry) for entry in pgmap.get("pgs_by_state") or ()]
+    states = _pgs_by_state(pgmap)
     healthy = sum(n for name, n in states if patterns.search(pattern or HEALTHY_PGS, name))
-    return healthy == total
+    return healthy == _total(pgmap)
 
 
-def _state(entry: object) -> tuple[str, int]:
-    if not isinstance(entry, Mapping) or not isinstance(entry.get("count"), int):
-        return "", 0
-    return str(entry.get("state_name", "")), int(entry["count"])
+def _total(pgmap: PgMap) -> int | None:
+    total: int | None = pgmap.get("num_pgs")
+    return total if isinstance(total, int) else None
 
 
-def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
+def _pgs_by_state(pgmap: PgMap) -> list[tuple[str, int]]:
+    """Return each state with its number of placement groups. An unreadable number counts as 0."""
+    states: list[PgCount] | None = pgmap.get("pgs_by_state")
+    listed = states if isinstance(states, list) else []
+    return [_state(entry) for entry in listed if isinstance(entry, Mapping)]
+
+
+def _state(entry: PgCount) -> tuple[str, int]:
+    name: str = entry.get("state_name", "")
+    count: int | None = entry.get("count")
+    return str(name), count if isinstance(count, int) else 0
+
+
+def pg_wait_message(spec: CephClusterSpec, pgmap: PgMap) -> str:
     """Return the reason why OSD restarts must wait for healthy placement groups.
 
     Return "" if the restarts can go ahead. As in Rook, this check runs only if the manifest
@@ -92,10 +99,10 @@ def pg_wait_message(spec: CephClusterSpec, pgmap: Mapping[str, Any]) -> str:
     return f"placement groups are not clean ({_states(pgmap)})"
 
 
-def _states(pgmap: Mapping[str, Any]) -> str:
-    if not isinstance(pgmap.get("num_pgs"), int):
+def _states(pgmap: PgMap) -> str:
+    if _total(pgmap) is None:
         return "Ceph did not tell their states"
-    states = [_state(entry) for entry in pgmap.get("pgs_by_state") or ()]
+    states = _pgs_by_state(pgmap)
     listed = ", ".join(f"{count} {name}" for name, count in states[:SHOWN_STATES] if name)
     return f"{listed or 'no state known'}, of {pgmap['num_pgs']}"
 

@@ -82,6 +82,8 @@ from ..module_utils.systemd import systemctl
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from ..module_utils.shared.removal_arguments import DaemonName
+
 
 _DROP_INS = "ceph-*@*.service.d/orchestrator.conf"
 _SYSTEMD = Path(systemctl.FOLDER)
@@ -215,7 +217,7 @@ def apply(changes: Changes) -> None:
             Path(folder).rmdir()  # this fails if anything is left in it
 
 
-def _daemon(entry: dict[str, Any]) -> daemon_description.Daemon:
+def _daemon(entry: DaemonName) -> daemon_description.Daemon:
     path = str(found_daemons.data_dir(entry["type"], entry["id"]))
     return daemon_description.Daemon(entry["type"], entry["id"], "", "", path, data=removal.DELETE)
 

@@ -75,11 +75,14 @@ from ..module_utils.kubernetes import replacement as kubernetes_replacement
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from ..module_utils.shared.removal_arguments import ReplacedOsd
+
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     api = kubernetes_api.Api(kubernetes_cluster.parse(parameters["cluster"]).namespace)
     actions, stopped = [], []
-    for osd in parameters["osds"]:
+    osds: list[ReplacedOsd] = parameters["osds"]
+    for osd in osds:
         name = kubernetes_cluster.deployment_name("osd", osd["id"])
         live = api.get("Deployment", name)
         if live is None:

@@ -93,6 +93,8 @@ from ..module_utils.systemd import systemctl
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
+    from ..module_utils.shared.removal_arguments import SanitizeArguments
+
 
 _AT_ONCE = 8
 _LIST_SECONDS = 60.0
@@ -214,7 +216,7 @@ def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    given = module.params
+    given: SanitizeArguments = module.params
     owner = owner_of(given["fsid"])
     verdicts = observe(owner, given["devices"])
     known = _list_lvm_osds(module) if given["osds"] else []

@@ -75,12 +75,14 @@ from ..module_utils.systemd import systemctl
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
+    from ..module_utils.shared.removal_arguments import WipeArguments
+
 _LIST_SECONDS = 30.0
 _ZAP_SECONDS = 600.0
 _DEVICE_TAGS = ("ceph.db_uuid=", "ceph.wal_uuid=")
 
 
-def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, Any]) -> list[str]:
+def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: WipeArguments) -> list[str]:
     """Return the paths of the volumes to wipe. The data volume comes last."""
     ours = {f"ceph.osd_fsid={given['uuid']}", f"ceph.cluster_fsid={given['fsid']}"}
     return [
@@ -91,7 +93,7 @@ def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: Mapping[str, An
     ]
 
 
-def devices_to_wipe(found: Sequence[devices.Device], given: Mapping[str, Any]) -> list[str]:
+def devices_to_wipe(found: Sequence[devices.Device], given: WipeArguments) -> list[str]:
     """Return the paths of the devices whose BlueStore label has the OSD's uuid.
 
     If `given["data"]` is false, return only the DB and WAL devices. The label tells them apart
@@ -154,7 +156,7 @@ def _zap_volume(path: str) -> None:
         systemctl.trigger_udev([path], _LIST_SECONDS)
 
 
-def _wipe(given: Mapping[str, Any], *, check: bool) -> tuple[list[str], dict[str, str]]:
+def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, str]]:
     """Return the wiped devices, and the reason for each partition that is left alone."""
     found = devices.collect(_LIST_SECONDS)
     tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(found) else {}

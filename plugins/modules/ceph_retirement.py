@@ -84,7 +84,7 @@ objections:
 
 
 import errno
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -92,12 +92,16 @@ from ..module_utils.cluster import cluster, commands
 from ..module_utils.cluster.osds import retirement_orders
 from ..module_utils.common.failure import Failure
 
+if TYPE_CHECKING:
+    from ..module_utils.shared.removal_arguments import RetirementOrder
+
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     done: list[str] = []
     objections = []
+    orders: list[RetirementOrder] = module.params["orders"]
     with cluster.connect(module.params) as client:
-        for given in module.params["orders"]:
+        for given in orders:
             order = retirement_orders.Order(client, given, check=module.check_mode)
             try:
                 if given["action"] == "check":

@@ -166,7 +166,7 @@ waiting:
 
 import time
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -186,6 +186,8 @@ from ..module_utils.shared import daemon_types
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
+
+    from ..module_utils.shared.removal_arguments import DaemonRemoval
 
 _LISTS = ("actions", "daemons", "serving", "waiting", "diff")
 _OF_RESOURCES = ("mds", "nfs", "rgw")
@@ -226,14 +228,19 @@ def _placed(entry: dict[str, Any], given: dict[str, Any]) -> Mapping[str, Any]:
     fsid = given["fsid"] or (given["conf"].get("global") or {}).get("fsid") or layout.conf_fsid()
     layout.CALLER.fsid = fsid
     if entry["state"] == "absent":
-        place = layout.of(kind, name)
-        # cephadm would list the folder, and the next OSD with this id would get its script.
-        goes = place.fsid and kind == "osd" and entry["data"] == removal.KEEP
-        return daemon_description.placed({**entry, "data": removal.ASIDE} if goes else entry, place)
+        return _placed_for_removal(cast("DaemonRemoval", entry))
     moves = f"{kind}.{name}" in given["renewed"]
     return daemon_description.placed(
         entry, container_setup.place_for(kind, name, fsid, moves=moves)
     )
+
+
+def _placed_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
+    place = layout.of(entry["type"], entry["id"])
+    # cephadm would list the folder, and the next OSD with this id would get its script.
+    if place.fsid and entry["type"] == "osd" and entry["data"] == removal.KEEP:
+        entry = {**entry, "data": removal.ASIDE}
+    return daemon_description.placed(entry, place)
 
 
 def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:

@@ -8,6 +8,7 @@ from dataclasses import asdict
 from typing import Any, assert_never
 
 from orchestrator.ansible.arguments import adoption, packages
+from orchestrator.ansible.arguments.stop_variables import CleanupVariables
 from orchestrator.model.disks.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import HostName
@@ -29,6 +30,7 @@ from orchestrator.model.plan import (
     Remains,
     RemovedDaemon,
 )
+from orchestrator.shared.removal_arguments import DaemonRemoval, RemovedId
 
 REMOVING = frozenset({DaemonType.MON, DaemonType.MGR, DaemonType.OSD})
 """The daemon types that are removed by their own Ansible role.
@@ -56,7 +58,7 @@ def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str,
         case AbsentStep():
             return _removal_variables(step, facts)
         case CleanupStep():
-            return {host.host: _cleanup_variables(host) for host in step.hosts}
+            return {host.host: dict(_cleanup_variables(host)) for host in step.hosts}
         case _:
             assert_never(step)
 
@@ -117,7 +119,7 @@ def _rekeyed_osds(host: OsdHost) -> list[dict[str, Any]]:
     return [{"id": osd, "restart": in_vain} for osd, in_vain in host.rekeyed.items()]
 
 
-def _cleanup_variables(host: CleanHost) -> dict[str, Any]:
+def _cleanup_variables(host: CleanHost) -> CleanupVariables:
     return {
         "cleanup_services": list(host.services),
         "cleanup_daemons": [{"type": str(kind), "id": name} for kind, name in host.daemons],
@@ -137,20 +139,21 @@ def _removal_variables(step: AbsentStep, facts: Facts) -> dict[HostName, dict[st
     return found
 
 
-def _removal_entry(daemon: RemovedDaemon) -> tuple[str, dict[str, str]]:
+def _removal_entry(daemon: RemovedDaemon) -> tuple[str, RemovedId]:
     """Describe one daemon's removal for Ansible.
 
     Returns the name of a list variable, such as `mon_removed`, and the item to add to that list.
     """
-    entry = {"id": daemon.id, "data": str(daemon.data)}
+    entry: RemovedId = {"id": daemon.id, "data": str(daemon.data)}
     if daemon.type in REMOVING:
         return f"{daemon.type}_removed", entry
-    known = {
+    removal: DaemonRemoval = {
+        **entry,
         "type": str(daemon.type),
         "data_dir": daemon.type.about.folder(daemon.id),
         "state": "absent",
     }
-    return "daemon_removed", {**entry, **known}
+    return "daemon_removed", removal
 
 
 def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: Facts) -> bool:

@@ -5,6 +5,7 @@ This module does no I/O.
 
 from typing import Any
 
+from orchestrator.ansible.arguments.stop_variables import OkToStopVariables
 from orchestrator.model.daemons.upgrade import ORDER
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Action, MonStep, OsdStep, Step
@@ -41,7 +42,7 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     asking = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
     return {
         "upgrade_daemons_by_host": by_host,
-        "upgrade_consent_osds": [osd for host in asking for osd in host.restarts],
+        **OkToStopVariables(upgrade_consent_osds=[osd for host in asking for osd in host.restarts]),
         **({} if isinstance(step, OsdStep) else _variables_for_next_part(step, facts)),
     }
 

@@ -7,10 +7,11 @@ This module does no I/O.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Any, assert_never
 
 from orchestrator.ansible.arguments import adoption, host_variables, packages, settings, upgrades
+from orchestrator.ansible.arguments.stop_variables import AbsentVariables, OkToStopVariables
 from orchestrator.model.applications import losses
 from orchestrator.model.daemons.packages import Order
 from orchestrator.model.facts import DaemonType, Facts, FactsQuery
@@ -43,6 +44,7 @@ from orchestrator.model.plan import (
     WantedService,
     WipeStep,
 )
+from orchestrator.shared.removal_arguments import SanitizeOptions
 
 TARGETS_OF: Mapping[type[Step], str] = {
     MonStep: "mon_targets",
@@ -272,7 +274,11 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
         case HostStep() | PackageStep():
             return {}
         case AbsentStep():
-            return {"mon_unmapped": list(step.unmapped), "mgr_removed_users": list(step.users)}
+            return dict(
+                AbsentVariables(
+                    mon_unmapped=list(step.unmapped), mgr_removed_users=list(step.users)
+                )
+            )
         case CleanupStep():
             return _cleanup_variables(step)
         case ObjectStep():
@@ -289,13 +295,13 @@ def _losses(step: ObjectStep) -> dict[str, Any]:
     return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
 
 
-def _mon_consent_variables(step: PlainStep, facts: Facts) -> dict[str, Any]:
+def _mon_consent_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
     """Without a quorum nobody can be asked."""
     asks = isinstance(step, MonStep) and step.stops and facts.cluster
     return {"mon_need_consent": [name.removeprefix("mon.") for name in step.stops]} if asks else {}
 
 
-def _restart_consent_variables(step: OsdStep) -> dict[str, Any]:
+def _restart_consent_variables(step: OsdStep) -> OkToStopVariables:
     restarts = any(host.restarts for host in step.hosts)
     return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
 
@@ -316,7 +322,11 @@ def osd_query_variables(query: FactsQuery) -> dict[str, Any]:
 
 
 def _cleanup_variables(step: CleanupStep) -> dict[str, Any]:
-    found: dict[str, Any] = {"cleanup_data": step.destroy is not None}
-    if step.destroy:
-        found |= {f"cleanup_{name}": value for name, value in asdict(step.destroy).items()}
-    return found
+    if step.destroy is None:
+        return {"cleanup_data": False}
+    options = SanitizeOptions(
+        method=step.destroy.method,
+        data_source=step.destroy.data_source,
+        iteration=step.destroy.iteration,
+    )
+    return {"cleanup_data": True, **{f"cleanup_{name}": value for name, value in options.items()}}

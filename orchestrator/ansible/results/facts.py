@@ -19,6 +19,7 @@ from orchestrator.model.facts import Cluster, Facts, Host, Taint
 from orchestrator.model.mons import endpoints
 from orchestrator.model.names import HostName, is_localhost
 from orchestrator.model.outcome import Outcome
+from orchestrator.shared.gate_facts import QuorumFacts
 
 PLANNED_FROM = ("osds", "mgr", "mgr_modules", "config", "mutes", "status", "failure_domains")
 """The sections of Ceph's state that the planner needs.
@@ -40,7 +41,7 @@ SAID = (
 )
 """These fields of a host come from the inventory. The host itself doesn't report them."""
 
-ESSENTIAL = frozenset({"fsid", "quorum_names", "mons"})
+ESSENTIAL = QuorumFacts.__required_keys__
 
 _LONGEST = 300
 

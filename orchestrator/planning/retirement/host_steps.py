@@ -15,7 +15,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import work
-from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.planning.retirement.work import InCeph, RetirementChange
 
 UNKNOWN_MGRS = "any mgr that it had (unknown until Ceph answers and all other hosts are reachable)"
 MDS_HINT = " (an active MDS needs a standby for that: metadataServer.activeStandby)"
@@ -70,7 +70,7 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:
     """Yield the work that keeps `noout` set during a host's maintenance, and unsets it later."""
     for request in retirement.host_requests(facts):
         host, key = request.host, request.key
-        end = {"orders": {"key": key, "action": "return"}}
+        end: InCeph = {"orders": {"key": key, "action": "return"}}
         if request.goal is HostGoal.RETURN:
             yield RetirementChange(
                 Action.RELEASE, Subject(Noun.HOST, host), host, "it returns to service", end
@@ -83,7 +83,7 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:
                 Action.RELEASE, subject, host, "it is back from maintenance", end
             )
         elif _state(request, facts).lacks_noout:
-            order = {"orders": {"key": key, "action": "noout"}}
+            order: InCeph = {"orders": {"key": key, "action": "noout"}}
             subject = Subject(Noun.PART, "noout")
             yield RetirementChange(Action.SET, subject, host, "the host is in maintenance", order)
 
@@ -187,7 +187,7 @@ def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Retirem
     users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster) or ())
     text = "it has no daemons any more, and leaves the CRUSH map"
     text += f"; the keys of {', '.join(users)} are deleted" if users else ""
-    order = {"orders": {"key": request.key, "action": "drained", "users": users}}
+    order: InCeph = {"orders": {"key": request.key, "action": "drained", "users": users}}
     return RetirementChange(
         Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, order
     )

@@ -16,7 +16,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush.crush_names import Buckets
 from orchestrator.planning.retirement import osd_requests, retiring_osd, succession
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import RetirementChange, store_order
+from orchestrator.planning.retirement.work import OnHost, RetirementChange, store_order
 from orchestrator.shared.well_known import REPLACE_OSD
 
 ANNOTATION = REPLACE_OSD
@@ -55,7 +55,7 @@ def _annotations(
             yield _store(replace(request, goal=OsdGoal.KEEP), f"{ANNOTATION} was removed")
         elif daemon.replace_stage and not replacing:
             subject = Subject(Noun.PART, f"{daemon.name} {daemon.replace_stage}")
-            reset = {"deployments": {"id": daemon.id, "stage": "none"}}
+            reset: OnHost = {"deployments": {"id": daemon.id, "stage": "none"}}
             yield RetirementChange(
                 Action.UNSET, subject, host.name, "it is not replaced", {}, reset
             )

@@ -6,7 +6,6 @@ A device is wiped only after its OSD has been destroyed or purged.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
@@ -16,8 +15,14 @@ from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.disks import retired_disks
 from orchestrator.planning.retirement import movement, retiring_osd, room, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
-from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.planning.retirement.work import InCeph, OnHost, RetirementChange
 from orchestrator.planning.stop_consent import is_whole
+from orchestrator.shared.removal_arguments import (
+    ReplacementStage,
+    RetirementAction,
+    RetirementOrder,
+    WipedOsd,
+)
 
 TIB = 1024**4
 SAME_SIZE = 0.1
@@ -60,9 +65,9 @@ def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
         )
 
 
-def _order(request: OsdRequest, action: str, weight: float | None = None) -> dict[str, Any]:
-    more = {} if weight is None else {"weight": weight}
-    return {"orders": {"key": request.key, "action": action, **more}}
+def _order(request: OsdRequest, action: RetirementAction, weight: float | None = None) -> InCeph:
+    order: RetirementOrder = {"key": request.key, "action": action}
+    return {"orders": order if weight is None else {**order, "weight": weight}}
 
 
 def _destruction(osd: RetiringOsd) -> RetirementChange:
@@ -90,11 +95,11 @@ def _keeps_deployment(osd: RetiringOsd) -> bool:
     return osd.facts.platform.stores_objects and osd.request.goal is OsdGoal.REPLACE
 
 
-def _deployment(osd: RetiringOsd, stage: str) -> dict[str, Any]:
+def _deployment(osd: RetiringOsd, stage: ReplacementStage) -> OnHost:
     return {"deployments": {"id": str(osd.request.id), "stage": stage}}
 
 
-def _unit_removal(osd: object, data: str = "delete") -> dict[str, Any]:
+def _unit_removal(osd: object, data: str = "delete") -> OnHost:
     return {"units": {"id": str(osd), "data": data}}
 
 
@@ -107,7 +112,7 @@ def _unit_work(osd: RetiringOsd, *, reused: bool) -> Iterator[RetirementChange]:
     if osd.unit is None or osd.may_be_destroyed or osd.unit.daemon.left_alone:
         return
     (host, daemon), name = osd.unit, osd.request.name
-    stage = "ready-for-swap" if osd.awaits_disk else "in-progress"
+    stage: ReplacementStage = "ready-for-swap" if osd.awaits_disk else "in-progress"
     if osd.old is None and (reused or osd.successor or not _keeps_deployment(osd)):
         text = "Ceph no longer has this OSD"
         subject = Subject(Noun.PART, f"old {name}")
@@ -167,7 +172,7 @@ def _wipe(osd: RetiringOsd) -> Iterator[RetirementChange]:
         if request.zap:
             what, why = "devices", f"--zap was given: {', '.join(request.disks) or 'if found'}"
         why = "; ".join((why, *retired_disks.partition_warnings(osd.host, request.uuid)))
-        wipe = {"key": request.key, "uuid": request.uuid, "data": request.zap}
+        wipe: WipedOsd = {"key": request.key, "uuid": request.uuid, "data": request.zap}
         yield RetirementChange(
             Action.DESTROY, request.name.part(what), request.host, why, {}, {"wiped": wipe}
         )

@@ -15,6 +15,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.retirement import osd_steps, retiring_osd, work
 from orchestrator.planning.retirement.retiring_osd import RetiringOsd
 from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.shared.removal_arguments import RetirementAction, RetirementOrder
 
 
 class NotFoundError(Exception):
@@ -113,8 +114,8 @@ def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
     return is_blocked and decision.host == request.host
 
 
-def _work(action: Action, verb: str, request: Request) -> RetirementChange:
-    order = {"key": request.key, "action": verb, "request": request.document}
+def _work(action: Action, verb: RetirementAction, request: Request) -> RetirementChange:
+    order: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
     name = request.name if isinstance(request, OsdRequest) else request.host
     subject = Subject(Noun.PART, f"request for {name}")
     return RetirementChange(action, subject, request.host, request.goal, {"orders": order})

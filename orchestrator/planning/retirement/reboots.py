@@ -7,7 +7,6 @@ before the reboot, so that a later call can tell how far the host is.
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
 
 from orchestrator.model.daemons import roster, survival
 from orchestrator.model.derived import grouped
@@ -21,8 +20,9 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import stop_consent
 from orchestrator.planning.retirement import host_requests, work
 from orchestrator.planning.retirement.proposal import NotFoundError, RefusedError, require_cluster
-from orchestrator.planning.retirement.work import RetirementChange
+from orchestrator.planning.retirement.work import InCeph, RetirementChange
 from orchestrator.planning.upgrades import releases
+from orchestrator.shared.removal_arguments import RetirementOrder
 from orchestrator.shared.wording import format_duration, join_limited, pluralize
 
 _UNSETTLED = re.compile("recover|peering|activating|stale|unknown")
@@ -187,15 +187,15 @@ def maintenance(facts: Facts, group: Group, *, force: bool) -> Iterator[Retireme
 
 def hand_over(facts: Facts, group: Group) -> Iterator[RetirementChange]:
     key = StoredRequests.hosts.key(group[0])
-    order = {"key": key, "action": "hand_over", "users": serving(facts, group)}
+    order = RetirementOrder(key=key, action="hand_over", users=serving(facts, group))
     yield _work(Action.RELEASE, group[0], "standbys take over", {"orders": order})
 
 
 def return_to_service(facts: Facts, group: Collection[HostName]) -> Iterator[RetirementChange]:
     for name in (name for name in group if not foreign_request(facts, name)):
-        order = {"key": StoredRequests.hosts.key(name), "action": "return"}
+        order = RetirementOrder(key=StoredRequests.hosts.key(name), action="return")
         yield _work(Action.RELEASE, name, "it returns to service", {"orders": order})
 
 
-def _work(action: Action, host: HostName, why: str, order: Mapping[str, Any]) -> RetirementChange:
+def _work(action: Action, host: HostName, why: str, order: InCeph) -> RetirementChange:
     return RetirementChange(action, Subject(Noun.HOST, host), host, why, order)

@@ -5,12 +5,28 @@ The Ansible role `retirement` runs this step.
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Action, Change, Plan, RetirementStep
 from orchestrator.model.stored_requests.retirements import Request
 from orchestrator.model.subjects import Subject
+from orchestrator.shared.removal_arguments import RemovedId, ReplacedOsd, RetirementOrder, WipedOsd
+
+
+class InCeph(TypedDict, total=False):
+    """What a change does in Ceph. The action in `checked` may object before any OSD stops."""
+
+    checked: RetirementOrder
+    orders: RetirementOrder
+
+
+class OnHost(TypedDict, total=False):
+    """What a change does to an OSD's unit, Deployment or devices."""
+
+    units: RemovedId
+    deployments: ReplacedOsd
+    wiped: WipedOsd
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,8 +41,8 @@ class RetirementChange:
     subject: Subject
     host: HostName | None
     reason: str
-    in_ceph: Mapping[str, Any] = field(default_factory=dict)
-    on_host: Mapping[str, Any] = field(default_factory=dict)
+    in_ceph: InCeph = field(default_factory=InCeph)
+    on_host: OnHost = field(default_factory=OnHost)
     ends: str = ""
 
     @property
@@ -40,7 +56,7 @@ class RetirementChange:
         )
 
 
-def store_order(request: Request) -> dict[str, Any]:
+def store_order(request: Request) -> InCeph:
     """Return the value of `RetirementChange.in_ceph` that stores a request."""
     document = request.document
     return {"orders": {"key": request.key, "action": "store", "request": document}}

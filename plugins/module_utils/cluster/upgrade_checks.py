@@ -62,7 +62,7 @@ def why_next_osds_wait(client: CephClient, restarted: Sequence[str], osds: Seque
     for osd in _osd_ids(restarted):
         if osd not in up_since or not _has_reported_since(client, osd, up_since[osd]):
             return f"the placement groups of osd.{osd} have not reported since its restart"
-    return str(stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS, osd_map)[-1]["reason"])
+    return stoppable.check_until_ok(client, osds, 1, _ASKING_SECONDS, osd_map)[-1]["reason"]
 
 
 def still_peering(client: CephClient, osds: Sequence[int]) -> list[str]:

@@ -40,7 +40,8 @@ from .questions import NONE_WAITING, Waiting
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-    from ..mon.monmap import MonView
+    from ..mon.monmap import Member, MonView
+    from ..shared.gate_facts import MgrFacts, MonFacts, OkToStopFacts, OsdFacts, QuorumFacts
 
 _LOCKS = "config-key dump"
 _PG_LIMIT = "config get"
@@ -97,7 +98,7 @@ def collect(
     """
     errors: list[str] = []
     answers: dict[str, Any] = {}
-    stops: list[dict[str, Any]] = []
+    stops: list[OkToStopFacts] = []
     places: dict[str, Any] = {}
     mons = own_mon.fallback_mon_host()
     for name, keyring in keyrings:
@@ -211,19 +212,19 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     return answers
 
 
-def from_mon(view: MonView) -> dict[str, Any]:
-    members = [
-        {"name": one.name, "rank": one.rank, "addrs": list(one.addrs)}
-        | ({"location": one.location} if one.location else {})
-        for one in view.members
-    ]
-    return {
-        "fsid": view.fsid,
-        "quorum_names": view.quorum_names,
-        "mons": members,
-        **({"ciphers": list(view.ciphers)} if view.ciphers else {}),
-        **({"tiebreaker": view.tiebreaker} if view.tiebreaker else {}),
-    }
+def from_mon(view: MonView) -> QuorumFacts:
+    mons = [_mon(member) for member in view.members]
+    quorum: QuorumFacts = {"fsid": view.fsid, "quorum_names": view.quorum_names, "mons": mons}
+    if view.ciphers:
+        quorum["ciphers"] = list(view.ciphers)
+    if view.tiebreaker:
+        quorum["tiebreaker"] = view.tiebreaker
+    return quorum
+
+
+def _mon(member: Member) -> MonFacts:
+    mon: MonFacts = {"name": member.name, "rank": member.rank, "addrs": list(member.addrs)}
+    return {**mon, "location": member.location} if member.location else mon
 
 
 def build_sections(
@@ -281,30 +282,31 @@ def _pool_object_counts(pools: Any) -> dict[str, int] | None:  # noqa: ANN401 - 
     return {name: count for name, count in objects.items() if count}
 
 
-def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[dict[str, Any]]:
+def osds(dump: Mapping[str, Any], tree: Mapping[str, Any]) -> list[OsdFacts]:
     placed = osd_hosts_and_classes(tree)
-    found = [_osd(one, *placed.get(int(one["osd"]), ("", ""))) for one in dump["osds"]]
-    stamps = {one["osd"]: one["down_stamp"] for one in dump.get("osd_xinfo", ())}
-    return [one if one["up"] else {**one, **_down_since(stamps.get(one["id"]))} for one in found]
+    listed = [_osd(osd, *placed.get(int(osd["osd"]), ("", ""))) for osd in dump["osds"]]
+    stamps = {osd["osd"]: osd["down_stamp"] for osd in dump.get("osd_xinfo", ())}
+    return [osd if osd["up"] else _with_down_since(osd, stamps.get(osd["id"])) for osd in listed]
 
 
-def _down_since(stamp: object) -> dict[str, float]:
+def _with_down_since(osd: OsdFacts, stamp: object) -> OsdFacts:
     try:
-        return {"down_since": datetime.strptime(str(stamp), "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()}
+        since = datetime.strptime(str(stamp), "%Y-%m-%dT%H:%M:%S.%f%z").timestamp()
     except ValueError:
-        return {}  # Ceph writes 0.000000 if it has no time
+        return osd  # Ceph writes 0.000000 if it has no time
+    return {**osd, "down_since": since}
 
 
-def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> dict[str, Any]:
-    return {
+def _osd(osd: Mapping[str, Any], host: str, device_class: str) -> OsdFacts:
+    facts: OsdFacts = {
         "id": int(osd["osd"]),
         "uuid": str(osd["uuid"]),
         "up": bool(osd["up"]),
         "in": bool(osd["in"]),
         "host": host,
         "device_class": device_class,
-        **({"full": True} if "full" in osd.get("state", ()) else {}),
     }
+    return {**facts, "full": True} if "full" in osd.get("state", ()) else facts
 
 
 def osd_hosts_and_classes(tree: Mapping[str, Any]) -> dict[int, tuple[str, str]]:
@@ -396,7 +398,7 @@ def failure_domains(dump: Mapping[str, Any], rules: Any) -> list[str]:  # noqa: 
     )
 
 
-def mgr(dump: Mapping[str, Any]) -> dict[str, Any]:
+def mgr(dump: Mapping[str, Any]) -> MgrFacts:
     return {
         "available": bool(dump["available"]),
         "active": str(dump.get("active_name") or ""),

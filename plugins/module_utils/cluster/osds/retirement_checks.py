@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from ...ceph.ceph_client import CephClient
+    from ...shared.gate_facts import PgCount, PgMap, RequestFacts
 
     Request = Mapping[str, Any]
 
@@ -114,12 +115,13 @@ class Checks:
         active without the OSDs. Also, the cluster must have no unfound objects, and no inactive or
         stale placement groups.
         """
-        pgmap = self._client.command("status")["pgmap"]
-        for one in pgmap.get("pgs_by_state") or ():
-            state = one["state_name"]
+        pgmap: PgMap = self._client.command("status")["pgmap"]
+        counts: list[PgCount] = pgmap.get("pgs_by_state") or []
+        unfound: int = pgmap.get("unfound_objects", 0)
+        for state in (count["state_name"] for count in counts):
             if _is_inactive(state) or "stale" in state or "unfound" in state:
                 return f"placement groups are {state}, and it may have their last replica"
-        if pgmap.get("unfound_objects"):
+        if unfound:
             return "objects are unfound, and it may have their last replica"
         forced = [one["id"] for one in self._leaving if one.get("force")]
         return stoppable.check_osds(self._client, sorted(forced)).reason
@@ -156,7 +158,7 @@ class Checks:
             return error.message
         return ""
 
-    def maintenance_state(self, request: Request) -> dict[str, bool]:
+    def maintenance_state(self, request: Request) -> RequestFacts:
         """Return two flags about a host in maintenance.
 
         - `lacks_noout`: the host has OSDs, but its CRUSH bucket does not have `noout`
@@ -192,7 +194,7 @@ def request_states(client: CephClient, stored: Any, dump: Any, mgrs: Any) -> dic
         return {}  # a request without a state waits
 
 
-def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, Mapping[str, Any]]]:
+def _states(checks: Checks, *, has_mgr: bool) -> Iterator[tuple[str, RequestFacts]]:
     for key, request in checks.requests.items():
         if key.startswith("host/") and request.get("goal") == "maintenance":
             yield key, checks.maintenance_state(request)

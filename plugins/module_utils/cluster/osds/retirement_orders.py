@@ -15,9 +15,10 @@ from .. import commands, hand_over, intents
 from . import retirement_checks
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Callable, Mapping
 
     from ...ceph.ceph_client import CephClient
+    from ...shared.removal_arguments import RetirementAction, RetirementOrder
 
 _DESTROYING = ("remove", "replace")
 
@@ -28,9 +29,10 @@ class Order:
     `done` lists the Ceph commands that were sent.
     """
 
-    def __init__(self, client: CephClient, order: Mapping[str, Any], *, check: bool) -> None:
+    def __init__(self, client: CephClient, order: RetirementOrder, *, check: bool) -> None:
         self._client, self._order, self._check = client, order, check
-        self._key: str = order["key"]
+        self._key = order["key"]
+        self._users: list[str] = order.get("users") or []
         requests = intents.read_all(client)
         self._checks = retirement_checks.Checks(client, requests, client.command("osd dump"))
         self._request = requests.get(self._key, {})
@@ -140,7 +142,7 @@ class Order:
             self._send("osd set-group", flags="noout", who=[bucket])
 
     def hand_over(self) -> None:
-        for command in hand_over.commands(self._client, self._order.get("users") or ()):
+        for command in hand_over.commands(self._client, self._users):
             self._send(command.prefix, **command.arguments)
 
     def return_host(self) -> None:
@@ -152,7 +154,7 @@ class Order:
         if self._request.get("goal") == "drain" and not self._request["done"]:
             self._unset_noout()
             self._remove_empty_bucket()
-            for user in self._order.get("users") or ():
+            for user in self._users:
                 self._send("auth rm", entity=user)
             self._note("done")
 
@@ -166,7 +168,7 @@ class Order:
                 self._send("osd crush remove", name=node["name"])
 
     def _set_weight(self) -> None:
-        weight = self._order.get("weight")
+        weight: float | None = self._order.get("weight")
         if weight is not None:
             self._send("osd crush reweight", name=f"osd.{self._request['id']}", weight=weight)
 
@@ -187,7 +189,7 @@ class Order:
             self._client.command(prefix, **arguments)
 
 
-ACTIONS = {
+ACTIONS: Mapping[RetirementAction, Callable[[Order], None]] = {
     "store": Order.store,
     "forget": Order.forget,
     "out": Order.mark_out,

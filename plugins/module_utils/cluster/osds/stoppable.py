@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import errno
 import time
-from dataclasses import asdict, dataclass, replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from ...ceph.ceph_client import CephError, decode_output
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
 
     from ...ceph.ceph_client import CephClient
+    from ...shared.gate_facts import OkToStopFacts
 
 _SHOWN = 5
 _MOST_UNDERSIZED = 5000
@@ -50,8 +51,14 @@ class Answer:
     reason: str = ""
     answered: bool = True
 
-    def result(self) -> dict[str, Any]:
-        return {**asdict(self), "osds": list(self.osds)}
+    def result(self) -> OkToStopFacts:
+        return {
+            "osd": self.osd,
+            "ok": self.ok,
+            "osds": list(self.osds),
+            "reason": self.reason,
+            "answered": self.answered,
+        }
 
 
 def check_until_ok(
@@ -60,7 +67,7 @@ def check_until_ok(
     max_osds: int,
     timeout: float,
     osd_map: Mapping[str, Any] | None = None,
-) -> list[dict[str, Any]]:
+) -> list[OkToStopFacts]:
     """Search `osds`, in their order, for a batch inside one failure domain that may stop.
 
     Return the refusals on the way, and last the answer with the batch if there is one. The search

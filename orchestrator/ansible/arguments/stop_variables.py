@@ -1,0 +1,32 @@
+"""Types for the variables with which a step stops daemons or destroys data.
+
+Ansible ignores a misspelt variable, and the role would then skip a check such as `ok-to-stop`.
+"""
+
+from typing import TypedDict
+
+from orchestrator.shared.removal_arguments import DaemonName
+
+
+class OkToStopVariables(TypedDict, total=False):
+    """The daemons about which Ceph is asked right before they restart."""
+
+    mon_need_consent: list[str]
+    osd_restarts_need_consent: bool
+    upgrade_consent_osds: list[int]
+
+
+class AbsentVariables(TypedDict):
+    """What leaves the monmap and Ceph's users before the daemons stop."""
+
+    mon_unmapped: list[str]
+    mgr_removed_users: list[str]
+
+
+class CleanupVariables(TypedDict):
+    """What the deletion of a cluster removes from one host."""
+
+    cleanup_services: list[str]
+    cleanup_daemons: list[DaemonName]
+    cleanup_devices: list[str]
+    cleanup_osds: list[str]

@@ -1,0 +1,101 @@
+"""Types for what the plan hands to the modules that stop daemons for good, or destroy data.
+
+Read a key with `[]`, or assign the result of `get` to an annotated variable. Otherwise mypy does
+not notice a misspelt key. `tests/contract/test_shared_types.py` compares these types with the
+modules' argument specs.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Literal, TypedDict
+
+RetirementAction = Literal[
+    "check",
+    "store",
+    "forget",
+    "out",
+    "restore",
+    "destroy",
+    "wiped",
+    "finish",
+    "noout",
+    "hand_over",
+    "return",
+    "drained",
+]
+ReplacementStage = Literal["none", "in-progress", "stopped", "ready-for-swap"]
+
+
+class _RequestAction(TypedDict):
+    key: str
+    action: RetirementAction
+
+
+class RetirementOrder(_RequestAction, total=False):
+    """An item of `orders` of `ceph_retirement`: one action for the stored request `key`."""
+
+    request: dict[str, Any]
+    weight: float
+    users: list[str]
+
+
+class ReplacedOsd(TypedDict):
+    """An item of `osds` of `ceph_kubernetes_replacement`."""
+
+    id: str
+    stage: ReplacementStage
+
+
+class _Wipe(TypedDict):
+    uuid: str
+    data: bool
+
+
+class WipedOsd(_Wipe):
+    """An OSD whose devices are wiped for the request `key`. Without `data`, only its DB and WAL."""
+
+    key: str
+
+
+class WipeArguments(_Wipe):
+    """The arguments of `ceph_osd_wipe`."""
+
+    fsid: str
+
+
+class SanitizeOptions(TypedDict):
+    """How the disks of a deleted cluster are cleared."""
+
+    method: str
+    data_source: str
+    iteration: int
+
+
+class SanitizeArguments(SanitizeOptions):
+    """The arguments of `ceph_osd_disk`."""
+
+    fsid: str
+    devices: list[str]
+    osds: list[str]
+
+
+class DaemonName(TypedDict):
+    """An item of `daemons` of `ceph_host_files`."""
+
+    type: str
+    id: str
+
+
+class RemovedId(TypedDict):
+    """A mon, mgr or OSD that its role removes. `data` is `keep`, `aside` or `delete`."""
+
+    id: str
+    data: str
+
+
+class DaemonRemoval(RemovedId):
+    """An item of `daemons` of `ceph_systemd_daemon` or `ceph_kubernetes_daemon` that is removed."""
+
+    type: str
+    data_dir: str
+    state: Literal["absent"]
