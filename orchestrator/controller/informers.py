@@ -18,6 +18,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 from kubernetes.client.exceptions import ApiException
@@ -272,8 +273,10 @@ class Informer:
             self._stopped.wait(_backoff_seconds(self._count_expiry() - 1))
             return
         self.failed(self.subject.kind, error)
-        self._source.failures += 1
-        self._stopped.wait(_backoff_seconds(self._source.failures))
+        # A server says 429 while it fills its cache for watches. Another list would slow it down.
+        if _http_status(error) != HTTPStatus.TOO_MANY_REQUESTS:
+            self._source.failures += 1
+        self._stopped.wait(_backoff_seconds(max(1, self._source.failures)))
 
     def _count_expiry(self) -> int:
         """Count a 410 Gone error (resourceVersion expired). Return the number of recent errors.

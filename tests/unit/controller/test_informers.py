@@ -242,6 +242,14 @@ def test_watches_that_fail_again_and_again_end_in_a_new_list():
     assert len(failures) == 3
 
 
+def test_a_server_that_is_too_busy_for_a_watch_is_not_asked_for_a_list(monkeypatch):
+    monkeypatch.setattr(informers, "_backoff_seconds", lambda _count: 0.0)
+    busy = [ApiException(status=429, reason="storage is (re)initializing")] * 4
+    _, asked, _ = told_by([a_list("900"), *busy])
+
+    assert asked == [("list", None), *[("watch", "900")] * 5]
+
+
 def test_the_periodic_list_repairs_what_was_missed():
     server = Server(
         [
