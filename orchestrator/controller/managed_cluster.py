@@ -7,6 +7,7 @@ from typing import Any
 
 from orchestrator.controller.guard import ChildRunner
 from orchestrator.controller.object_changes import cluster_view, must_cancel_pass
+from orchestrator.controller.tenant_reads import TenantReads
 from orchestrator.controller.tokens import Cancellation, Token
 from orchestrator.model.formats.raw import Raw
 from orchestrator.model.names import ClusterKey
@@ -29,6 +30,7 @@ class ManagedCluster:
     cancellation: Cancellation
     child_runner: ChildRunner
     stopped: threading.Event = field(default_factory=threading.Event)
+    tenant_reads: TenantReads = field(default_factory=TenantReads)
     restarting: tuple[Token, frozenset[str]] = field(default_factory=lambda: (Token(), frozenset()))
     """The pass whose last step restarts daemons, and their nodes."""
 

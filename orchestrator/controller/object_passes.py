@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from orchestrator.ansible.arguments import variables
 from orchestrator.console.progress import ProgressView
@@ -21,6 +21,7 @@ from orchestrator.controller.logs import log
 from orchestrator.controller.managed_cluster import ManagedCluster
 from orchestrator.controller.next_pass import RESYNC_SECONDS
 from orchestrator.controller.object_changes import cluster_view
+from orchestrator.controller.tenant_reads import Read
 from orchestrator.controller.tokens import CanceledError
 from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds import dependents, replicated, states, upgrading
@@ -54,7 +55,7 @@ from orchestrator.stores.kubernetes.client_profiles import LEAVING, UNSERVED
 from orchestrator.stores.kubernetes.clusters import key_of, uid_of
 from orchestrator.stores.kubernetes.connection import CEPH_CLUSTER, SECRET, Object
 from orchestrator.stores.kubernetes.events import NORMAL, WARNING
-from orchestrator.stores.kubernetes.objects import Found
+from orchestrator.stores.kubernetes.objects import OF_TENANTS, Found
 
 WAITING_SECONDS = 10.0
 """The retry interval for child resources while the CephCluster is not ready, as in Rook."""
@@ -109,11 +110,17 @@ UNREMOVED = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectPasses:
-    """Reconciles child resources, such as CephBlockPools."""
+    """Reconciles child resources, such as CephBlockPools.
+
+    - `patience`: the seconds that a pass waits for the tenants' resources; None has no limit
+    - `unlisted`: why this pass does not know the tenants' resources; empty if it knows them
+    """
 
     objects: objects.Objects
     tell: Tell
     view: ProgressView | None = None  # of the command line
+    patience: float | None = None
+    unlisted: str = ""
     unwritten: set[ObjectKey] = field(default_factory=set)
     oversized: list[Found] = field(default_factory=list)
     query: FactsQuery = USUAL_QUERY
@@ -127,6 +134,8 @@ class ObjectPasses:
         this_pass, began = replace(self, unwritten=set(), oversized=[]), time.monotonic()
         again = this_pass._run(managed, claims)  # noqa: SLF001 - a copy of itself
         this_pass._refuse_oversized(max(REFUSAL_SECONDS, time.monotonic() - began))  # noqa: SLF001
+        if again and managed.tenant_reads.is_behind:  # the changes since then have woken nobody
+            return min(again, WAITING_SECONDS)
         return min(again, UNWRITTEN_SECONDS) if again and this_pass.unwritten else again
 
     def _refuse_oversized(self, seconds: float) -> None:
@@ -152,19 +161,42 @@ class ObjectPasses:
             cluster = parse_object(managed.source.counts_as(raw), source=source).cluster
         except SpecError:  # the pass over the CephCluster reports this error
             return WAITING_SECONDS
-        if cluster.spec.external.enable:
-            return self._reconcile_external(managed, cluster)
-        usable = is_ceph_usable(raw.get("status") or {})
-        some = None if claims is None else self.objects.found_with_claims(cluster, claims)
-        if not some:
-            return self._reconcile_children(
-                managed, cluster, self.objects.found(cluster), usable=usable
-            )
-        read = tuple(str(key_of(one.raw)) for one in some if one.kind is CLAIM)
-        narrow = replace(self, query=FactsQuery(only_claims=read))
-        return narrow._reconcile_children(managed, cluster, some, usable=usable)  # noqa: SLF001
+        usable, is_external = is_ceph_usable(raw.get("status") or {}), cluster.spec.external.enable
+        if not is_external and (some := self._read_some(managed, cluster, claims)):
+            read = tuple(str(key_of(one.raw)) for one in some if one.kind is CLAIM)
+            narrow = replace(self, query=FactsQuery(only_claims=read))
+            return narrow._reconcile_children(managed, cluster, some, usable=usable)  # noqa: SLF001
+        this_pass, every = self._read_all(managed, cluster)
+        if is_external:
+            return this_pass._reconcile_external(managed, cluster, every)  # noqa: SLF001
+        return this_pass._reconcile_children(managed, cluster, every, usable=usable)  # noqa: SLF001
 
-    def _reconcile_external(self, managed: ManagedCluster, cluster: CephCluster) -> float | None:
+    def _read_some(
+        self, managed: ManagedCluster, cluster: CephCluster, claims: Claims
+    ) -> Sequence[Found] | None:
+        """Return the resources without most claims, or None if the pass must read all."""
+        if claims is not None and not managed.tenant_reads.is_behind:
+            with suppress(StoreError):
+                read = Read(partial(self.objects.found_with_claims, cluster, claims))
+                return read.result(self.patience)
+        return None
+
+    def _read_all(
+        self, managed: ManagedCluster, cluster: CephCluster
+    ) -> tuple[Self, Sequence[Found]]:
+        """Return the pass and all resources. If the tenants' cannot be listed, the pass says so."""
+        list_tenants = partial(self.objects.list_tenants, cluster.key.namespace)
+        try:
+            listed = managed.tenant_reads.take(list_tenants, self.patience)
+        except StoreError as error:
+            log.warning("the pass goes on without the objects of tenants", why=str(error))
+            others = self.objects.found(cluster, {kind.name: () for kind in OF_TENANTS})
+            return replace(self, unlisted=str(error)), others
+        return self, self.objects.found(cluster, listed)
+
+    def _reconcile_external(
+        self, managed: ManagedCluster, cluster: CephCluster, found: Sequence[Found]
+    ) -> float | None:
         """Reconcile the child resources of an external cluster. Its mons are never changed.
 
         - A RADOS namespace or subvolume group gets a ClientProfile for the CSI drivers.
@@ -174,7 +206,6 @@ class ObjectPasses:
         The namespace, group or store must already exist in Ceph. Returns the seconds until the
         next reconcile pass.
         """
-        found = self.objects.found(cluster)
         profiles = self._profiles(found)
         stores = [one for one in found if _is_external(one)]
         login = stores and self.objects.connection.get(
@@ -498,6 +529,10 @@ class ObjectPasses:
         """Return whether a deleted resource may be removed. If not, its status says why."""
         if resource.is_unknown:  # a guess could remove another's pool or bucket
             self._write_status(resource, State(phase=Phase.DELETING, message=resource.problems))
+            return False
+        if self.unlisted and any(kind.name in resource.kind.needed_by for kind in OF_TENANTS):
+            text = f"it waits until the objects that may depend on it are known: {self.unlisted}"
+            self._write_status(resource, State(phase=Phase.DELETING, message=text))
             return False
         blocking = self.objects.dependents(resource, every)
         if blocking:

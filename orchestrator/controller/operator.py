@@ -16,7 +16,7 @@ from orchestrator import status
 from orchestrator.ansible.kubernetes import ClusterRunner, backups
 from orchestrator.ansible.kubernetes.visits import Visit
 from orchestrator.ansible.run import Callbacks, OnProgress
-from orchestrator.controller import logs, server
+from orchestrator.controller import logs, server, tenant_reads
 from orchestrator.controller.announcements import Tell, announce_plan
 from orchestrator.controller.backups import Backups
 from orchestrator.controller.budget_loop import BudgetLoop
@@ -170,7 +170,7 @@ def manager_inputs(
         make_pass=Passes(
             connection=connection, tell=event_writer(connection), profiles=drivers
         ).run,
-        make_object_pass=beside.run,
+        make_object_pass=replace(beside, patience=tenant_reads.PATIENCE_SECONDS).run,
         make_budget_loop=lambda managed: BudgetLoop(managed=managed, tell=event_writer(connection)),
         release_orphans=beside.objects.release_orphans,
         awaited_namespaces=beside.objects.awaited_namespaces,

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
+from itertools import chain
 from typing import Any
 
 from orchestrator.kinds import immutable, states
@@ -44,6 +45,10 @@ from orchestrator.stores.kubernetes.finder import CLUSTER_NAMESPACE, Finder
 from orchestrator.stores.kubernetes.orphans import Orphans
 
 MOST_SINGLE_READS = 10
+OF_TENANTS = tuple(kind for kind in CHILDREN if kind.cluster_namespace)
+
+Listed = Mapping[str, Sequence[tuple[Object, children.Object]]]
+"""What `Finder.resources` has returned, by the name of the kind."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -120,15 +125,25 @@ class Objects:
     warn: Callable[[str], None] = lambda _text: None
     _last: dict[str, tuple[CephCluster, dict[str, Found]]] = field(default_factory=dict)
 
-    def found(self, cluster: CephCluster) -> tuple[Found, ...]:
+    def found(self, cluster: CephCluster, listed: Listed | None = None) -> tuple[Found, ...]:
         """Return all child resources of a CephCluster, even invalid ones. Raises StoreError.
 
-        All are read each time, but only what differs from the last call is validated again.
+        All kinds that `listed` lacks are read, but only what differs from the last call is
+        validated again.
         """
-        finder = self._finder(cluster.key.namespace)
-        found = self._parsed(cluster, (one for kind in CHILDREN for one in finder.resources(kind)))
+        finder, listed = self._finder(cluster.key.namespace), listed or {}
+        lists = (
+            listed[kind.name] if kind.name in listed else finder.resources(kind)
+            for kind in CHILDREN
+        )
+        found = self._parsed(cluster, chain.from_iterable(lists))
         self._remember(cluster, found)
         return found
+
+    def list_tenants(self, namespace: str) -> Listed:
+        """Return the cluster's resources of the kinds that tenants write. Raises StoreError."""
+        finder = self._finder(namespace)
+        return {kind.name: finder.resources(kind) for kind in OF_TENANTS}
 
     def found_with_claims(
         self, cluster: CephCluster, changed: Collection[str]
@@ -194,7 +209,10 @@ class Objects:
     def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
         """Return at least these resources as they are now, unless they are gone or unreadable."""
         if len(resources) > MOST_SINGLE_READS:
-            return self.found(cluster)
+            finder = self._finder(cluster.key.namespace)
+            names = {resource.kind.name for resource in resources}
+            lists = (finder.resources(kind) for kind in CHILDREN if kind.name in names)
+            return self._parsed(cluster, chain.from_iterable(lists))
         finder = replace(self._finder(cluster.key.namespace), singly=True)
         fresh = []
         for resource in resources:

@@ -1,6 +1,7 @@
 """Whatever is wrong with one object or one Secret, that object fails alone."""
 
 import base64
+import threading
 from dataclasses import replace
 from functools import partial
 from itertools import product
@@ -8,6 +9,7 @@ from itertools import product
 import pytest
 from kubernetes.client.exceptions import ApiException
 
+from orchestrator.controller import object_passes, tenant_reads
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.status import condition_times
@@ -180,6 +182,41 @@ def test_a_secret_that_cannot_be_read_fails_only_the_objects_that_name_it(
     deleted = next(f"bad-{number}" for number, ((kind, _), _) in cases if kind == USER)
     site.connection.delete(api_kind(USER), site.namespace, deleted)
     eventually(lambda: not scene.get(USER, deleted))  # its removal needs no Secret
+
+
+@pytest.mark.parametrize("trouble", ["has not finished the list", "500 Broken"])
+def test_pools_are_served_and_stores_stay_while_a_kind_of_tenants_cannot_be_listed(
+    trouble, scene, request, monkeypatch
+):
+    mended, send, lists = threading.Event(), Connection.list, []
+
+    def troubled(connection, kind, *place, **labels):
+        if kind.name == USER and not mended.is_set():
+            lists.append(kind)
+            if trouble.startswith("500"):
+                raise StoreError(trouble)
+            mended.wait()
+        return send(connection, kind, *place, **labels)
+
+    request.addfinalizer(mended.set)
+    monkeypatch.setattr(Connection, "list", troubled)
+    monkeypatch.setattr(tenant_reads, "PATIENCE_SECONDS", 1.0)
+    monkeypatch.setattr(object_passes, "WAITING_SECONDS", 0.5)
+    site, store = scene.site, "CephObjectStore"
+    scene.create(store, "s3")
+    scene.create(USER, "tenant", {"store": "s3"})
+    site.connection.delete(api_kind(store), site.namespace, "s3")
+    request.getfixturevalue("built")
+
+    scene.serve_a_pool()
+    scene.expect(store, "s3", trouble)
+    site.connection.delete(pools.POOL, site.namespace, "good")
+    eventually(lambda: not pools.get(site, "good"))
+    assert "status" not in scene.get(USER, "tenant")
+    assert trouble.startswith("500") or len(lists) == 1  # no pass asks again in the meantime
+
+    mended.set()
+    scene.expect(store, "s3", "CephObjectStoreUsers: [tenant]")
 
 
 def test_a_status_that_a_tenant_wrote_stops_nobody(scene, request):

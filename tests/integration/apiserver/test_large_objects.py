@@ -7,6 +7,7 @@ import subprocess
 import sys
 import time
 import uuid
+from functools import partial
 from itertools import cycle, islice
 from pathlib import Path
 
@@ -186,22 +187,27 @@ def test_two_hundred_of_the_largest_objects_leave_the_operator_under_its_limit(
         request.addfinalizer(lambda: (operator.process.kill(), operator.process.wait()))
         return operator
 
-    def serve_a_pool(operator, name):
+    def serve_a_pool(name):
         began = time.monotonic()
         pools.apply(site, name, replicated={"size": 3})
-        eventually(lambda: pools.is_in(site, name, "Ready"), 900, pause=1)
-        peak = peak_mib(Path(f"/proc/{operator.process.pid}/status").read_text())
-        print(f"{name}: {peak} MiB at most, ready after {time.monotonic() - began:.0f} s")  # noqa: T201
-        assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
+        eventually(lambda: pools.is_in(site, name, "Ready"), 300, pause=1)
+        print(f"{name}: ready after {time.monotonic() - began:.0f} s")  # noqa: T201
 
     for number, shape in enumerate(islice(cycle(map(shapes(1).__getitem__, MIX)), 200)):
         raw = store_in_etcd(plane, site, f"large-{number}", shape)
         if number % 10 == 0:
             create_parts(connection, raw)
+    store_in_etcd(plane, site, "small", (USER, {}, {}, None))
     operator = start("operator")
-    serve_a_pool(operator, "first")
-    serve_a_pool(operator, "second")  # now it has what the last pass has read, too
+    serve_a_pool("first")
+    serve_a_pool("second")
 
+    # A small object gets its status only from a pass that has read all the large ones.
+    status = partial(connection.get, api_kind(USER), "tenant", "small")
+    eventually(lambda: status().get("status"), 1800, pause=5)
+    peak = peak_mib(Path(f"/proc/{operator.process.pid}/status").read_text())
+    print(f"the operator: {peak} MiB at most")  # noqa: T201
+    assert peak < LIMIT_MIB / 2  # Ansible runs in the same container
     assert site.ready()
     words = [sys.executable, "-c", READER, plane.kubeconfig]
     reader = subprocess.run(words, capture_output=True, text=True, check=True)

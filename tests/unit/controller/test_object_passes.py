@@ -86,6 +86,6 @@ def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
     given, told = bound_by_rook(), []
     given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
     passes = ObjectPasses(objects=store_of(given), tell=lambda _raw, *event: told.append(event))
-    passes._reconcile_external(None, cluster())
+    passes._reconcile_external(None, cluster(), passes.objects.found(cluster()))
     assert [event[:2] for event in told] == [("Warning", "LeftInCeph")]
     assert given["ObjectBucketClaim"]["metadata"]["finalizers"] == []

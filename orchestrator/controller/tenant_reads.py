@@ -1,0 +1,79 @@
+"""Reads the resources that tenants write in a thread, so that pools need not wait for them.
+
+Kubernetes can take minutes to list large objects, and a tenant decides how large they are.
+"""
+
+import contextvars
+import math
+import threading
+import time
+from collections.abc import Callable
+from concurrent import futures
+from dataclasses import dataclass, field
+from typing import Generic, TypeVar
+
+from orchestrator.stores import StoreError
+from orchestrator.stores.kubernetes.objects import Listed
+
+PATIENCE_SECONDS = 15.0
+"""How long the operator's pass waits for the tenants' resources before it goes on without them."""
+
+FRESH_SECONDS = 120.0
+"""A list that no pass has taken for this long is dropped. The cluster may have been paused."""
+
+Value = TypeVar("Value")
+
+
+class LateError(StoreError):
+    """The API server is still answering."""
+
+
+class Read(Generic[Value]):
+    """One call in its own thread. An executor's thread would hold up the end of the process."""
+
+    def __init__(self, call: Callable[[], Value]) -> None:
+        self._future: futures.Future[Value] = futures.Future()
+        self._began, self._ended = time.monotonic(), math.inf
+        context = contextvars.copy_context()
+        threading.Thread(target=context.run, args=(self._run, call), daemon=True).start()
+
+    def _run(self, call: Callable[[], Value]) -> None:
+        try:
+            self._future.set_result(call())
+        except Exception as error:  # noqa: BLE001 - `result` raises it
+            self._future.set_exception(error)
+        self._ended = time.monotonic()
+
+    @property
+    def is_stale(self) -> bool:
+        return time.monotonic() - self._ended > FRESH_SECONDS
+
+    def result(self, seconds: float | None) -> Value:
+        """Return the call's result. Raise LateError if it has none `seconds` after its start."""
+        left = None if seconds is None else max(0, self._began + seconds - time.monotonic())
+        if not futures.wait([self._future], left).done:
+            raise LateError("Kubernetes has not finished the list yet")
+        return self._future.result()
+
+
+@dataclass(slots=True)
+class TenantReads:
+    """The list of one cluster's tenants' resources, which may go on from one pass to the next.
+
+    `is_behind` says that the last pass had no list, or one that an earlier pass had asked for.
+    """
+
+    is_behind: bool = False
+    _read: Read[Listed] | None = field(default=None, repr=False)
+
+    def take(self, call: Callable[[], Listed], seconds: float | None) -> Listed:
+        """Return the list that is under way, or a new one. Raises StoreError, such as LateError."""
+        earlier = self._read if self._read and not self._read.is_stale else None
+        read, self._read, self.is_behind = earlier or Read(call), None, True
+        try:
+            listed = read.result(seconds)
+        except LateError:
+            self._read = read
+            raise
+        self.is_behind = earlier is not None
+        return listed

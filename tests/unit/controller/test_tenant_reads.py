@@ -1,0 +1,52 @@
+"""A list of the tenants' resources goes on between passes, and is never used when it is old."""
+
+import threading
+from itertools import count
+
+import pytest
+
+from orchestrator.controller import tenant_reads
+from orchestrator.controller.tenant_reads import LateError, TenantReads
+from orchestrator.stores import StoreError
+from tests.waiting import eventually
+
+
+def late_reads():
+    """Return reads whose first list has just been allowed to end, and the function that lists."""
+    reads, answered, numbers = TenantReads(), threading.Event(), count(1)
+
+    def listing():
+        answered.wait()
+        return next(numbers)
+
+    for _ in range(2):
+        with pytest.raises(LateError):
+            reads.take(listing, 0)
+    answered.set()
+    return reads, listing
+
+
+def test_a_late_list_serves_one_later_pass():
+    reads, listing = late_reads()
+
+    assert (reads.take(listing, None), reads.is_behind) == (1, True)
+    assert (reads.take(listing, None), reads.is_behind) == (2, False)
+
+
+def test_a_list_that_has_waited_too_long_is_made_again(monkeypatch):
+    monkeypatch.setattr(tenant_reads, "FRESH_SECONDS", 0)
+    reads, listing = late_reads()
+    eventually(lambda: reads._read.is_stale)
+
+    assert reads.take(listing, None) == 2
+
+
+def test_a_failed_list_is_not_kept():
+    def failing():
+        raise StoreError("500")
+
+    reads = TenantReads()
+    with pytest.raises(StoreError, match="500"):
+        reads.take(failing, None)
+
+    assert (reads.is_behind, reads.take(dict, None)) == (True, {})
