@@ -8,8 +8,10 @@ from functools import reduce
 import pytest
 
 from orchestrator.model.daemons.packages import Policy
-from orchestrator.model.facts import DaemonType, Mgr, Outage, VolumeClaim
+from orchestrator.model.facts import DaemonType, Mgr, Outage, RequestState, VolumeClaim
 from orchestrator.model.objects import Objects
+from orchestrator.model.stored_requests.retirements import OsdGoal
+from orchestrator.planning.retirement import osd_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters
 from tests.fakes.gate_cases import (
@@ -37,6 +39,7 @@ DELAY = re.compile(r"the change of (.*?) waits while (.*)")
 NEW_KEYS = {"cephx": {"daemon": {"keyRotationPolicy": "KeyGeneration", "keyGeneration": 2}}}
 TOLERANT = {"all": {"tolerations": [{"operator": "Exists"}]}}
 DEGRADED = pgs("active+undersized+degraded")
+EVICTED = (pods, cordon("c"), osd_down(2), daemon("osd.2", running_seconds=-1.0))
 FOUR, FIVE = cluster("abcd"), cluster("abcde", mons="abcde")
 THREE_MGRS = cluster(mgrs="abc")
 
@@ -74,6 +77,17 @@ class Case:
 
 def forced_removal(seen):
     return out(asked("remove", seen, force=True))
+
+
+def emptied(seen):
+    """Let osd.1 be removed too, without force. Its data has left it."""
+    seen = ceph(pools=(replace(seen.cluster.pools[0], size=1),))(seen)
+    seen = osd_requests.retire(seen, [1], OsdGoal.REMOVE).predict_facts(seen)
+    return ceph(
+        osds=tuple(replace(osd, in_=osd.id == 0) for osd in seen.cluster.osds),
+        crush_weights={0: 0.01, 1: 0, 2: 0},
+        request_states=dict.fromkeys(seen.cluster.intents, RequestState(objection="")),
+    )(seen)
 
 
 def claim(*, deleting):
@@ -144,6 +158,12 @@ MONMAP = {
         seen=cluster("abcde", mons="abcde", out_of_quorum="de"),
         spec={"mon": {"count": 3}},
     ),
+    "a mon that is stopped does not count for a removal": Case(
+        [maintenance("c"), daemon("mon.d", active="inactive")],
+        waits="mon.e: HostInMaintenance",
+        seen=cluster("abcde", mons="abcde", out_of_quorum="d"),
+        spec={"mon": {"count": 3}},
+    ),
     "a new mon does not make up for one that is out": Case(
         [mons_belong_on("acd"), maintenance("c")],
         now="create mon.d, remove mon.b",
@@ -158,6 +178,11 @@ MONS = {
         [kept_out, maintenance("b")],
         waits="mon.b: HostInMaintenance",
         seen=cluster(out_of_quorum="c"),
+    ),
+    "even if the quorum could spare it": Case(
+        [kept_out, maintenance("b")],
+        waits="mon.b: HostInMaintenance",
+        seen=cluster("abcde", mons="abcde", out_of_quorum="c"),
     ),
     "without a quorum no mon is needed": Case([outdated("mon.a"), no_quorum], now="update mon.a"),
     "a lone mon does not hold up a mgr": Case(
@@ -261,14 +286,31 @@ OSDS = {
     "a forced removal waits for the maintenance of another host": Case(
         [forced_removal, maintenance("a")], waits="osd.2: HostInMaintenance"
     ),
-    "but not for that of its own": Case([forced_removal, maintenance("c")], now="destroy osd.2"),
+    "the reason leaves out an empty one that goes with it": Case(
+        [forced_removal, emptied, maintenance("a")],
+        waits="osd.2: HostInMaintenance",
+    ),
+    "a forced removal does not wait for its own host": Case(
+        [forced_removal, maintenance("c")], now="destroy osd.2"
+    ),
     "a roll and a mon each get their reason": Case(
         [maintenance("c"), outdated("mon.a"), outdated("osd.0")],
         waits="osd.0: HostInMaintenance; mon.a: HostInMaintenance",
     ),
     "one that is evicted holds up the others": Case(
-        [pods, cordon("c"), osd_down(2), daemon("osd.2", running_seconds=-1.0), restart("osd.0")],
+        [*EVICTED, restart("osd.0")],
         waits="osd.0: NodeCordoned",
+    ),
+    "one that is down gets new settings during a maintenance": Case(
+        [maintenance("b"), outdated("osd.0"), outdated("osd.2"), osd_down(2), may_stop(2)],
+        now="update osd.2",
+    ),
+    "those that Ceph has not listed may serve": Case(
+        [maintenance("c"), ceph(osds=(), unanswered=("osds",)), restart("osd.0")],
+        waits="osd.0: HostInMaintenance",
+    ),
+    "one that is down needs a count, whatever the PGs last said": Case(
+        [osd_down(2), restart("osd.0")], waits="osd.0: RestartWaits"
     ),
     "a roll needs no count for the rest of its batch": Case(
         [DEGRADED, outdated("osd.0"), outdated("osd.1"), may_stop(1, 0)],
@@ -405,7 +447,8 @@ def test_the_reason_has_cephs_answer():
     ("pgmap", "words"),
     [
         ({"num_pgs": 2}, "no state known, of 2"),
-        ({"num_pgs": 2, "pgs_by_state": [{"state_name": "peering"}]}, "no state known, of 2"),
+        ({"num_pgs": 2, "pgs_by_state": [{"count": 2}]}, "no state known, of 2"),
+        ({"num_pgs": 2, "pgs_by_state": [{"state_name": "peering"}]}, "0 peering, of 2"),
         ({"num_pgs": 0.0}, "Ceph did not tell their states"),
     ],
 )
