@@ -32,6 +32,7 @@ from tests.fakes import clusters, stores
 from tests.fakes.machines import Disk, Machine
 from tests.fakes.machines.living import Killed, Living
 from tests.fakes.machines.placement import SIZE
+from tests.fakes.machines.pools import REPLICATED
 from tests.simulation import promises
 
 PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
@@ -49,15 +50,16 @@ def pick(items, number):
 class Life:
     MODEL, SPEC = Living, MappingProxyType({})
 
-    def __init__(self, hosts, disks, mons, gently):
+    def __init__(self, hosts, disks, mons, gently, pools=(REPLICATED,)):
         self.ceph = self.MODEL(machines=clusters.room(hosts, disks).machines)
+        self.ceph.data.pools = pools
         self.spec = {"mon": {"count": mons}, "mgr": {"count": 2}, **self.SPEC}
         self.pace = {"ceph-orchestrator/move-share": "20%"} if gently else {}
         self.overlaps = set()
         self._stations = [stores.world(None, self.ceph) for _ in range(2)]
         self._station = 0
         assert self.run().plan.converged
-        self.ceph.data.create_pool()
+        self.ceph.data.create_pools()
 
     def play(self, events):
         for name, number in events:
@@ -293,7 +295,7 @@ class Life:
     def disk_fails(self, number):
         """No orchestrator can help against the loss of a last copy, so that does not happen."""
         osd = pick(self.ceph.data.osds, number)
-        if all(len(copies - {osd}) > 1 for copies in self.ceph.data.copies):
+        if min(self.ceph.data.spare_copies([osd]).values()) > 0:
             machine = self.ceph.machines[self.ceph.data.osds[osd].host]
             machine.disks = [x for x in machine.disks if not x.osd or x.osd["id"] != osd]
             if unit := machine.units.get(f"osd.{osd}"):

@@ -1,7 +1,7 @@
 """Makes lives from seeds, and shortens one that fails.
 
 `PYTHONPATH=.venv/collections python -m tests.simulation.lives FIRST LAST` plays these seeds, and
-prints each failure as a case for test_lives.py.
+prints each failure as a case for test_lives.py. With `full` after them, it uses `of_full_seed`.
 """
 
 import random
@@ -11,8 +11,10 @@ from unittest import mock
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import maps
 
 from tests.fakes.machines.commands import Crush
+from tests.fakes.machines.pools import POOLS, REPLICATED
 from tests.simulation.life import Life
 from tests.simulation.on_nodes import LifeOnNodes
+from tests.simulation.with_clients import LifeWithClients
 
 EVENTS = (
     *("drain_osd", "remove_osd", "replace_osd", "cancel_osd", "drain_host", "maintenance"),
@@ -23,7 +25,12 @@ EVENTS = (
 ON_HOSTS = ("other_workstation", "reboot_host", "killed_reboot", "cancel_reboot", "pause_upgrade")
 RECOVERY = ("stores_fail", "recover", "killed_recovery")
 ON_NODES = ("cordon", "drain_node", "drain_node", "uncordon", "refuse_manifest")
+WITH_CLIENTS = (
+    *("restart_server", "restart_service", "edit_servers", "edit_servers", "edit_server_count"),
+    *("break_gateways", "server_crashes"),
+)
 ALWAYS = ("run", "run", "killed_run", "status", "hours_pass")
+FULL_SHAPES = (("clients",), ("erasure",), ("clients", "erasure"), ("erasure", "nodes"))
 LENGTH = 20
 
 
@@ -40,6 +47,19 @@ def of_seed(seed):
     return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
 
 
+def of_full_seed(seed):
+    """Like `of_seed`, for a cluster that also has clients, an erasure-coded pool, or both."""
+    chance = random.Random(f"full {seed}")  # noqa: S311 - it must repeat
+    words = FULL_SHAPES[seed % len(FULL_SHAPES)]
+    hosts = chance.randint(4 if "erasure" in words else 3, 5)
+    shape = (hosts, chance.randint(1, 2), 3, chance.random() < 0.5, *words)
+    on_hosts = chance.sample((*ON_HOSTS, "upgrade", "upgrade", "convert", "convert"), 3)
+    kinds = [*chance.sample(EVENTS, 6), *(ON_NODES if "nodes" in words else on_hosts), *ALWAYS]
+    if "clients" in words:
+        kinds += (*chance.sample(WITH_CLIENTS, 4), "maintenance", "host_fails", "host_returns")
+    return shape, [(chance.choice(kinds), chance.randrange(12)) for _ in range(LENGTH)]
+
+
 def of_text(text):
     """Read events such as `maintenance:2 run`."""
     words = (word.partition(":") for word in text.split())
@@ -47,11 +67,16 @@ def of_text(text):
 
 
 def play(shape, events):
-    """`shape` has the numbers of hosts, their disks and mons, whether moves are gentle, and
-    for Kubernetes the word "nodes".
+    """Play a life to its end, and return it.
+
+    `shape` has the numbers of hosts, their disks and mons, and whether moves are gentle. Words may
+    follow: "erasure" for a second pool, and either "nodes" for Kubernetes or "clients" for MDS,
+    gateways and NFS servers.
     """
+    kind = LifeOnNodes if "nodes" in shape else LifeWithClients if "clients" in shape else Life
+    pools = POOLS if "erasure" in shape else (REPLICATED,)
     with mock.patch.object(maps, "CrushMap", Crush):
-        life = (LifeOnNodes if "nodes" in shape else Life)(*shape[:4])
+        life = kind(*shape[:4], pools=pools)
         try:
             life.play(events)
             life.end()
@@ -81,7 +106,7 @@ def shortened(shape, events):
 
 if __name__ == "__main__":
     for number in range(int(sys.argv[1]), int(sys.argv[2]) + 1):
-        cluster, story = of_seed(number)
+        cluster, story = (of_full_seed if sys.argv[3:] == ["full"] else of_seed)(number)
         if failure(cluster, story) is not None:
             story = shortened(cluster, story)
             text = " ".join(f"{name}:{pick}" for name, pick in story)

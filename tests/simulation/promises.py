@@ -5,7 +5,7 @@
 
 from itertools import combinations
 
-from tests.fakes.machines.placement import DESTROYED, SIZE
+from tests.fakes.machines.placement import DESTROYED, pg_name, pool_of
 
 OPERATIONS = (
     "drain",
@@ -71,6 +71,11 @@ def check_status(ceph, status):
         )
 
 
+def check_clients(ceph):
+    served = sorted(ceph.clients_without(()))
+    assert served == ["the CephFS client", "the NFS client", "the S3 client"], f"only {served}"
+
+
 def check_copies(ceph):
     """After hours without a run, Ceph has restored each copy for which there is a disk."""
     data, requests = ceph.data, ceph.requests()
@@ -84,8 +89,9 @@ def check_copies(ceph):
         if osd.up and osd.uuid not in leaving
         if _was_seen(move, number, osd)
     }
-    for seed, (_, acting) in enumerate(data.sets()):
-        assert not acting or len(acting) >= min(SIZE, len(usable)), f"PG 1.{seed:x} lacks a copy"
+    for pg, (_, acting) in enumerate(data.sets()):
+        is_down, wanted = len(acting) < pool_of(pg).needed, min(pool_of(pg).size, len(usable))
+        assert is_down or len(acting) >= wanted, f"PG {pg_name(pg)} lacks a copy"
 
 
 def _was_seen(move, number, osd):
@@ -132,4 +138,5 @@ def _is_true(ceph, code, mons):
     if code in _BEHIND_A_DEAD_DISK and any(x.active == "failed" for _, x in ceph.units("osd")):
         return True
     waits_for_upgrade = code == "KeyRotationWaits" and _is_upgrading(ceph)
-    return (code in _LACK_OF_DISKS or waits_for_upgrade) and len(with_osds) < SIZE
+    lacks_hosts = len(with_osds) < max(pool.size for pool in ceph.data.pools)
+    return (code in _LACK_OF_DISKS or waits_for_upgrade) and lacks_hosts

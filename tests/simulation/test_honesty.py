@@ -5,13 +5,15 @@ from unittest import mock
 import pytest
 
 from tests.simulation import lives
-from tests.simulation.test_lives import GENTLE, THREE
+from tests.simulation.test_lives import CLIENTS, CODED, GENTLE, THREE
 
 pytestmark = pytest.mark.long
 
 UTILS = "ansible_collections.ceph_orchestrator.ceph.plugins.module_utils"
 CHECKS = f"{UTILS}.cluster.osds.retirement_checks.Checks"
 MOVE = f"{UTILS}.placement.gentle_move.Move"
+ORDER = "orchestrator.kinds.daemon_sets.order"
+HOST_SET = "orchestrator.kinds.daemon_sets.on_hosts.HostSet"
 GATE = "orchestrator.planning.gate.Gate"
 
 
@@ -60,6 +62,33 @@ FAULTS = [
     (
         *("orchestrator.planning.moves.what_if.LossVerdict.survives", True, THREE),
         *("host_fails:2 status", "status promises"),
+    ),
+    (
+        *(
+            f"{CHECKS}._objection_to_stopping",
+            answer(""),
+            CODED,
+        ),
+        *("disk_fails:0 maintenance:4", "has cost PG 2."),
+    ),
+    (
+        *(f"{CHECKS}.objection_to_destroying", answer(""), CODED),
+        "host_fails:4 status host_fails:3 host_fails:2 force_osd_out:3 force_osd_out:2 run",
+        "has cost the data of PG 2.",
+    ),
+    (f"{ORDER}._awaited", answer([]), CLIENTS, "edit_servers:0 run", "the CephFS client"),
+    (f"{ORDER}._awaited", answer([]), CLIENTS, "break_gateways run run", "the S3 client"),
+    (
+        *(f"{GATE}._to_last_of_its_service", answer(()), CLIENTS),
+        *("maintenance:1 restart_server:2 run", "NFS client, without the hosts in maintenance"),
+    ),
+    (
+        *(f"{HOST_SET}._absences", answer(()), CLIENTS),
+        *("server_crashes:1 maintenance:1", "nobody is told"),
+    ),
+    (
+        *(f"{HOST_SET}._repair", answer(None), CLIENTS),
+        *("server_crashes:2 server_crashes:5", "only ["),
     ),
 ]
 

@@ -11,6 +11,7 @@ from tests.simulation import lives, promises
 
 THREE, FOUR, GENTLE = (3, 2, 3, False), (4, 1, 3, False), (3, 2, 3, True)
 NODES = (*THREE, "nodes")
+CLIENTS, CODED = (3, 1, 3, False, "clients"), (5, 1, 3, False, "erasure")
 KNOWN = {
     "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
@@ -49,11 +50,32 @@ KNOWN = {
         "add_host killed_run:14 undo_move run run host_fails:2 drain_host:2 run hours_pass",
     ),
 }
+FULL = {
+    "an edit and an upgrade meet a gateway that has crashed": (
+        CLIENTS,
+        "server_crashes:4 edit_servers:1 upgrade waiting_run",
+    ),
+    "a bad edit of gateways meets a reboot": (CLIENTS, "break_gateways run run reboot_host:1"),
+    "restarts of servers meet a maintenance": (
+        CLIENTS,
+        "maintenance:1 edit_servers:0 edit_servers:1 restart_service:2 waiting_run",
+    ),
+    "shards move gently while a host is lost": (
+        (5, 1, 3, True, "erasure"),
+        "remove_osd:0 killed_run:9 host_fails:1 restart_osd:2 waiting_run status hours_pass",
+    ),
+}
 
 
 @pytest.mark.parametrize("name", KNOWN)
 def test_a_life_that_went_wrong(name):
     shape, text = KNOWN[name]
+    lives.play(shape, lives.of_text(text))
+
+
+@pytest.mark.parametrize("name", FULL)
+def test_a_life_with_clients_or_shards(name):
+    shape, text = FULL[name]
     lives.play(shape, lives.of_text(text))
 
 
@@ -67,6 +89,12 @@ def test_a_life_by_chance(seed):
 def test_in_many_lives_every_pair_of_operations_overlaps():
     met = {pair for seed in range(2000) for pair in lives.play(*lives.of_seed(seed)).overlaps}
     assert met == set(combinations(promises.OPERATIONS, 2))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(400))
+def test_a_life_by_chance_with_clients_or_shards(seed):
+    lives.play(*lives.of_full_seed(seed))
 
 
 def test_a_move_sends_no_pg_while_a_host_may_be_switched_off():

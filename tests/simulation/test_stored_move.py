@@ -5,7 +5,7 @@ from unittest import mock
 
 import pytest
 
-from tests.fakes.machines import placement
+from tests.fakes.machines import crush
 from tests.simulation import lives
 from tests.simulation.life import Life
 
@@ -21,7 +21,7 @@ def test_a_move_of_format_3_gets_its_weights_and_ends(wish):
         life.play(lives.of_text("add_host run"))
         data.osds[3].weight = data.osds[0].weight
         seed, goal = next(
-            pair for pair in enumerate(placement.crush(data.tree, ())) if 3 in pair[1]
+            pair for pair in enumerate(crush.firstn(data.tree, (), 3)) if 3 in pair[1]
         )
         data.osds[3].weight, data.upmaps[seed], life.pace = 1, goal, pace
         stored = {"share": 0.2, "hours": "", "known": "f", "weights": {"3": 0.0098}, "replaced": []}

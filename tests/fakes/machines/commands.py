@@ -13,18 +13,11 @@ from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_c
 )
 from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.placement import crush_map
 
-from tests.fakes.machines import placement
-from tests.fakes.machines.placement import DESTROYED, MIN_SIZE, ONE, PGS, SIZE
+from tests.fakes.machines.crush import HOLE, PGS
+from tests.fakes.machines.placement import DESTROYED, ONE, pg_name, pg_number, pool_of
+from tests.fakes.machines.pools import POOLS
 
 PG_BYTES = 1 << 20
-_STEPS = [
-    {"op": "take", "item": -1, "item_name": "default"},
-    {"op": "chooseleaf_firstn", "num": 0, "type": "host"},
-    {"op": "emit"},
-]
-_RULES = [{"rule_id": 0, "rule_name": "replicated_rule", "steps": _STEPS}]
-_POOL = {"pool": 1, "pool_name": "data", "type": 1, "size": SIZE, "min_size": MIN_SIZE}
-_POOL |= {"pg_num": PGS, "pg_placement_num": PGS, "crush_rule": 0, "erasure_code_profile": ""}
 
 
 class Crush(crush_map.CrushMap):
@@ -44,7 +37,7 @@ class Crush(crush_map.CrushMap):
         sums = {_bucket_id(host): sum(osds.values()) for host, osds in self.hosts.items()}
         devices = [{"id": x, "name": f"osd.{x}"} for osds in self.hosts.values() for x in osds]
         root = bucket(-1, "default", "root", sums)
-        return {"buckets": [root, *hosts], "devices": devices, "rules": _RULES}
+        return {"buckets": [root, *hosts], "devices": devices, "rules": [x.rule() for x in POOLS]}
 
     def with_weight(self, osd, weight):
         return self.with_osd(osd, weight, {"host": self.parents[osd]["name"]})
@@ -59,7 +52,8 @@ class Crush(crush_map.CrushMap):
 
     def places(self, pool, seeds, reweights):
         tree = tuple((host, tuple(osds.items())) for host, osds in self.hosts.items())
-        return [list(osds) for osds in placement.crush(tree, tuple(sorted(reweights.items())))]
+        lowered = tuple(sorted(reweights.items()))
+        return [list(osds) for osds in POOLS[pool["pool"] - 1].places(tree, lowered)]
 
 
 def _bucket_id(host):
@@ -98,13 +92,17 @@ class Client:
 
     def _pg_table(self):
         def text(osds):
-            return str(osds).replace(" ", "")
+            return str(osds).replace(" ", "").replace(str(HOLE), "NONE")
 
         rows = (
             f"{pg['pgid']} 100 {PG_BYTES} 0 {pg['state']} {text(pg['up'])} {text(pg['acting'])}"
             for pg in self._data.reports()
         )
         return "\n".join(("PG OBJECTS BYTES OMAP_BYTES* STATE UP ACTING", *rows)).encode()
+
+    @property
+    def _pools(self):
+        return self._data.pools if self._data.copies else ()
 
     def ask_version(self):
         return {"version": "ceph version 20.2.4"}
@@ -152,12 +150,14 @@ class Client:
             "epoch": data.epoch,
             "crush_version": data.epoch,
             "osds": osds,
-            "pools": [_POOL] * bool(data.copies),
-            "pg_upmap": [{"pgid": f"1.{x:x}", "osds": [*to]} for x, to in data.upmaps.items()],
+            "pools": [pool.entry() for pool in self._pools],
+            "pg_upmap": [{"pgid": pg_name(x), "osds": [*to]} for x, to in data.upmaps.items()],
             "pg_upmap_items": [],
             "flags_set": sorted(data.flags),
             "crush_node_flags": {host: ["noout"] for host in data.noout},
-            "erasure_code_profiles": {},
+            "erasure_code_profiles": dict(
+                x for pool in self._pools for x in pool.profiles().items()
+            ),
             "require_min_compat_client": "luminous",
             "full_ratio": 0.95,
             "backfillfull_ratio": 0.9,
@@ -180,20 +180,26 @@ class Client:
         return json.dumps(self._data.tree)
 
     def ask_osd_crush_rule_dump(self):
-        return _RULES
+        return [pool.rule() for pool in self._data.pools]
 
     def ask_osd_crush_class_ls(self):
         return []
 
     def ask_df(self):
-        stats = {"stored": PGS * PG_BYTES, "bytes_used": SIZE * PGS * PG_BYTES}
-        pools = [{"id": 1, "stats": stats}] * bool(self._data.copies)
+        stored = PGS * PG_BYTES
+        pools = [
+            {"id": x.id, "stats": {"stored": stored, "bytes_used": stored * x.size // x.needed}}
+            for x in self._pools
+        ]
         return {"stats": {"num_osds": 1, "num_per_pool_osds": 1}, "pools": pools}
 
     def ask_osd_df(self):
-        held = Counter(x for copies in self._data.copies for x in copies)
+        copies = [(pg, osd) for pg, own in enumerate(self._data.copies) for osd, _ in own]
+        pgs, used = Counter(osd for _, osd in copies), Counter()
+        for pg, osd in copies:
+            used[osd] += PG_BYTES // pool_of(pg).needed
         nodes = [
-            {"id": x, "kb": osd.size >> 10, "kb_used": held[x] * PG_BYTES >> 10, "pgs": held[x]}
+            {"id": x, "kb": osd.size >> 10, "kb_used": used[x] >> 10, "pgs": pgs[x]}
             | ({} if osd.up and osd.reweight else {"kb": 0})
             for x, osd in self._data.osds.items()
         ]
@@ -218,8 +224,9 @@ class Client:
 
     def ask_osd_ok_to_stop(self, ids):
         osds = set(map(int, ids))
-        touched = (pg for pg in self._data.reports() if osds & set(pg["acting"]))
-        if bad := [pg["pgid"] for pg in touched if len(set(pg["acting"]) - osds) < MIN_SIZE]:
+        acting = enumerate({osd for osd, _ in copies} for _, copies in self._data.sets())
+        touched = ((pg, own - osds) for pg, own in acting if own & osds)
+        if bad := [pg_name(pg) for pg, left in touched if len(left) < pool_of(pg).min_size]:
             raise CephError(errno.EBUSY, "unsafe", json.dumps({"bad_become_inactive": bad}))
         return {"ok_to_stop": True, "osds": sorted(osds)}
 
@@ -294,11 +301,11 @@ class Client:
         self._data.hosts.discard(name)
 
     def do_osd_pg_upmap(self, pgid, id):  # noqa: A002 - as Ceph names it
-        if len(id) == SIZE:
-            self._data.upmaps[int(pgid.removeprefix("1."), 16)] = tuple(id)
+        if len(id) == pool_of(pg_number(pgid)).size:
+            self._data.upmaps[pg_number(pgid)] = tuple(id)
 
     def do_osd_rm_pg_upmap(self, pgid):
-        self._data.upmaps.pop(int(pgid.removeprefix("1."), 16), None)
+        self._data.upmaps.pop(pg_number(pgid), None)
 
     def do_osd_down(self, ids):
         """An OSD that still runs comes up again."""

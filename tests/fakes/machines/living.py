@@ -36,7 +36,7 @@ from orchestrator.model.facts import USUAL_QUERY, Lock
 from orchestrator.model.outcome import Failure, Outcome
 from tests.fakes.machines import containers, playbooks, rescue
 from tests.fakes.machines.commands import Client
-from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement
+from tests.fakes.machines.placement import DESTROYED, ONE, Osd, Placement, pg_name
 from tests.fakes.machines.room import Machines
 
 _QUESTIONS = ("osd dump", "osd tree", "osd crush rule dump", "df")
@@ -55,6 +55,9 @@ class TaskError(Exception):
 @dataclass(slots=True)
 class Living(Machines):
     """`meanwhile` happens between the next look and its act. `kill_after` counts acts."""
+
+    VERSIONED = ("mon", "mgr", "osd")
+    """The types of daemons that `ceph versions` lists."""
 
     data: Placement = field(default_factory=Placement)
     keys: dict[str, str] = field(default_factory=dict)
@@ -96,7 +99,7 @@ class Living(Machines):
         osds = [x for x, osd in self.data.osds.items() if osd.host in hosts]
         if not self.has_quorum_without(x.id for host, x in self.units("mon") if host.name in hosts):
             return set()
-        return {"the quorum", *(f"PG 1.{seed:x}" for seed in self.data.active(osds))}
+        return {"the quorum", *(f"PG {pg_name(pg)}" for pg in self.data.active(osds))}
 
     def _assets(self):
         """A host in maintenance may be switched off at any moment."""
@@ -104,7 +107,11 @@ class Living(Machines):
         return {
             *self.works_without(()),
             *(f"{name}, without the hosts in maintenance" for name in promised),
-            *(f"the last copy of PG 1.{x:x}" for x, osds in enumerate(self.data.copies) if osds),
+            *(
+                f"the data of PG {pg_name(x)}"
+                for x, n in self.data.spare_copies().items()
+                if n >= 0
+            ),
         }
 
     def act(self, name, change):
@@ -119,7 +126,7 @@ class Living(Machines):
         change()
         self.settle()
         lost = sorted(before - self._assets())
-        assert not lost, f"{name} has cost {lost[-1]}"
+        assert not lost, f"{name} has cost {'; '.join(reversed(lost[-4:]))}"
 
     def settle(self):
         for machine in self.machines.values():
@@ -221,7 +228,7 @@ class Living(Machines):
                 Counter(f"ceph version {unit.version} (x)" for unit in units if unit.version)
             )
 
-        kinds = ("mon", "mgr", "osd")
+        kinds = self.VERSIONED
         return {**{kind: counted(kind) for kind in kinds}, "overall": counted(*kinds)}
 
     def observe(self, query=USUAL_QUERY):
@@ -293,15 +300,28 @@ class Living(Machines):
             for unit in (machine.units[name] for name in machine.units.keys() & {*renewed}):
                 if unit.type == "mon" and unit.id not in self.members_in_map:
                     unit.image = machine.image  # the role renews it before it joins
-        for operation in playbooks.operations(self, variables):
+        for operation in self._operations(variables):
             self.act(f"a task of {variables.playbook}", operation)
         for name in (*variables.extra.get("upgrade_daemons", ()), *renewed):
-            for machine in (self.machines[host] for host in variables.targets):
-                unit = machine.units.get(name)
-                is_old = unit and unit.version not in {"", machine.programs}
-                if is_old or (unit and name in renewed and unit.image != machine.image):
-                    unit.image = machine.image if name in renewed or unit.image else ""
-                    self._start_again(unit)
+            for host in variables.targets:
+                self.renew(self.machines[host], variables, name)
+
+    def _operations(self, variables):
+        return playbooks.operations(self, variables)
+
+    def renew(self, machine, variables, name):
+        """Restart a daemon if the step gives it another version or runtime."""
+        unit, is_renewed = machine.units.get(name), name in variables.extra.get("ceph_renewed", ())
+        if not unit or not (is_renewed or name in variables.extra.get("upgrade_daemons", ())):
+            return
+        if unit.version not in {"", machine.programs} or (
+            is_renewed and unit.image != machine.image
+        ):
+            unit.image = machine.image if is_renewed or unit.image else ""
+            self._start_again(unit)
+
+    def unit_of(self, user):
+        return user
 
     def _keep_autoscaler(self, state):
         hold = state and ceph_autoscaler.observe(self.client)
@@ -327,7 +347,7 @@ class Living(Machines):
             self._require_stoppable(given["awaited"])
         key_rotation.begin(client, group, given["users"], generation)
         for units in (self.machines[host].units for host in variables.targets):
-            for name in sorted(units.keys() & {*given["restarts"]}):
+            for name in sorted(units.keys() & {*map(self.unit_of, given["restarts"])}):
                 self._start_again(units[name])
         for user in given["users"]:
             key_rotation.commit(client, user, live=False)

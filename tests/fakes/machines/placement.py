@@ -1,51 +1,33 @@
-"""Where the data of a simulated cluster is: the OSD map, a small CRUSH, and one pool.
+"""Where the data of a simulated cluster is: the OSD map, and the copies of each PG.
 
 A client writes to every active PG all the time. So an OSD that is down loses its newest copy at
 once, and needs time to get it again. This file follows Ceph's rules, and knows nothing of ours.
 """
 
-import hashlib
-import math
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cache
 
-SIZE, MIN_SIZE, PGS = 3, 2, 32
+from tests.fakes.machines.crush import HOLE, PGS, Places, Tree
+from tests.fakes.machines.pools import NO_SHARD, POOLS, REPLICATED, Copy, Pool
+
+SIZE = REPLICATED.size
 ONE = 0x10000
 DESTROYED = "00000000-0000-0000-0000-000000000000"
-_TRIES = 50  # choose_total_tries
 _OUT_AFTER, _CATCH_UP, _BACKFILL = 600, 8, 40
 
-Tree = tuple[tuple[str, tuple[tuple[int, int], ...]], ...]
-"""Each host with its OSDs and their weights."""
+
+def pool_of(pg: int) -> Pool:
+    """Return the pool of a PG. The PGs of all pools are numbered in one row."""
+    return POOLS[pg // PGS]
 
 
-@cache
-def _draw(*key: object) -> float:
-    return (int.from_bytes(hashlib.md5(repr(key).encode()).digest()[:4]) + 1) / 2**32  # noqa: S324
+def pg_name(pg: int) -> str:
+    return f"{pool_of(pg).id}.{pg % PGS:x}"
 
 
-def _straw(weights, *key):
-    return max(weights, key=lambda item: math.log(_draw(item, *key)) / weights[item])
-
-
-@cache
-def crush(tree: Tree, lowered: tuple[tuple[int, float], ...]) -> tuple[tuple[int, ...], ...]:
-    """Return the OSDs of each PG. Like CRUSH, it gives up on a host that it draws too rarely."""
-    hosts = {host: {osd: weight for osd, weight in osds if weight} for host, osds in tree}
-    sums = {host: sum(osds.values()) for host, osds in hosts.items() if osds}
-    reweights, places = dict(lowered), []
-    for seed in range(PGS):
-        chosen: dict[str, int] = {}
-        for copy in range(SIZE if sums else 0):
-            for turn in range(copy, copy + _TRIES):
-                host = _straw(sums, seed, turn)
-                osd = _straw(hosts[host], seed, turn)
-                if host not in chosen and _draw(osd, seed) <= reweights.get(osd, 1):
-                    chosen[host] = osd
-                    break
-        places.append(tuple(chosen.values()))
-    return tuple(places)
+def pg_number(name: str) -> int:
+    pool, _, seed = name.partition(".")
+    return (int(pool) - 1) * PGS + int(seed, 16)
 
 
 @dataclass(slots=True)
@@ -65,17 +47,18 @@ class Osd:
 
 @dataclass(slots=True)
 class Placement:
-    """`copies` has for each PG the OSDs that hold its newest write."""
+    """`copies` has for each PG the replicas or shards with its newest write."""
 
+    pools: Sequence[Pool] = (REPLICATED,)
     osds: dict[int, Osd] = field(default_factory=dict)
     hosts: set[str] = field(default_factory=set)
     upmaps: dict[int, tuple[int, ...]] = field(default_factory=dict)
     flags: set[str] = field(default_factory=set)
     noout: set[str] = field(default_factory=set)
     epoch: int = 1
-    copies: list[set[int]] = field(default_factory=list)
-    _copying: dict[tuple[int, int], float] = field(default_factory=dict)
-    _outdated: set[tuple[int, int]] = field(default_factory=set)
+    copies: list[set[Copy]] = field(default_factory=list)
+    _copying: dict[tuple[int, Copy], float] = field(default_factory=dict)
+    _outdated: set[tuple[int, Copy]] = field(default_factory=set)
 
     @property
     def tree(self) -> Tree:
@@ -84,40 +67,48 @@ class Placement:
             for host in sorted(self.hosts)
         )
 
-    def _raw(self) -> tuple[tuple[int, ...], ...]:
-        lowered = ((x, osd.reweight) for x, osd in self.osds.items() if osd.reweight < 1)
-        return crush(self.tree, tuple(sorted(lowered)))
+    def _raw(self) -> Places:
+        lowered = sorted((x, osd.reweight) for x, osd in self.osds.items() if osd.reweight < 1)
+        return tuple(osds for pool in self.pools for osds in pool.places(self.tree, (*lowered,)))
 
     def changed(self) -> None:
         """Begin an epoch. The mons drop an upmap that is needless, or names a weightless OSD."""
         self.epoch += 1
         raw = self._raw()
         self.upmaps = {
-            seed: osds
-            for seed, osds in self.upmaps.items()
-            if all(x in self.osds for x in osds)
+            pg: osds
+            for pg, osds in self.upmaps.items()
+            if all(x in self.osds for x in osds if x != HOLE)
             if self._is_ignored(osds)
-            or (osds != raw[seed] and all(self.osds[x].weight for x in osds))
+            or (osds != raw[pg] and all(self.osds[x].weight for x in osds if x != HOLE))
         }
 
     def _is_ignored(self, upmap: Collection[int]) -> bool:
-        return not all(self.osds[x].reweight for x in upmap)
+        return not all(self.osds[x].reweight for x in upmap if x != HOLE)
 
-    def sets(self) -> Iterator[tuple[list[int], list[int]]]:
-        """Yield for each PG the OSDs that should have it (`up`), and those that serve it."""
-        for seed, (raw, copies) in enumerate(zip(self._raw(), self.copies, strict=False)):
-            named = self.upmaps.get(seed, ())
+    def sets(self) -> Iterator[tuple[list[Copy], list[Copy]]]:
+        """Yield for each PG the copies that it should have (`up`), and those that serve it."""
+        for pg, (raw, copies) in enumerate(zip(self._raw(), self.copies, strict=False)):
+            pool, named = pool_of(pg), self.upmaps.get(pg, ())
             places = named if named and not self._is_ignored(named) else raw
-            up = [x for x in places if self.osds[x].up]
-            others = sorted(x for x in copies if self.osds[x].up and x not in up)
-            yield up, [*(x for x in up if x in copies), *others][:SIZE]
+            up = [x for x in pool.copies_on(places) if self.osds[x[0]].up]
+            yield up, pool.acting(up, [x for x in copies if self.osds[x[0]].up])
 
     def active(self, without: Collection[int] = ()) -> set[int]:
         staying = {x for x, osd in self.osds.items() if osd.up and x not in without}
-        return {seed for seed, osds in enumerate(self.copies) if len(osds & staying) >= MIN_SIZE}
+        return {pg for pg, count in self._counts(staying) if count >= pool_of(pg).min_size}
 
-    def create_pool(self) -> None:
-        self.copies = [set(osds) for osds in self._raw()]
+    def spare_copies(self, without: Collection[int] = ()) -> dict[int, int]:
+        """Return how many copies each PG can lose. Below 0, its data is gone."""
+        counts = self._counts(self.osds.keys() - without)
+        return {pg: count - pool_of(pg).needed for pg, count in counts}
+
+    def _counts(self, osds: Collection[int]) -> Iterator[tuple[int, int]]:
+        for pg, copies in enumerate(self.copies):
+            yield pg, pool_of(pg).count([x for x in copies if x[0] in osds])
+
+    def create_pools(self) -> None:
+        self.copies = [set(pool_of(pg).copies_on(osds)) for pg, osds in enumerate(self._raw())]
 
     def set_running(self, uuids: Collection[str], now: float) -> None:
         for osd in self.osds.values():
@@ -129,9 +120,8 @@ class Placement:
                     self.changed()
 
     def forget_data(self, osd: int) -> None:
-        for copies in self.copies:
-            copies.discard(osd)
-        self._outdated = {pair for pair in self._outdated if pair[1] != osd}
+        self.copies = [{x for x in copies if x[0] != osd} for copies in self.copies]
+        self._outdated = {(pg, copy) for pg, copy in self._outdated if copy[0] != osd}
 
     def pass_time(self, seconds: float, now: float) -> None:
         for osd in self.osds.values():
@@ -139,41 +129,50 @@ class Placement:
             if is_late and osd.reweight and osd.host not in self.noout:
                 osd.reweight, osd.out_from = 0.0, osd.reweight
                 self.changed()
-        for seed, (up, acting) in enumerate(self.sets()):
-            copies = self.copies[seed]
-            if len(acting) >= MIN_SIZE:
-                self._outdated |= {(seed, x) for x in copies if not self.osds[x].up}
-                copies -= {x for x in copies if not self.osds[x].up}
-            is_held = "norebalance" in self.flags and len(acting) == SIZE
-            for pair in ((seed, x) for x in up if x not in copies and acting and not is_held):
-                self._copying[pair] = self._copying.get(pair, 0) + seconds
-                if self._copying[pair] >= (_CATCH_UP if pair in self._outdated else _BACKFILL):
-                    del self._copying[pair]
-                    self._outdated.discard(pair)
-                    copies.add(pair[1])
-            if len(up) == SIZE and copies >= set(up):
-                copies &= set(up)
+        for pg, (up, acting) in enumerate(self.sets()):
+            self._write_and_recover(pg, up, acting, seconds)
+
+    def _write_and_recover(self, pg: int, up: list[Copy], acting: list[Copy], seconds: float):
+        pool, copies = pool_of(pg), self.copies[pg]
+        if len(acting) >= pool.min_size:
+            missed = {x for x in copies if not self.osds[x[0]].up}
+            self._outdated |= {(pg, x) for x in missed}
+            copies -= missed
+        is_held = "norebalance" in self.flags and len(acting) == pool.size
+        can_recover = len(acting) >= pool.needed and not is_held
+        for pair in ((pg, x) for x in up if x not in copies and can_recover):
+            self._copying[pair] = self._copying.get(pair, 0) + seconds
+            if self._copying[pair] >= (_CATCH_UP if pair in self._outdated else _BACKFILL):
+                del self._copying[pair]
+                self._outdated.discard(pair)
+                copies.add(pair[1])
+        if len(up) == pool.size and copies >= set(up):
+            copies &= set(up)
 
     def reports(self) -> list[Mapping]:
         """Return what `ceph pg ls` lists."""
         return [
             {
-                "pgid": f"1.{seed:x}",
-                "state": _state(up, acting),
-                "up": up,
-                "acting": acting,
-                "avail_no_missing": [str(x) for x in acting],
+                "pgid": pg_name(pg),
+                "state": _state(pool_of(pg), up, acting),
+                "up": pool_of(pg).listed(up),
+                "acting": pool_of(pg).listed(acting),
+                "avail_no_missing": [_copy_name(*copy) for copy in acting],
                 "reported_epoch": self.epoch,
             }
-            for seed, (up, acting) in enumerate(self.sets())
+            for pg, (up, acting) in enumerate(self.sets())
         ]
 
 
-def _state(up: list[int], acting: list[int]) -> str:
-    if not acting:
+def _copy_name(osd: int, shard: int) -> str:
+    return str(osd) if shard == NO_SHARD else f"{osd}({shard})"
+
+
+def _state(pool: Pool, up: list[Copy], acting: list[Copy]) -> str:
+    if len(acting) < pool.needed:
         return "down"
-    words = ["active" if len(acting) >= MIN_SIZE else "peered"]
-    if len(acting) < SIZE:
+    words = ["active" if len(acting) >= pool.min_size else "peered"]
+    if len(acting) < pool.size:
         words += ["undersized", "degraded"]
     if set(up) != set(acting):
         words += ["remapped", "backfilling" if set(up) - set(acting) else "clean"]

@@ -1,0 +1,267 @@
+"""Simulated hosts with a filesystem, an object store and NFS servers, and a client of each.
+
+The clients of S3 and NFS use any daemon that serves, as behind a load balancer. A daemon serves
+some seconds after its start, and only with its key. The pools of these resources have no PGs.
+"""
+
+import errno
+from dataclasses import dataclass, field
+from functools import partial
+
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.ceph.ceph_client import (
+    CephError,
+)
+from ansible_collections.ceph_orchestrator.ceph.plugins.module_utils.cluster.cephfs import (
+    filesystems,
+)
+
+from tests.fakes.machines import daemons
+from tests.fakes.machines.commands import Client
+from tests.fakes.machines.living import Living, TaskError
+from tests.fakes.machines.mds_map import MdsMap
+from tests.fakes.machines.pools import POOLS, REPLICATED
+
+FATAL_OPTION = "rgw_thread_pool_size"
+"""A simulated gateway that has this option runs, and never serves."""
+
+_USERS = {"mds": "mds.", "rgw": "client.rgw.", "nfs": "client.nfs-ganesha."}
+_PROGRAMS = ("radosgw", "radosgw-admin", "ganesha.nfsd")
+_START_SECONDS = 10
+
+
+class MdsClient(Client):
+    """Also answers the commands that concern MDS."""
+
+    def ask_fs_dump(self):
+        return self._cluster.mds_map.dump() if self._cluster.mds_map else super().ask_fs_dump()
+
+    def ask_mds_ok_to_stop(self, ids):
+        if not self._cluster.mds_map.is_ok_to_stop(ids):
+            raise CephError(errno.EBUSY, "insufficient standby MDS daemons to stop these")
+
+    def do_mds_fail(self, role_or_gid):
+        """The MDS starts anew, as a standby."""
+        (mds,) = (x for x, gid in self._cluster.mds_map.gids.items() if str(gid) == role_or_gid)
+        self._cluster.started.pop(f"mds.{mds}")
+
+
+@dataclass(slots=True)
+class Serving(Living):
+    """`started` has the time at which each running MDS, gateway and NFS server began.
+
+    `has_unseen_failure` is true during a step if a host has failed since the look. Nothing asks
+    again whether these daemons serve, so what their clients lose then is put down to the fault.
+
+    `is_admin_asking` is true during `host maintenance`. An admin may give up the last gateway or
+    NFS server, and is warned. Only for an MDS does Ceph have `ok-to-stop`.
+    """
+
+    VERSIONED = ("mon", "mgr", "osd", "mds", "rgw")
+
+    mds_map: MdsMap | None = None
+    started: dict[str, float] = field(default_factory=dict)
+    misconfigured: set[str] = field(default_factory=set)
+    has_unseen_failure: bool = False
+    is_admin_asking: bool = False
+
+    @property
+    def client(self):
+        return MdsClient(self)
+
+    # What the clients get
+
+    def _why_not_serving(self, unit):
+        name = f"{unit.type}.{unit.id}"
+        if f"{_USERS[unit.type]}{unit.id}" not in self.users:
+            return "Ceph refuses its key"
+        is_ready = self.clock - self.started.get(name, self.clock) >= _START_SECONDS
+        return "" if is_ready and name not in self.misconfigured else "it does not answer"
+
+    def serving(self, kind, without=()):
+        placed = (unit for host, unit in self.units(kind) if host.name not in without)
+        return sorted(unit.id for unit in placed if not self._why_not_serving(unit))
+
+    def clients_without(self, hosts):
+        """List the clients that would be served if these hosts were switched off."""
+        mds, gateways, servers = (self.serving(kind, hosts) for kind in _USERS)
+        has_files = self.mds_map is not None and self.mds_map.can_serve_with(mds)
+        served = {"CephFS": has_files, "S3": gateways, "NFS": has_files and servers}
+        mons = (mon.id for host, mon in self.units("mon") if host.name in hosts)
+        has_quorum = self.has_quorum_without(mons)
+        return {f"the {name} client" for name in served if served[name] and has_quorum}
+
+    def apply(self, variables, *, check=False):
+        running = {name for name, machine in self.machines.items() if machine.reachable}
+        if event := self.meanwhile:
+            self.meanwhile = None
+            event()
+        self.has_unseen_failure = any(not self.machines[name].reachable for name in running)
+        try:
+            return Living.apply(self, variables, check=check)
+        finally:
+            self.has_unseen_failure = False
+
+    def _outcome(self, playbook, names, failures):
+        """`reboot.yml` ends before its hosts go down, and gathers no facts."""
+        return Living._outcome(self, playbook, [] if playbook == "reboot.yml" else names, failures)
+
+    def _assets(self):
+        assets = Living._assets(self)
+        if self.has_unseen_failure:
+            return assets
+        away = self.in_maintenance()
+        served = self.clients_without(())
+        promised = self.clients_without(away) if away else served
+        if self.is_admin_asking:
+            promised = promised & {"the CephFS client"}
+        return {
+            *assets,
+            *served,
+            *(f"{name}, without the hosts in maintenance" for name in promised),
+        }
+
+    def settle(self):
+        Living.settle(self)
+        placed = (pair for kind in _USERS for pair in self.units(kind))
+        running = (
+            f"{x.type}.{x.id}" for host, x in placed if host.reachable and x.active == "active"
+        )
+        self.started = {name: self.started.get(name, self.clock) for name in running}
+        if self.mds_map and self.quorum():
+            self.mds_map.follow(self.serving("mds"))
+
+    # What a look sees
+
+    def report(self, machine):
+        report = Living.report(self, machine)
+        for daemon, unit in zip(report["daemons"], machine.units.values(), strict=True):
+            if unit.type in _USERS and unit.active == "active":
+                daemon["not_serving"] = self._why_not_serving(unit)
+                daemon["running_seconds"] = self.clock - self.started[f"{unit.type}.{unit.id}"]
+        return {**report, "binaries": [*report["binaries"], *_PROGRAMS]}
+
+    def view(self):
+        view = Living.view(self)
+        return {
+            **view,
+            "pools": [*view["pools"], *map(dict, self.pools.values())],
+            "filesystems": self._filesystems(),
+            "gateways_with_peers": {},
+        }
+
+    def _filesystems(self):
+        pools = [{"pool": pool["id"], "pool_name": name} for name, pool in self.pools.items()]
+        return filesystems.filesystems(self.client.ask_fs_dump(), {"pools": pools})
+
+    # The roles
+
+    def _operations(self, variables):
+        if variables.playbook != "objects.yml":
+            yield from Living._operations(self, variables)
+            return
+        roles = {"pools": self._pools, "mds": self._mds, "filesystems": self._filesystem}
+        roles |= {"object_stores": lambda _variables: (), "rgw": self._rgw, "nfs": self._nfs}
+        for role in variables.extra["object_roles"]:
+            yield from roles[role](variables)
+
+    def _pools(self, variables):
+        return (partial(self.keep_pool, pool) for pool in variables.extra["pools_wanted"])
+
+    def keep_pool(self, wanted):
+        is_new = wanted["name"] not in self.pools
+        Living.keep_pool(self, wanted)
+        if is_new:
+            own = {"id": len(POOLS) + len(self.pools), "rule": REPLICATED.rule()["rule_name"]}
+            self.pools[wanted["name"]] |= own | {"min_size": REPLICATED.min_size}
+
+    def _mds(self, variables):
+        for setting in variables.extra.get("mds_settings", ()):
+            yield partial(self.store.set, {**setting, "owned": False})
+        yield from self._keep_filesystems(variables.extra.get("mds_alone", ()))
+        yield from self._set_up("mds", "mds_daemons", variables)
+
+    def _filesystem(self, variables):
+        yield from self._keep_filesystems(variables.extra["filesystems_wanted"])
+        yield from self._remove("mds", variables)
+        for option in variables.extra.get("mds_removed_settings", ()):
+            yield partial(self.store.remove, option)
+
+    def _keep_filesystems(self, wanted):
+        for filesystem in wanted:
+            yield partial(self.keep_filesystem, filesystem)
+            self._await(
+                lambda own=filesystem: filesystems.not_ready_reason(own, *self._filesystems())
+            )
+
+    def keep_filesystem(self, wanted):
+        metadata, *data = (
+            self.pools[x]["id"] for x in (wanted["metadata_pool"], *wanted["data_pools"])
+        )
+        self.mds_map = self.mds_map or MdsMap(wanted["name"], metadata, data)
+        for setting in ("max_mds", "standby_replay", "standbys_wanted"):
+            setattr(self.mds_map, setting, wanted[setting])
+
+    def _rgw(self, variables):
+        yield from self._set_up("rgw", "rgw_daemons", variables)
+        yield from self._remove("rgw", variables)
+
+    def _nfs(self, variables):
+        extra = variables.extra
+        if extra.get("nfs_create_pool"):
+            pool = {"name": ".nfs", "owner": "", "size": REPLICATED.size, "application": "nfs"}
+            yield partial(self.keep_pool, pool)
+        for cluster in extra.get("nfs_clusters", ()):
+            yield partial(self._record, f"CephNFS/{cluster['name']}", cluster["record"])
+            servers = {f"NfsServer/{server}": cluster["name"] for server in cluster["servers"]}
+            yield partial(self.made.update, servers)
+        for export in extra.get("nfs_exports", ()):
+            name = f"NfsExport/{export['cluster']}{export['pseudo_path']}"
+            yield partial(self._record, name, export["record"])
+        yield from self._set_up("nfs", "nfs_servers", variables)
+        yield from self._remove("nfs", variables)
+        for server in extra.get("nfs_former_servers", ()):
+            yield partial(self.made.pop, f"NfsServer/{server}", None)
+            yield partial(self.users.discard, f"{_USERS['nfs']}{server}")
+
+    def _record(self, name, record):
+        self.made[name] = f"{record}-{self.pools['.nfs']['id']}"
+
+    def _entries(self, variable, variables):
+        for host in variables.targets:
+            for entry in variables.hosts[host].get(variable, ()):
+                yield self.machines[host], entry
+
+    def _set_up(self, kind, variable, variables):
+        """The hosts work in parallel, so all their daemons are down before the first one serves."""
+        entries, units = list(self._entries(variable, variables)), []
+        for machine, entry in entries:
+            yield partial(self.users.add, f"{_USERS[kind]}{entry['id']}")
+            units.append(machine.daemon(kind, entry["id"], variables.extra["ceph_fsid"]))
+            yield partial(self._start, machine, units[-1], entry, variables)
+        if kind != "mds":  # the role filesystems waits for those
+            self._await(lambda: next(filter(None, map(self._why_not_serving, units)), ""))
+
+    def _start(self, machine, unit, entry, variables):
+        name = f"{unit.type}.{unit.id}"
+        self.renew(machine, variables, name)
+        daemons.start(self, machine, unit.type, unit.id, entry["record"])
+        is_fatal = FATAL_OPTION in entry.get("settings", ())
+        (self.misconfigured.add if is_fatal else self.misconfigured.discard)(name)
+
+    def _remove(self, kind, variables):
+        for machine, entry in self._entries(f"{kind}_removed", variables):
+            yield partial(machine.stop, f"{kind}.{entry['id']}")
+            yield partial(machine.forget, f"{kind}.{entry['id']}", "delete")
+            yield partial(self.users.discard, f"{_USERS[kind]}{entry['id']}")
+
+    def _await(self, obstacle):
+        if obstacle():
+            self.wait(_START_SECONDS)
+        if why := obstacle():
+            raise TaskError(why)
+
+    def unit_of(self, user):
+        names = (
+            f"{kind}.{user.removeprefix(x)}" for kind, x in _USERS.items() if user.startswith(x)
+        )
+        return next(names, user)

@@ -1,0 +1,113 @@
+"""A life on hosts whose cluster also has a filesystem, an object store and NFS servers."""
+
+import json
+from dataclasses import replace
+from functools import cache
+
+from orchestrator.kinds.table import CHILDREN
+from orchestrator.model import manifest
+from tests.fakes.machines.serving import FATAL_OPTION, Serving
+from tests.simulation import promises
+from tests.simulation.life import Life, pick
+
+_KINDS = ("mds", "rgw", "nfs")
+_POOL = {"replicated": {"size": 3}}
+
+
+@cache
+def _children(text):
+    return manifest.parse_manifest(text, source="cluster.yaml", kinds=CHILDREN).children
+
+
+def _document(kind, name, spec):
+    metadata = {"name": name, "namespace": "rook-ceph"}
+    return json.dumps(
+        {"apiVersion": "ceph.rook.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+    )
+
+
+class LifeWithClients(Life):
+    MODEL = Serving
+
+    def __init__(self, *shape, **named):
+        self.servers = {}
+        super().__init__(*shape, **named)
+        self.servers = {
+            "mds": {"activeCount": 1, "activeStandby": True},
+            "rgw": {"instances": 2, "port": 80},
+            "nfs": {"active": 2},
+        }
+        assert self.run().plan.converged
+        promises.check_clients(self.ceph)
+
+    def world(self):
+        children = _children(self._manifest()) if self.servers else ()
+        return replace(super().world(), children=lambda _cluster: children, has_all_children=True)
+
+    def _manifest(self):
+        mds, gateway, server = (self.servers[kind] for kind in _KINDS)
+        filesystem = {"metadataPool": _POOL, "dataPools": [_POOL], "metadataServer": mds}
+        store = {"metadataPool": _POOL, "dataPool": _POOL, "gateway": gateway}
+        export = {"pseudoPath": "/files", "filesystemName": "files"}
+        documents = (
+            _document("CephCluster", "test", {"dataDirHostPath": "/var/lib/rook"}),
+            _document("CephFilesystem", "files", filesystem),
+            _document("CephObjectStore", "objects", store),
+            _document("CephNFS", "shares", {"server": server, "exports": [export]}),
+        )
+        return "\n---\n".join(documents)
+
+    def _pick_daemon(self, number):
+        """Return the name of an MDS, gateway or NFS server, and its unit."""
+        kind = _KINDS[number % 3]
+        units = {f"{kind}.{unit.id}": unit for _, unit in self.ceph.units(kind)}
+        name = pick(units, number // 3)
+        return name, units[name]
+
+    # Commands
+
+    def maintenance(self, number):
+        before = self.ceph.clients_without(self.ceph.in_maintenance())
+        self.ceph.is_admin_asking = True
+        super().maintenance(number)
+        self.ceph.is_admin_asking = False
+        if lost := before - self.ceph.clients_without(self.ceph.in_maintenance()):
+            plan = self.workstation().plan()[0]
+            codes = {reason.code for reason in (*plan.notices, *plan.blocked)}
+            assert "NoDaemonLeft" in codes, f"nobody is told that {min(lost)} needs the host"
+
+    def restart_server(self, number):
+        self._store(f"restart/{self._pick_daemon(number)[0]}", {})
+
+    def restart_service(self, number):
+        for _, unit in self.ceph.units(_KINDS[number % 3]):
+            self._store(f"restart/{unit.type}.{unit.id}", {})
+
+    # Edits. Made twice, each is undone.
+
+    def edit_servers(self, number):
+        server = self.servers[_KINDS[number % 3]]
+        if not server.pop("resources", None):
+            server["resources"] = {"limits": {"memory": "8Gi"}}
+
+    def edit_server_count(self, number):
+        """There is always one to spare, as nobody can restart a lone daemon without an outage."""
+        kind = _KINDS[number % 3]
+        field, fewest = {"mds": ("activeCount", 1), "rgw": ("instances", 2), "nfs": ("active", 2)}[
+            kind
+        ]
+        self.servers[kind][field] = fewest + (self.servers[kind][field] == fewest)
+
+    def break_gateways(self, _number=0):
+        if not self.servers["rgw"].pop("rgwConfig", None):
+            self.servers["rgw"]["rgwConfig"] = {FATAL_OPTION: "1"}
+
+    # Faults
+
+    def server_crashes(self, number):
+        self._pick_daemon(number)[1].active = "inactive"
+
+    def end(self):
+        self.servers["rgw"].pop("rgwConfig", None)
+        super().end()
+        promises.check_clients(self.ceph)
