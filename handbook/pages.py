@@ -2,7 +2,17 @@
 
 from pathlib import Path
 
-from handbook import checks, commands, decisions, diagram, kinds, manifest, moved, roles
+from handbook import (
+    checks,
+    commands,
+    decisions,
+    diagram,
+    kinds,
+    manifest,
+    moved,
+    reason_codes,
+    roles,
+)
 from orchestrator.cli import cli
 
 DOCS = Path(__file__).resolve().parents[1] / "docs"
@@ -15,6 +25,7 @@ def made() -> dict[str, str]:
         "decisions/index.md": decisions.page(DOCS / "decisions"),
         "images/pass.svg": diagram.drawn(DOCS / "images" / "pass.yaml"),
         "manifest.md": manifest.page(),
+        "troubleshooting.md": reason_codes.page(),
         **kinds.pages(),
         **moved.pages(),
         **{f"../roles/{name}": text for name, text in roles.made().items()},

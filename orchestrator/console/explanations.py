@@ -1,32 +1,69 @@
-"""Reads the explanations of reason codes from the documentation.
+"""Reads the table that says what each reason code means and what to do about it.
 
-The HTML report includes them, because it can't link to the documentation.
+The manual's page of the codes is made from it. The HTML report quotes it, because it can't link
+to the manual.
 """
 
 import re
+import tomllib
+from collections.abc import Mapping
+from dataclasses import dataclass
 from functools import cache
+from pathlib import Path
 
-from orchestrator.console import links
-
-TITLE = re.compile(r"^#{1,3} +(\S.*)$", re.MULTILINE)
+TABLE = Path(__file__).with_name("reason_codes.toml")
 LINK = re.compile(r"\[([^\[\]]+)\]\([^()]*\)")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Explanation:
+    """What one code means and what to do about it, in Markdown."""
+
+    meaning: str
+    remedy: str = ""
+
+    @property
+    def markdown(self) -> str:
+        remedy = f"\n\n**What to do:** {self.remedy.strip()}" if self.remedy else ""
+        return self.meaning.strip() + remedy
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Subject:
+    """The codes of one subject, such as mons. `reasons` occur only in conditions and Events."""
+
+    title: str
+    intro: str
+    codes: Mapping[str, Explanation]
+    reasons: Mapping[str, Explanation]
+
+
+@cache
+def subjects() -> tuple[Subject, ...]:
+    """Return the whole table, in its order."""
+    return tuple(
+        Subject(
+            title=subject["title"],
+            intro=subject.get("intro", "").strip(),
+            codes=_explained(subject.get("codes", {})),
+            reasons=_explained(subject.get("reasons", {})),
+        )
+        for subject in tomllib.loads(TABLE.read_text(encoding="utf-8")).values()
+    )
 
 
 @cache
 def explanations() -> dict[str, tuple[str, ...]]:
-    """Return the explanation of each code, as paragraphs of plain text.
-
-    The result is empty if the documentation isn't installed.
-    """
-    try:
-        text = links.troubleshooting_file().read_text(encoding="utf-8")
-    except OSError:
-        return {}
-    titles = TITLE.split(text)[1:]
+    """Return the explanation of each code of plans and disks, as paragraphs of plain text."""
     return {
-        title: tuple(_strip_markdown(part) for part in body.strip().split("\n\n"))
-        for title, body in zip(titles[::2], titles[1::2], strict=True)
+        code: tuple(map(_strip_markdown, explanation.markdown.split("\n\n")))
+        for subject in subjects()
+        for code, explanation in subject.codes.items()
     }
+
+
+def _explained(rows: Mapping[str, Mapping[str, str]]) -> dict[str, Explanation]:
+    return {code: Explanation(**texts) for code, texts in rows.items()}
 
 
 def _strip_markdown(markdown: str) -> str:

@@ -54,7 +54,7 @@ def of_page() -> list[str]:
 
 
 def test_the_page_explains_every_code_of_the_source_and_no_other() -> None:
-    assert set(of_page()) == of_source()
+    assert set(of_page()) == of_source(), "handbook/reason_codes.py says how to add a code"
 
 
 def test_no_code_is_explained_twice() -> None:
@@ -121,5 +121,4 @@ def test_a_link_leads_to_the_site_if_one_is_served(monkeypatch):
 def test_every_code_has_an_explanation_to_show():
     found = explanations()
     assert of_source() <= set(found)
-    assert "Devices" in found  # what `orchestrator devices` leads to
     assert found["NoQuorum"][-1].startswith("What to do: ")
