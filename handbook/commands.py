@@ -1,15 +1,15 @@
 """Makes the page about all commands and options from click's definitions."""
 
-import re
+from collections import Counter
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 import click
 
 HEAD = """\
-# Every command
+# Commands
 
-`orchestrator COMMAND --help` says the same. `make reference` makes this page from the program.
+`make reference` makes this page from the texts that `orchestrator COMMAND --help` prints.
 
 <!-- run: here -->
 ```console
@@ -23,16 +23,15 @@ Usage: orchestrator plan [OPTIONS]
 | command | what it does |
 |---|---|
 """
-PASSWORDS = """
-## Options for passwords
+SHARED = """
+## Shared options
 
-They work [as in Ansible](inventory.md#passwords).
+Most commands take these options. Those for passwords work [as in Ansible](inventory.md#passwords).
 
-| option | meaning |
-|---|---|
 """
-PASSWORD_ROW = re.compile(r"^\| [^|]*`--[a-z-]+-pass(?:word-file)?`.*\n", re.MULTILINE)
-LINK_ROW = "| `--ask-pass` and others | See [passwords](#options-for-passwords). |\n"
+TABLE = "| option | meaning |\n|---|---|\n"
+SHARED_BY = 20
+"""An option that this many commands have, with the same text, is described only once."""
 EXIT_CODES = """
 ## Exit codes
 
@@ -42,6 +41,7 @@ EXIT_CODES = """
 | 1 | a run failed; or nothing is known, as no host was reachable or there was no run yet |
 | 2 | a mistake in the options, the manifest or the inventory; no host was touched |
 | 3 | blocked: this cannot be done now, or Kubernetes refused it; the message has the reason |
+| 3, 4 | `audit`: [a warning, or a critical finding](audit.md#for-cron-and-ci) |
 | 10 | `plan`, `run --check`: changes are pending |
 | 128 + signal | interrupted |
 
@@ -49,24 +49,47 @@ With code 2 the message names every mistake at once, with file, line, field, val
 """
 
 
+class Option(NamedTuple):
+    """An option's first name, and its row in a table."""
+
+    flag: str
+    row: str
+
+
 def page(group: click.Group) -> str:
     """Return the page that describes all commands of a click group, sorted by name."""
     # Pass the group's own settings. Otherwise click would create and cache a wrong help option.
     context = click.Context(group, info_name="orchestrator", **group.context_settings)
-    found = dict(_leaves(group))
+    commands = dict(_leaves(group))
     rows = [
         f"| [`{name}`](#orchestrator-{name.replace(' ', '-')}) | {_line(command.help)} |\n"
-        for name, command in found.items()
+        for name, command in commands.items()
     ]
-    parts = [_command(command, name, context) for name, command in found.items()]
-    passwords = dict.fromkeys(PASSWORD_ROW.findall("".join(parts)))
-    return "".join([HEAD, *rows, *map(_link_passwords, parts), PASSWORDS, *passwords, EXIT_CODES])
+    options = {name: _options(command, context) for name, command in commands.items()}
+    counts = Counter(option for own in options.values() for option in own)
+    shared = [option for option, count in counts.items() if count >= SHARED_BY]
+    sections = [
+        _description(command, name, context) + _own_options(options[name], shared)
+        for name, command in commands.items()
+    ]
+    return "".join([HEAD, *rows, SHARED, _table(shared), *sections, EXIT_CODES])
 
 
-def _link_passwords(section: str) -> str:
-    """Replace the options for passwords, which most commands share, with one link."""
-    rest, removed = PASSWORD_ROW.subn("", section)
-    return rest + LINK_ROW if removed else rest
+def _own_options(options: list[Option], shared: list[Option]) -> str:
+    """Return the table of a command's own options, and a sentence on the shared ones."""
+    own = [option for option in options if option not in shared]
+    taken = [option.flag for option in shared if option in options]
+    others = [option.flag for option in shared if option not in options]
+    link = "[shared options](#shared-options)"
+    if 2 * len(taken) < len(others):
+        sentence = f"Of the {link}, it takes {', '.join(taken)}."
+    else:
+        sentence = f"It takes all {link}{' but ' if others else ''}{', '.join(others)}."
+    return (f"\n{_table(own)}" if own else "") + (f"\n{sentence}\n" if taken else "")
+
+
+def _table(options: list[Option]) -> str:
+    return TABLE + "".join(f"{option.row}\n" for option in options)
 
 
 def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.Command]]:
@@ -78,30 +101,23 @@ def _leaves(group: click.Group, prefix: str = "") -> Iterator[tuple[str, click.C
             yield from _leaves(command, f"{prefix}{name} ")
 
 
-def _command(command: click.Command, name: str, parent: click.Context) -> str:
+def _description(command: click.Command, name: str, parent: click.Context) -> str:
     context = click.Context(command, info_name=name, parent=parent)
-    words = " ".join([context.command_path, *command.collect_usage_pieces(context)])
-    options = [
-        one.to_info_dict() | {"hint": _hint(one, context)}
-        for one in command.get_params(context)
-        if isinstance(one, click.Option) and not one.hidden and "--help" not in one.opts
+    usage = " ".join([context.command_path, *command.collect_usage_pieces(context)])
+    lines = ["", f"## orchestrator {name}", "", *_paragraphs(command.help), "```text", usage, "```"]
+    return "\n".join(lines) + "\n"
+
+
+def _options(command: click.Command, parent: click.Context) -> list[Option]:
+    context = click.Context(command, parent=parent)
+    return [
+        Option(
+            flag=f"`{option.opts[0]}`",
+            row=_row(option.to_info_dict() | {"hint": _hint(option, context)}),
+        )
+        for option in command.get_params(context)
+        if isinstance(option, click.Option) and not option.hidden and "--help" not in option.opts
     ]
-    return "\n".join(
-        [
-            "",
-            f"## orchestrator {name}",
-            "",
-            *_paragraphs(command.help),
-            "```text",
-            words,
-            "```",
-            "",
-            "| option | meaning |",
-            "|---|---|",
-            *(_option(one) for one in options),
-            "",
-        ]
-    )
 
 
 def _paragraphs(text: str | None) -> Iterator[str]:
@@ -122,7 +138,7 @@ def _hint(option: click.Option, context: click.Context) -> str:
     return text.removeprefix(written).strip()
 
 
-def _option(option: dict[str, Any]) -> str:
+def _row(option: dict[str, Any]) -> str:
     names = ", ".join(f"`{name}`" for name in [*option["opts"], *option["secondary_opts"]])
     value = "" if option["is_flag"] else f" {_value(option['type'])}"
     meaning = " ".join(part for part in (option["help"], option["hint"]) if part)

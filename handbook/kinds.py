@@ -1,6 +1,10 @@
 """Makes a page for each kind other than CephCluster, with all its fields."""
 
-from handbook.fields import Field, fields
+from collections.abc import Iterator
+
+from handbook import field_table
+from handbook.fields import Field, fields, fields_and_sections
+from orchestrator.kinds.pools.spec import PoolSpec
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.platform import Platform
@@ -16,15 +20,16 @@ is in one of the [files of the manifest](../files.md).{blocks}
 
 Paths are below `spec`. `[]` stands for any element of a list, `*` for any key of a map. `null`
 means the same as no field. A required field is needed only if the section above it is there.
-If you set a field that has no effect, a warning or the plan names it.
+Bold text says where a field has no effect. If you set such a field, a warning or the plan names it.
 `make reference` makes this page.
 
-| field | type | default | has an effect | meaning |
-|---|---|---|---|---|
-{rows}"""
+{table}"""
 OWN_NAMESPACE = "It has the namespace of its `CephCluster`"
 ANY_NAMESPACE = "It may be in any namespace"
 BLOCKS = " In Kubernetes a cluster is not deleted while it has one."
+NO_EFFECT = "No effect."
+POOL_FIELDS = tuple(field.path for field in fields(PoolSpec))
+(BLOCK_POOL,) = (kind for kind in CHILDREN if kind.name == "CephBlockPool")
 
 
 def pages() -> dict[str, str]:
@@ -37,17 +42,44 @@ def _page(kind: Kind) -> str:
         kind=kind,
         namespace=ANY_NAMESPACE if kind.cluster_namespace else OWN_NAMESPACE,
         blocks=BLOCKS if kind.blocks_deletion else "",
-        rows="".join(_row(kind, one) for one in fields(kind.spec)),
+        table=field_table.HEAD + "".join(_rows(kind)),
     )
 
 
-def _row(kind: Kind, one: Field) -> str:
-    default = one.default if one.default in {"", "required"} else f"`{one.default}`"
-    cells = (f"`{one.path}`", one.type, default, _effect(kind, one), one.description)
-    return f"| {' | '.join(cells)} |\n"
+def _rows(kind: Kind) -> Iterator[str]:
+    """Yield a row for each field. A pool has one row, which links to the fields of CephBlockPool.
+
+    A field of a pool keeps its own row if it has an effect here that it lacks there.
+    """
+    paths = {field.path for field in fields(kind.spec)}
+    in_pools: set[str] = set()
+    for field in fields_and_sections(kind.spec):
+        inner = {f"{field.path}.{name}": name for name in POOL_FIELDS}
+        if inner.keys() <= paths:
+            yield _pool_row(kind, field)
+            in_pools |= {
+                path
+                for path, name in inner.items()
+                if _limit(kind, path) in {NO_EFFECT, _limit(BLOCK_POOL, name)}
+            }
+        elif not field.is_section and field.path not in in_pools:
+            yield field_table.row(field, field.description, _limit(kind, field.path))
 
 
-def _effect(kind: Kind, one: Field) -> str:
-    if kind.effects.acts_on(one.path, Platform.HOSTS):
-        return "yes"
-    return "in Kubernetes" if kind.effects.acts_on(one.path, Platform.KUBERNETES) else "no"
+def _pool_row(kind: Kind, pool: Field) -> str:
+    unused = [name for name in POOL_FIELDS if _limit(kind, f"{pool.path}.{name}") == NO_EFFECT]
+    used_sections = {name.partition(".")[0] for name in POOL_FIELDS if name not in unused}
+    shortened = (
+        name if name.partition(".")[0] in used_sections else name.partition(".")[0]
+        for name in unused
+    )
+    names = ", ".join(f"`{name}`" for name in dict.fromkeys(shortened))
+    meaning = f"{pool.description} It has the pool settings of a [CephBlockPool](CephBlockPool.md)."
+    return field_table.row(pool, meaning, f"No effect: {names}." if names else "")
+
+
+def _limit(kind: Kind, path: str) -> str:
+    """Return the sentence that says where a field has no effect, or "" if it always has one."""
+    if kind.effects.acts_on(path, Platform.HOSTS):
+        return ""
+    return "No effect on hosts." if kind.effects.acts_on(path, Platform.KUBERNETES) else NO_EFFECT

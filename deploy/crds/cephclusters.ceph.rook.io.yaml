@@ -119,7 +119,7 @@ spec:
                       type: string
                       nullable: true
                       description: The container image, such as `quay.io/ceph/ceph:v20.2.5`. A newer one
-                        starts an upgrade. On hosts only the version in its tag counts.
+                        starts an upgrade. On hosts with packages, only the version in its tag counts.
                     imagePullPolicy:
                       type: string
                       enum:
@@ -236,7 +236,7 @@ spec:
                       nullable: true
                       description: Creates no Ceph users and Secrets for the drivers.
                   nullable: true
-                  description: Settings for Ceph's CSI drivers, which you install separately.
+                  description: Settings for Ceph's CSI drivers, which give volumes to pods.
                 dashboard:
                   type: object
                   properties:

@@ -11,7 +11,7 @@ model.spec.cluster.CephClusterSpec:
   continueUpgradeAfterChecksEvenIfNotHealthy: Goes on with an upgrade of an unhealthy cluster, and restarts an OSD
     against Ceph's advice after `waitTimeoutForHealthyOSDInMinutes`. Data can become unavailable.
   crashCollector: The service that reports crashes of daemons to Ceph, for `ceph crash ls`.
-  csi: Settings for Ceph's CSI drivers, which you install separately.
+  csi: Settings for Ceph's CSI drivers, which give volumes to pods.
   dashboard: Ceph's web interface, which the active mgr serves.
   dataDirHostPath: The directory on each node for the data of mons, logs and crash dumps, usually `/var/lib/rook`. It
     cannot be changed later.
@@ -42,8 +42,8 @@ model.spec.cluster.CephClusterSpec:
 
 model.spec.lifecycle.CephVersion:
   allowUnsupported: Allows an image with a newer release of Ceph than the orchestrator supports.
-  image: The container image, such as `quay.io/ceph/ceph:v20.2.5`. A newer one starts an upgrade. On hosts only the
-    version in its tag counts.
+  image: The container image, such as `quay.io/ceph/ceph:v20.2.5`. A newer one starts an upgrade. On hosts with
+    packages, only the version in its tag counts.
   imagePullPolicy: When nodes pull the image.
 
 model.spec.lifecycle.CleanupPolicy:
