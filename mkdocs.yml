@@ -10,7 +10,7 @@ theme:
   name: material
   # No page may load anything from elsewhere.
   font: false
-  features: [content.code.copy, navigation.sections, navigation.top, toc.follow]
+  features: [content.code.copy, content.tabs.link, navigation.top, toc.follow]
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
@@ -23,13 +23,19 @@ theme:
 
 plugins: [search]
 
-hooks: [handbook/navigation.py, handbook/moved.py]
+hooks: [handbook/navigation.py, handbook/moved.py, handbook/markup.py, handbook/from_disk.py]
+
+extra_css: [assets/site.css]
+extra:
+  # The theme loads these before its own script.
+  polyfills: [assets/from-disk.js]
 
 markdown_extensions:
   - admonition
   - attr_list
   - tables
   - toc: {permalink: true}
+  - pymdownx.blocks.tab: {alternate_style: true}
   - pymdownx.highlight
   - pymdownx.superfences
 
@@ -37,8 +43,8 @@ validation:
   nav: {omitted_files: warn, not_found: warn, absolute_links: warn}
   links: {not_found: warn, anchors: warn, absolute_links: warn, unrecognized_links: warn}
 
-# The index of the decisions leads to each of them.
-not_in_nav: /decisions/0*.md
+# Decisions are for contributors, who read them in the repository.
+exclude_docs: /decisions/
 
 nav:
   - Home: index.md
@@ -51,6 +57,7 @@ nav:
       - Demo on Kubernetes: first-cluster-kubernetes.md
       - Install on hosts: install-on-hosts.md
       - Install on Kubernetes: kubernetes.md
+      - Run on a single host: single-host.md
   - Migrate:
       - From cephadm: from-cephadm.md
       - From ceph-ansible: from-ceph-ansible.md
@@ -81,6 +88,7 @@ nav:
       - Buckets (OBC): buckets.md
       - Bucket notifications: notifications.md
       - PVCs for pods (CSI): volumes.md
+      - Access from outside Kubernetes: external-access.md
       - cephx users: cephx-users.md
       - Virtual IP: virtual-ip.md
       - Mirroring: mirroring.md
@@ -91,21 +99,22 @@ nav:
       - Daemons, logs and restarts: daemons.md
       - Run as a service: watch.md
       - Add hosts and disks: adding-hosts.md
-      - Replace or remove them: disks-and-hosts.md
+      - Replace or remove disks and hosts: disks-and-hosts.md
       - Maintenance and reboots: reboots.md
       - Rebalancing and backfill: rebalancing.md
       - What if a host fails: what-if.md
       - Upgrade Ceph: upgrades.md
       - Upgrade the orchestrator: upgrade-orchestrator.md
-      - Rotate keys: keys.md
+      - Rotate cephx keys: keys.md
+      - Key types (aes256k): key-types.md
       - Monitoring: monitoring.md
       - Uninstall: uninstall.md
   - Recover:
-      - By symptom: troubleshooting-by-symptom.md
+      - Troubleshoot by symptom: troubleshooting-by-symptom.md
       - Backup: backups.md
       - Disaster recovery on hosts: recovery.md
       - Disaster recovery in Kubernetes: recovery-kubernetes.md
-      - Message codes: troubleshooting.md
+      - Troubleshoot by message code: troubleshooting.md
   - Concepts:
       - Architecture: architecture.md
       - Drift and rollback: drift.md
@@ -148,4 +157,3 @@ nav:
   - Develop:
       - Molecule: molecule.md
       - Performance: speed.md
-      - Decisions: decisions/index.md

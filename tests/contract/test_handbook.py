@@ -10,7 +10,7 @@ import click
 import pytest
 import yaml
 
-from handbook import commands, decisions, diagram, fields, kinds, moved, pages
+from handbook import commands, decisions, diagram, fields, kinds, markup, moved, pages
 from orchestrator.model.manifest.support import EFFECTS, GIVEN
 from orchestrator.model.platform import Platform
 from orchestrator.model.spec import CephClusterSpec
@@ -97,14 +97,36 @@ def test_a_command_is_shown_with_its_options_and_their_defaults() -> None:
     ("page", "words"),
     [
         # A reader who copied a default of 0 would remove the users of mounted volumes.
-        ("manifest.md", "keepPriorKeyCountMax` | integer, 0 to 10 |  |"),
+        ("manifest.md", "keepPriorKeyCountMax`<br>integer, 0 to 10 |"),
         ("kinds/ObjectBucketClaim.md", "It may be in any namespace"),
         ("kinds/CephClient.md", "It has the namespace of its `CephCluster`"),
         ("commands.md", "`--vault-password-file`"),
+        ("commands.md", "Also read the subfolders"),
+        ("kinds/CephBlockPool.md", "`erasureCoded.codingChunks`"),
     ],
 )
 def test_the_reference_says_it_once(page: str, words: str) -> None:
     assert (DOCS / page).read_text().count(words) == 1
+
+
+def test_the_pools_of_other_kinds_name_only_what_differs_from_a_block_pool() -> None:
+    lines = MADE["kinds/CephObjectZone.md"].splitlines()
+    (row,) = (line for line in lines if line.startswith("| `dataPool"))
+
+    assert "(CephBlockPool.md)" in row
+    assert "**No effect: `application`, `enableRBDStats`, `mirroring`" in row
+
+
+def test_quotes_become_boxes_and_headings_become_tabs() -> None:
+    page = (
+        "<!-- tabs -->\n### One\n\n1. Step\n\n    > [!WARNING]\n    > Data is lost.\n\n"
+        "### Two\n\nText\n<!-- end of tabs -->\n"
+    )
+
+    assert markup.on_page_markdown(page) == (
+        "/// tab | One\n\n1. Step\n\n    !!! warning\n        Data is lost.\n\n///\n\n"
+        "/// tab | Two\n\nText\n///\n\n\n"
+    )
 
 
 def test_a_decision_has_the_number_of_its_file(tmp_path: Path) -> None:
@@ -177,6 +199,18 @@ def test_no_page_loads_anything_from_elsewhere(site: Path) -> None:
         assert not [one for one in loads.found if "//" in one], path
 
 
+def test_no_box_or_tab_is_left_as_text(site: Path) -> None:
+    marks = re.compile(r"\[!WARNING|!!! warning|/// tab|tabs -->")
+    assert not [path for path in site.rglob("*.html") if marks.search(path.read_text())]
+
+
+def test_the_search_index_has_the_words_that_users_of_ceph_look_for(site: Path) -> None:
+    index = (site / "search" / "search_index.js").read_text()
+    words = ("Reef", "Squid", "Tentacle", "ReadWriteMany", "rbd map", "mount -t ceph")
+    symptoms = ("CrashLoopBackOff", "slow ops", "OSD_NEARFULL", "PG_DEGRADED", "MON_CLOCK_SKEW")
+    assert [word for word in (*words, *symptoms) if word not in index] == []
+
+
 def test_the_site_has_the_anchors_that_commands_link_to(site: Path) -> None:
     page = (site / "troubleshooting" / "index.html").read_text()
     codes = re.findall(r"^### (.+)$", (DOCS / "troubleshooting.md").read_text(), re.MULTILINE)
@@ -209,7 +243,7 @@ def test_every_page_can_be_reached() -> None:
     config = yaml.load((ROOT / "mkdocs.yml").read_text(), Loader=yaml.CSafeLoader)
     named = set(re.findall(r"[\w/-]+\.md", str(config["nav"])))
     there = {str(path.relative_to(DOCS)) for path in DOCS.rglob("*.md")} - set(moved.pages())
-    assert named == {name for name in there if not name.startswith(("decisions/0", "kinds/"))}
+    assert named == {name for name in there if not name.startswith(("decisions/", "kinds/"))}
 
 
 def test_every_kind_has_a_page_that_the_navigation_leads_to(site: Path) -> None:

@@ -1,7 +1,10 @@
 """`validate` knows of each reason code, and finds no mistake in the manifests of the manual."""
 
 import pytest
+import yaml
+from click.testing import CliRunner
 
+from orchestrator.cli import cli
 from orchestrator.model.platform import Platform
 from orchestrator.validation import codes, reasons
 from tests import guides
@@ -31,3 +34,21 @@ def test_the_resources_of_a_page_are_valid_on_some_platform(page):
     by_name = {(doc["kind"], doc.get("metadata", {}).get("name")): doc for doc in whole}
     documents = [doc for (kind, _), doc in by_name.items() if kind != "CephCluster"]
     assert mistakes(documents, Platform.HOSTS) == [] or not mistakes(documents, Platform.KUBERNETES)
+
+
+@pytest.mark.parametrize(
+    ("page", "options"),
+    [
+        ("../README.md", []),
+        ("kubernetes.md", ["--kubernetes"]),
+        ("single-host.md", []),
+        ("single-host.md", ["--kubernetes"]),
+    ],
+)
+def test_the_manifests_to_install_from_are_valid_as_they_are(page, options, tmp_path):
+    manifest = tmp_path / "cluster.yaml"
+    manifest.write_text(yaml.safe_dump_all(guides.manifests(page)))
+
+    result = CliRunner().invoke(cli, ["validate", "--strict", "-f", str(manifest), *options])
+
+    assert result.exit_code == 0, result.output
