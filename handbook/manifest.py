@@ -64,6 +64,7 @@ Kubernetes [refuses a CephCluster](operator.md#rules-for-a-cephcluster) with the
 |---|---|
 """
 
+
 def page() -> str:
     """Return the whole page. It has a section for each field directly below `spec`."""
     groups = groupby(fields(CephClusterSpec), key=lambda field: _top(field.path))
@@ -71,8 +72,10 @@ def page() -> str:
     rules = "".join(f"| `{rule.path}` | {rule.message} |\n" for rule in validations.BY_KIND[KIND])
     return HEAD + sections + RULES + rules
 
+
 def _top(path: str) -> str:
     return path.partition(".")[0].removesuffix("[]")
+
 
 def _section(top: str, members: tuple[Field, ...]) -> str:
     about = "" if members[0].path == top else f"{describe(CephClusterSpec, top)}\n\n"
@@ -80,12 +83,14 @@ def _section(top: str, members: tuple[Field, ...]) -> str:
     rows = (field_table.row(field, field.description, _limits(field)) for field in members)
     return f"## {top}\n\n{about}{link}{field_table.HEAD}{''.join(rows)}"
 
+
 def _limits(field: Field) -> str:
     """Return the sentences that say where a field has no effect, or only a part of it."""
     hosts, pods = field.effects[Platform.HOSTS], field.effects[Platform.KUBERNETES]
     if hosts == pods:
         return _limit(hosts, "")
     return f"{_limit(hosts, ' on hosts')} {_limit(pods, ' in Kubernetes')}".strip()
+
 
 def _limit(effect: Effect, where: str) -> str:
     if effect.acted_on:
