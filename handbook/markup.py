@@ -10,8 +10,6 @@ MkDocs calls the functions whose names begin with `on_`.
 import re
 from typing import Any
 
-from markdown.extensions.toc import slugify
-
 WARNING = re.compile(r"^( *)> \[!WARNING\]\n((?: *>.*\n)+)", re.MULTILINE)
 TABS = re.compile(r"^<!-- tabs -->\n(.*?)^<!-- end of tabs -->$", re.MULTILINE | re.DOTALL)
 TAB_TITLE = re.compile(r"^#{2,4} (.+)\n", re.MULTILINE)
@@ -22,7 +20,7 @@ NAME = re.compile(r"<code>(?=[^ <]+</code>)")
 
 def on_config(config: Any) -> None:  # noqa: ANN401 - MkDocs has no types
     """Give each tab the anchor that its heading has on a git host."""
-    config["mdx_configs"]["pymdownx.blocks.tab"]["slugify"] = slugify
+    config["mdx_configs"]["pymdownx.blocks.tab"]["slugify"] = _anchor
 
 
 def on_page_markdown(markdown: str, **_: object) -> str:
@@ -36,6 +34,10 @@ def on_page_content(html: str, page: Any, **_: object) -> str:  # noqa: ANN401 -
     # Tabs get their anchors after MkDocs has collected those that links may name.
     page.present_anchor_ids |= set(TAB_ANCHOR.findall(html))
     return NAME.sub('<code class="name">', html)
+
+
+def _anchor(title: str, separator: str) -> str:
+    return separator.join(title.lower().split())
 
 
 def _box(quote: re.Match[str]) -> str:
