@@ -14,7 +14,7 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.disks.decisions import Decision, State
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
+from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.spec import CephCluster
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.subjects import Noun, Subject
@@ -87,15 +87,15 @@ def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
     )
 
 
-def steps(cluster: CephCluster, plan: Plan, facts: Facts) -> Iterator[AddonStep]:
+def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonStep]:
     is_known = facts.cluster and not facts.cluster.unanswered
-    if plan.admin_host and is_known and (changes := tuple(switches(cluster, facts))):
+    if layout.admin_host and is_known and (changes := tuple(switches(cluster, facts))):
         roles = {"orch_backend": {"orch_backend_enabled": _is_asked(cluster)}}
         yield AddonStep(
             changes=changes,
-            fsid=plan.fsid,
-            mons=plan.mons,
-            admin_host=plan.admin_host,
+            fsid=layout.fsid,
+            mons=layout.mons,
+            admin_host=layout.admin_host,
             roles=roles,
         )
 

@@ -14,11 +14,13 @@ from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Facts, FoundAddon, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Action, AddonStep, Change, Plan, Reason
+from orchestrator.model.plan import Action, AddonStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning import firewall, new_daemons
-from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.options import records
+from orchestrator.planning.proposals import NOTHING, Proposal
 
 Work = tuple[Change, Addon | None]
 _SOURCES = {
@@ -38,18 +40,19 @@ def with_options(objects: Objects, facts: Facts) -> Objects:
     return replace(objects, cluster=replace(cluster, spec=spec))
 
 
-def add_to_plan(plan: Plan, objects: Objects, facts: Facts) -> Plan:
-    plan = replace(plan, notices=(*plan.notices, *_without_effect(objects, facts)))
-    if facts.platform.has_services or plan.admin_host is None:
-        return plan
-    facts = foreign_hosts.exclude(facts)[0]
-    groups = list(_groups(objects, facts)) if facts.cluster else []
-    if facts.cluster:
-        plan = _with_steps(plan, groups, objects, facts)
-    if coming := new_daemons.of_plan(objects.cluster.spec, plan):
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the steps for the add-ons, and announce those that new daemons will need."""
+    objects, layout, view = inputs.objects, inputs.layout, inputs.views.in_service
+    ignored = tuple(_without_effect(objects, view))
+    if view.platform.has_services or layout.admin_host is None:
+        return Proposal(notices=ignored)
+    groups = list(_groups(objects, view)) if view.cluster else []
+    own = _present_work(layout, groups, objects, view) if view.cluster else NOTHING
+    own = replace(own, notices=(*ignored, *own.notices))
+    if coming := new_daemons.with_own_ports(inputs.outlook.new_daemons, inputs.spec, layout.mons):
         refused = {name for group in groups if group.refused for name in group.names}
-        plan = _with_later_work(plan, refused, objects, new_daemons.with_daemons(facts, coming))
-    return plan
+        return _with_later_work(own, refused, objects, new_daemons.with_daemons(view, coming))
+    return own
 
 
 def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
@@ -67,36 +70,39 @@ def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
             promised.setdefault(addon.host.name, []).extend(own)
 
 
-def _with_later_work(plan: Plan, refused: Collection[str], objects: Objects, facts: Facts) -> Plan:
-    """Add the changes and refusals that a later plan will have. `facts` have the new daemons."""
-    groups = [group for group in _groups(objects, facts) if group.names[0] not in refused]
-    work = (change for group in groups for part in _work(facts, group) for change, _ in part)
-    switches = () if facts.cluster else orch_backend.switches(objects.cluster, facts)
-    listed = {(change.subject, change.host) for change in (*plan.changes, *plan.later)}
+def _with_later_work(
+    own: Proposal, refused: Collection[str], objects: Objects, view: View
+) -> Proposal:
+    """Add the changes and refusals that a later plan will have. `view` has the new daemons."""
+    groups = [group for group in _groups(objects, view) if group.names[0] not in refused]
+    work = (change for group in groups for part in _work(view, group) for change, _ in part)
+    switches = () if view.cluster else orch_backend.switches(objects.cluster, view)
+    now = (change for step in own.steps for change in step.changes)
+    listed = {(change.subject, change.host) for change in (*now, *own.later)}
     later = (change for change in (*work, *switches) if (change.subject, change.host) not in listed)
     blocked = (why for group in groups for why in group.refused)
     notices = (notice for group in groups for notice in _closed_ports(group))
     return replace(
-        plan,
-        later=(*plan.later, *later),
-        blocked=tuple(dict.fromkeys((*plan.blocked, *blocked))),
-        notices=(*plan.notices, *(notice for notice in notices if notice not in plan.notices)),
+        own,
+        later=(*own.later, *later),
+        blocked=(*own.blocked, *blocked),
+        notices=(*own.notices, *(notice for notice in notices if notice not in own.notices)),
     )
 
 
-def _with_steps(plan: Plan, groups: Sequence[Group], objects: Objects, facts: Facts) -> Plan:
-    removals = list(_removals(groups, objects, facts))
+def _present_work(
+    layout: Layout, groups: Sequence[Group], objects: Objects, view: View
+) -> Proposal:
+    removals = list(_removals(groups, objects, view))
     # A step for each group, so that one which fails holds up no other.
-    parts = [(removals, []), *(_work(facts, group) for group in groups)]
-    steps = [_step(now, plan, facts) for now, _ in parts if now]
-    blocked = (why for group in groups for why in group.refused or _outages(facts, group))
-    return replace(
-        plan,
-        steps=(*plan.steps, *steps, *orch_backend.steps(objects.cluster, plan, facts)),
-        later=(*plan.later, *(change for _, later in parts for change, _ in later)),
-        package_queries={**dict(_queries(groups, facts)), **plan.package_queries},
-        blocked=tuple(dict.fromkeys((*plan.blocked, *blocked))),
-        notices=(*plan.notices, *(notice for group in groups for notice in _closed_ports(group))),
+    parts = [(removals, []), *(_work(view, group) for group in groups)]
+    steps = [_step(now, layout, view) for now, _ in parts if now]
+    return Proposal(
+        steps=(*steps, *orch_backend.steps(objects.cluster, layout, view)),
+        later=tuple(change for _, later in parts for change, _ in later),
+        package_queries=dict(_queries(groups, view)),
+        blocked=tuple(why for group in groups for why in group.refused or _outages(view, group)),
+        notices=tuple(notice for group in groups for notice in _closed_ports(group)),
     )
 
 
@@ -114,8 +120,8 @@ def _found(addon: Addon) -> FoundAddon | None:
     return next((one for one in addon.host.addons if one.name == addon.name), None)
 
 
-def _is_usable(facts: Facts, host: Host) -> bool:
-    return host.reachable and not any(facts.turn(host, daemon).rest for daemon in host.daemons)
+def _is_usable(view: View, host: Host) -> bool:
+    return host.reachable and not any(view.turn(host, daemon).rest for daemon in host.daemons)
 
 
 def _with_port_conflicts(group: Group, promised: Mapping[HostName, Sequence[HeldPort]]) -> Group:
@@ -135,15 +141,15 @@ def _port_field(addon: Addon, port: int) -> str:
     return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
 
-def _queries(groups: Sequence[Group], facts: Facts) -> Iterator[tuple[HostName, Order]]:
+def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Order]]:
     """Ask for the packages of new add-ons on Red Hat's family, whose own repositories lack most.
 
     Debian and Ubuntu have all. An upgrade needs the hosts' one answer for Ceph's own packages.
     """
     new = (one for group in groups for one in group.addons if one.packages and not _found(one))
-    for name, addons in grouped(() if facts.upgrade else new, lambda one: one.host.name).items():
-        host = facts.hosts[name]
-        if _is_usable(facts, host) and host.packages.manager == "dnf" and not host.packages.offers:
+    for name, addons in grouped(() if view.upgrade else new, lambda one: one.host.name).items():
+        host = view.hosts[name]
+        if _is_usable(view, host) and host.packages.manager == "dnf" and not host.packages.offers:
             others = tuple(sorted({package for one in addons for package in one.packages}))
             yield name, Order(names=(), others=others, release=_release(host))
 
@@ -169,12 +175,12 @@ def _missing_text(addon: Addon) -> str:
     return text if names else ""
 
 
-def _work(facts: Facts, group: Group) -> tuple[list[Work], list[Work]]:
+def _work(view: View, group: Group) -> tuple[list[Work], list[Work]]:
     """Return the work for the next step, and what follows."""
     due = [
         (change, one)
         for one in group.addons
-        if _is_usable(facts, one.host) and (change := _change(one))
+        if _is_usable(view, one.host) and (change := _change(one))
     ]
     early: list[Work] = [(change, addon) for change, addon in due if not addon.late]
     late: list[Work] = [(change, addon) for change, addon in due if addon.late]
@@ -215,19 +221,19 @@ def _closed_ports(group: Group) -> Iterator[Reason]:
             yield firewall.closed_ports_notice(addon.host, closed, f"{addon.name} is served")
 
 
-def _outages(facts: Facts, group: Group) -> Iterator[Reason]:
+def _outages(view: View, group: Group) -> Iterator[Reason]:
     yield from group.outages
-    for addon in (addon for addon in group.addons if _is_usable(facts, addon.host)):
+    for addon in (addon for addon in group.addons if _is_usable(view, addon.host)):
         if (found := _found(addon)) and found.not_serving:
             text = f"{addon.name} runs and does not serve: {found.not_serving}"
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
 
 
-def _removals(groups: Sequence[Group], objects: Objects, facts: Facts) -> Iterator[Work]:
+def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Work]:
     held = {name for group in groups if group.refused for name in group.names}
-    held |= virtual_addresses.of_unlisted(objects, facts)
+    held |= virtual_addresses.of_unlisted(objects, view)
     placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
-    for host in (host for host in facts.hosts.values() if _is_usable(facts, host)):
+    for host in (host for host in view.hosts.values() if _is_usable(view, host)):
         for found in reversed(host.addons):  # by name, so an address goes before its proxy
             if found.name not in held and (host.name, found.name) not in placed:
                 subject, why = (
@@ -240,7 +246,7 @@ def _removals(groups: Sequence[Group], objects: Objects, facts: Facts) -> Iterat
                 )
 
 
-def _step(work: Sequence[Work], plan: Plan, facts: Facts) -> AddonStep:
+def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
     hosts: dict[HostName, dict[str, Any]] = {}
     for change, addon in work:
         host = facts.hosts[change.host or HostName("")]
@@ -251,9 +257,9 @@ def _step(work: Sequence[Work], plan: Plan, facts: Facts) -> AddonStep:
             own.setdefault("addons_removed", []).append(change.subject.name)
     return AddonStep(
         changes=tuple(change for change, _ in work),
-        fsid=plan.fsid,
-        mons=plan.mons,
-        admin_host=plan.admin_host or HostName(""),
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host or HostName(""),
         roles={**orch_backend.restarts([addon for _, addon in work if addon], facts), "addons": {}},
         hosts=hosts,
     )

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from orchestrator import planning
 from orchestrator.adoption import cluster_spec
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Host
 from orchestrator.model.mons import endpoints
@@ -11,6 +10,7 @@ from orchestrator.model.plan import Reason
 from orchestrator.planning.handover import as_found, file_options, from_cephadm, whole_cluster
 from orchestrator.planning.hosts import shared_conf
 from orchestrator.planning.identity import other_clusters
+from orchestrator.planning.location import unreachable_host_reasons
 from orchestrator.shared.well_known import ANOTHER_NAME
 
 KEEPERS = {
@@ -27,7 +27,7 @@ def reason(text: str, host: HostName | None = None) -> Reason:
 
 
 def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
-    yield from planning.unreachable_host_reasons(facts)
+    yield from unreachable_host_reasons(facts)
     yield from shared_conf.refusals(facts)
     if others := [
         one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)

@@ -24,7 +24,7 @@ def plan_text(key: ClusterKey, plan: Plan) -> str:
 def deletion_text(plan: Plan) -> str:
     """Return a sentence that says whether a deletion destroys data."""
     whose = f"of the cluster {plan.fsid}"
-    if any(change.action is Action.DESTROY for change in plan.changes):
+    if any(step.destroys for step in plan.steps):
         return f"\nDisks, data and keys {whose} are destroyed. There is no way back."
     return f"\nData, disks and keys {whose} stay; `orchestrator run` brings it back."
 

@@ -28,7 +28,7 @@ from orchestrator.kinds import dependents, replicated, states, upgrading
 from orchestrator.kinds.buckets import CLAIM
 from orchestrator.kinds.object_stores import external
 from orchestrator.kinds.states import Phase, State
-from orchestrator.model import defects
+from orchestrator.model import defects, phases
 from orchestrator.model.applications import losses
 from orchestrator.model.applications.replication import Replication
 from orchestrator.model.daemons import key_generations, overview
@@ -46,6 +46,7 @@ from orchestrator.model.subjects import Subject
 from orchestrator.planning.keys import members
 from orchestrator.planning.moves import consequences
 from orchestrator.reconcile import planner
+from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.one_round import Result
 from orchestrator.reconcile.planner import Memory
 from orchestrator.shared.stored import RGW_ADMIN_USER
@@ -398,9 +399,7 @@ class ObjectPasses:
         told = managed.child_runner.facts(
             replace(self.query, placement_question=consequences.question(plan))
         )
-        return planner.plan(
-            wanted, consequences.with_answer(facts, plan.edits, told.cluster), memory
-        )
+        return planner.plan(wanted, with_forecast(facts, plan.edits, told.cluster), memory)
 
     def _show(
         self,
@@ -432,6 +431,7 @@ class ObjectPasses:
         plan = remove(resource.child, facts) if remove else ObjectPlan()
         if plan.checks and known.admin_host:
             step = ObjectStep(
+                phase=phases.Phase.RESOURCES,
                 changes=(),
                 fsid=known.fsid,
                 mons=known.mons,

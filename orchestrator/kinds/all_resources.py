@@ -13,43 +13,50 @@ from orchestrator.kinds.pools.placement_groups import Budget
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.applications import losses
 from orchestrator.model.derived import grouped
+from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Children, Objects
-from orchestrator.model.plan import ObjectPlan, ObjectStep, OsdStep, Plan, Reason, Step
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Layout, ObjectPlan, ObjectStep, Reason
+from orchestrator.model.view import View
 from orchestrator.planning import new_daemons, stretch
-from orchestrator.planning.moves import edits
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import NOTHING, Proposal
 
 
-def plan(wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    """Return the cluster's plan with an added step for CephBlockPools and other resources.
+def propose(inputs: Inputs) -> Proposal:
+    """Propose one step for CephBlockPools and all other resources.
 
-    The step is not added if no host can run `ceph` commands. The cluster's plan already reports
-    that problem.
+    There is no step if no host can run `ceph` commands. The search for the cluster reports that.
     """
-    if facts.cluster is None and cluster.admin_host is None:
-        return cluster  # what exists is unknown, so each resource would get false advice
-    is_held = stretch.holds_resources(wanted.cluster.spec, facts)
-    if is_held and facts.cluster:
-        return cluster  # the cluster's plan reports that the resources wait
-    facts = new_daemons.with_ports(facts, new_daemons.of_plan(wanted.cluster.spec, cluster))
-    rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), facts.cluster)
-    planned = [rule, *plan_each_kind(wanted, facts)]
+    wanted, layout, outlook = inputs.objects, inputs.layout, inputs.outlook
+    view = inputs.views.in_service
+    if view.cluster is None and layout.admin_host is None:
+        return NOTHING  # what exists is unknown, so each resource would get false advice
+    is_held = stretch.holds_resources(inputs.spec, view)
+    if is_held and view.cluster:
+        return NOTHING  # the planner of stretch mode reports that the resources wait
+    coming = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
+    view = new_daemons.with_ports(view, coming)
+    rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), view.cluster)
+    planned = [rule, *plan_each_kind(wanted, view)]
     if is_held:
         planned = [
             replace(part, changes=(), later=(*part.changes, *part.later)) for part in planned
         ]
-    elif facts.cluster is None and not facts.platform.examines_disks_late:
-        planned = _without_impossible_pools(planned, wanted, facts, cluster)
-    return _add_to_plan(planned, wanted, facts, cluster)
+    elif view.cluster is None and not view.platform.examines_disks_late:
+        planned = _without_impossible_pools(planned, wanted, view, outlook.devices)
+    phase = Phase.RESOURCES_BEFORE_RESTARTS if outlook.restarts_osds else Phase.RESOURCES
+    return _proposal(planned, wanted, view, merge_into_step(planned, layout, phase))
 
 
 def _without_impossible_pools(
-    planned: Sequence[ObjectPlan], wanted: Objects, facts: Facts, cluster: Plan
+    planned: Sequence[ObjectPlan], wanted: Objects, facts: Facts, devices: Sequence[Decision]
 ) -> list[ObjectPlan]:
     """Let a new cluster's plan refuse the resources for whose pools its OSDs will be too few."""
-    crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(cluster.devices))
+    crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
     checked = first_pools.check(first_pools.described(wanted), crush_map)
     refused = {reason.object for reason in checked.blocked}
     return [
@@ -63,30 +70,30 @@ def _without_impossible_pools(
     ]
 
 
-def plan_alone(wanted: Objects, deleted: Children, facts: Facts, place: Plan) -> Plan:
-    """Plan the resources without the cluster's own work, and say what belongs to each."""
-    found, kinds = plan_each_kind(wanted, facts), {kind.name: kind for kind in CHILDREN}
-    removals = [remove(one, facts) for one in deleted if (remove := kinds[one.key.kind].remove)]
-    return replace(
-        _add_to_plan([*found, *removals], wanted, facts, place),
-        resources=by_object(found, wanted),
-        edits=tuple(edit for one in found for edit in edits.of_pools(one.roles, facts)),
+def propose_alone(inputs: Inputs, deleted: Children = ()) -> Proposal:
+    """Propose the step for the resources and the removal of `deleted`, and say what is whose."""
+    wanted, view = inputs.objects, inputs.views.in_service
+    planned, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
+    removals = (
+        remove(child, view) for child in deleted if (remove := kinds[child.key.kind].remove)
     )
+    parts = [*planned, *removals]
+    proposal = _proposal(parts, wanted, view, merge_into_step(parts, inputs.layout))
+    return replace(proposal, resources=by_object(planned, wanted))
 
 
-def _add_to_plan(found: Sequence[ObjectPlan], wanted: Objects, facts: Facts, cluster: Plan) -> Plan:
-    work = merge_into_step(found, cluster)
-    blocked = (*cluster.blocked, *dict.fromkeys(why for one in found for why in one.blocked))
-    return replace(
-        cluster,
-        steps=_insert_step(work, cluster.steps) if work else cluster.steps,
-        later=(*cluster.later, *(change for part in found for change in part.later)),
+def _proposal(
+    parts: Sequence[ObjectPlan], wanted: Objects, facts: Facts, step: ObjectStep | None
+) -> Proposal:
+    blocked = tuple(dict.fromkeys(why for part in parts for why in part.blocked))
+    return Proposal(
+        steps=(step,) if step else (),
+        later=tuple(change for part in parts for change in part.later),
         blocked=blocked,
         notices=(
-            *cluster.notices,
-            *_loss_notices(work, wanted, facts),
-            *dict.fromkeys(notice for one in found for notice in one.notices),
-            *placement_group_excess(found, facts),
+            *_loss_notices(step, wanted, facts),
+            *dict.fromkeys(notice for part in parts for notice in part.notices),
+            *placement_group_excess(parts, facts),
             *replicated.notices(wanted, facts),
             *order.other_outages(facts, blocked),
         ),
@@ -113,36 +120,20 @@ def placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tu
     return Budget(facts.cluster).excess("all planned pools", added) if facts.cluster else ()
 
 
-def _insert_step(object_step: ObjectStep, steps: tuple[Step, ...]) -> tuple[Step, ...]:
-    """Insert the step for pools and other resources (`object_step`) into `steps`.
-
-    It goes after the creation of OSDs, because a pool may need the new OSDs. If OSD restarts
-    follow, it goes before them, because they may take hours. Otherwise it goes last.
-    """
-    place = len(steps)
-    for index, one in reversed(list(enumerate(steps))):
-        hosts = one.hosts if isinstance(one, OsdStep) else ()
-        if any(host.devices for host in hosts):
-            break
-        if any(host.restarts for host in hosts):
-            place = index
-    return (*steps[:place], object_step, *steps[place:])
-
-
 def secret_names(children: Children) -> frozenset[str]:
     """Return the names of the Secrets that the Ansible roles must read for these resources."""
     kinds = {kind.name: kind for kind in CHILDREN}
     return frozenset(name for one in children for name in kinds[one.key.kind].secrets(one))
 
 
-def plan_each_kind(wanted: Objects, facts: Facts) -> list[ObjectPlan]:
+def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:
     """Return one plan for each kind in the manifests, in the order of the table of kinds."""
-    return [_plan_kind(kind, wanted, facts) for kind in CHILDREN if wanted.of(kind.name)]
+    return [_plan_kind(kind, wanted, view) for kind in CHILDREN if wanted.of(kind.name)]
 
 
-def _plan_kind(kind: Kind, wanted: Objects, facts: Facts) -> ObjectPlan:
+def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
     """Plan a kind, and give each loss its owner. The first resource stands for all."""
-    planned, children = kind.plan(wanted, facts), wanted.of(kind.name)
+    planned, children = kind.plan(wanted, view), wanted.of(kind.name)
     if not losses.planned(planned.changes):
         return planned
     first, owners = children[0].key, {child.key: kind.label(child) for child in children}
@@ -176,22 +167,25 @@ def by_object(kind_plans: Sequence[ObjectPlan], wanted: Objects) -> dict[ObjectK
     return plans
 
 
-def merge_into_step(kind_plans: Sequence[ObjectPlan], cluster_plan: Plan) -> ObjectStep | None:
+def merge_into_step(
+    kind_plans: Sequence[ObjectPlan], layout: Layout, phase: Phase = Phase.RESOURCES
+) -> ObjectStep | None:
     """Merge the plans of several resource kinds into one step.
 
     Return None if there are no changes. Also return None if no host can run `ceph` commands.
     """
     changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
-    if not changes or cluster_plan.admin_host is None:
+    if not changes or layout.admin_host is None:
         return None
     roles = merge_variables(one.roles for one in kind_plans)
     if mirroring.ROLE in roles:  # this role comes last, because it needs pools and filesystems
         roles[mirroring.ROLE] = roles.pop(mirroring.ROLE)
     return ObjectStep(
+        phase=phase,
         changes=changes,
-        fsid=cluster_plan.fsid,
-        mons=cluster_plan.mons,
-        admin_host=cluster_plan.admin_host,
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host,
         roles=roles,
         hosts=merge_variables(one.hosts for one in kind_plans),
     )

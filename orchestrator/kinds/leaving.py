@@ -7,7 +7,6 @@ destroy data. The plan then only shows the delete command in a notice.
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Any
 
 from orchestrator.kinds import all_resources, dependents
@@ -16,7 +15,9 @@ from orchestrator.kinds.table import CHILDREN
 from orchestrator.model.facts import Facts
 from orchestrator.model.manifest.kind import Kind
 from orchestrator.model.objects import Child, Children, Objects
-from orchestrator.model.plan import ObjectPlan, Plan, Reason
+from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import NOTHING, Proposal
 
 Identity = tuple[str, str]
 DELETABLE = tuple(kind for kind in CHILDREN if kind.made and kind.remove)
@@ -53,17 +54,18 @@ def deletable_resources(wanted: Objects, facts: Facts) -> Children:
     return tuple({**listed, **{kind_and_ceph_name(child): child for child in described}}.values())
 
 
-def add_not_in_manifest_notices(plan: Plan, wanted: Objects, facts: Facts) -> Plan:
-    """Return the plan with one notice for the resources that were removed from the manifest.
+def report_unlisted(inputs: Inputs) -> Proposal:
+    """Give one notice for the resources that were removed from the manifest.
 
     This covers only resources that we created and that still exist in Ceph.
     """
+    facts = inputs.views.in_service
     if facts.platform.stores_objects:
-        return plan  # in Kubernetes, users delete resources with kubectl
-    named = {kind_and_ceph_name(child) for child in wanted.children}
+        return NOTHING  # in Kubernetes, users delete resources with kubectl
+    named = {kind_and_ceph_name(child) for child in inputs.objects.children}
     left = (child for child in created_resources(facts) if kind_and_ceph_name(child) not in named)
     labels = list(map(label, left))
-    return replace(plan, notices=(*plan.notices, _left_notice(labels))) if labels else plan
+    return Proposal(notices=(_left_notice(labels),)) if labels else NOTHING
 
 
 def _left_notice(labels: Sequence[str]) -> Reason:
@@ -76,25 +78,21 @@ def _left_notice(labels: Sequence[str]) -> Reason:
     return Reason(code="NotInManifest", message=text)
 
 
-def plan_deletion(
-    to_delete: Sequence[Child[Any]], wanted: Objects, facts: Facts, cluster_plan: Plan
-) -> Plan:
-    """Return the plan that deletes the given resources, and nothing else.
-
-    `cluster_plan` is the plan for the whole cluster. It says on which host `ceph` commands run.
-    """
-    if cluster_plan.admin_host is None:
-        return Plan(blocked=cluster_plan.blocked, fsid=cluster_plan.fsid)
+def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposal:
+    """Propose the step that deletes the given resources."""
+    wanted, facts = inputs.objects, inputs.views.in_service
+    if inputs.layout.admin_host is None:
+        return NOTHING
     found = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]
     refused = (
         *_refuse_foreign_resources(found, facts),
         *_refuse_if_depended_on(found, wanted, facts),
     )
-    work = all_resources.merge_into_step([one for _, one in found], cluster_plan)
+    work = all_resources.merge_into_step([one for _, one in found], inputs.layout)
     blocked = tuple(reason for _, one in found for reason in one.blocked)
     going = [child for child, removal in found if removal.changes]
     described = [label(child) for child in going if child.source]
-    return Plan(
+    return Proposal(
         steps=(work,) if work and not refused else (),
         blocked=(*refused, *blocked),
         notices=(
@@ -105,9 +103,6 @@ def plan_deletion(
             ),
             *([_still_in_manifest_notice(described)] if described else []),
         ),
-        fsid=cluster_plan.fsid,
-        mons=cluster_plan.mons,
-        admin_host=cluster_plan.admin_host,
     )
 
 

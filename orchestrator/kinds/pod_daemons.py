@@ -15,6 +15,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change
 from orchestrator.model.spec.base import Section
 from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.options.records import describe
@@ -78,26 +79,26 @@ def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host,
 
 
 def plan_change(
-    kind: DaemonType, wanted: Mapping[str, Any], facts: Facts, reason: str
+    kind: DaemonType, wanted: Mapping[str, Any], view: View, reason: str
 ) -> Iterator[Change]:
     """Yield a change if the daemon is missing or differs from its desired configuration.
 
     `reason` is the text that the plan shows for a new daemon.
     """
-    found = existing_daemons(kind, facts).get(wanted["id"])
+    found = existing_daemons(kind, view).get(wanted["id"])
     if found is None:
         yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
-    if turns.is_image_ahead(facts):  # mons, mgrs and OSDs get the new image first
+    if turns.is_image_ahead(view):  # mons, mgrs and OSDs get the new image first
         return
     host, daemon = found
     repair = needed_repair(
         host,
-        caps.with_lost_user(daemon, facts.cluster),
-        facts.turn(host, daemon),
+        caps.with_lost_user(daemon, view.cluster),
+        view.turn(host, daemon),
         record=wanted["record"],
-        fsid=facts.cluster.fsid if facts.cluster else None,
-        mons=mon_members.members(facts),
+        fsid=view.cluster.fsid if view.cluster else None,
+        mons=mon_members.members(view),
     )
     if repair and not repair.conf_only:
         yield replace(repair.change, host=None)

@@ -7,11 +7,12 @@ from orchestrator.kinds.object_stores import options
 from orchestrator.kinds.object_stores import planning as stores
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import multisite, turns
 
 
-def mark_daemons(wanted: Objects, facts: Facts) -> Facts:
-    """Return the facts with the daemons marked that are upgraded now, or must wait."""
+def mark_daemons(wanted: Objects, facts: Facts) -> View:
+    """Return a view that says which daemons are upgraded now, and which must wait."""
     cluster = wanted.cluster
     mark = partial(
         turns.mark_daemons_for_upgrade,
@@ -24,9 +25,8 @@ def mark_daemons(wanted: Objects, facts: Facts) -> Facts:
     if marked.upgrade is None or marked.upgrade.current in turns.CORE:
         return marked
     # MDS, gateways, NFS servers and mirror daemons work with older ones of the other types.
-    return mark(
-        {*filesystems.stalled_daemons(wanted, facts), *stores.stalled_daemons(wanted, facts)}
-    )
+    view = View.of(facts)
+    return mark({*filesystems.stalled_daemons(wanted, view), *stores.stalled_daemons(wanted, view)})
 
 
 def _lenient_zones(wanted: Objects) -> set[str]:

@@ -4,7 +4,7 @@ Each step is one run of a playbook. `orchestrator.ansible.arguments` converts th
 of a step to Ansible variables.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from itertools import chain
@@ -20,8 +20,9 @@ from orchestrator.model.facts import NO_RESTARTS, DaemonType, HeldPort, Restarts
 from orchestrator.model.mons import endpoints
 from orchestrator.model.mons.endpoints import Ports
 from orchestrator.model.names import Fsid, HostName, ObjectKey, OsdId
+from orchestrator.model.phases import Phase
 from orchestrator.model.stored_requests.records import Loss
-from orchestrator.model.subjects import Subject
+from orchestrator.model.subjects import Noun, Subject
 
 
 class Action(StrEnum):
@@ -48,6 +49,14 @@ class Action(StrEnum):
     DESTROY = "destroy"
 
 
+_IMPLIED = "?"
+_RESTARTING = frozenset({Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART})
+_HOLDERS_OF_DATA = frozenset(
+    {Noun.BUCKET, Noun.BUCKET_CLAIM, Noun.FILESYSTEM, Noun.GROUP, Noun.NAMESPACE}
+    | {Noun.OBJECT_STORE, Noun.POOL, Noun.ZONE}
+)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Change:
     """One line of the plan: what happens to which daemon or setting, on which host, and why.
@@ -60,9 +69,13 @@ class Change:
     - `risk`: what can be lost afterwards, if the change lowers the safety of data
     - `needs_consent`: whether a user at a terminal is asked first
     - `loss`: set if the change makes something again that Ceph has lost
-    - `stops`: the name of the daemon that it may stop for a moment
-    - `ends`: the name of a daemon that may still be of use, and that it stops for good
+    - `stops`: the name of the daemon or Deployment that it may stop for a moment
+    - `ends`: the name of one that may still be of use, and that it stops for good
+    - `moves`: the changes of Ceph's maps by which it makes data move
     - `ports`: where the daemon that it creates will listen
+
+    A change of a daemon or Deployment stops it, and a removal ends it, unless the planner says
+    otherwise. So no planner can pass the gate by forgetting to declare that.
     """
 
     action: Action
@@ -75,9 +88,24 @@ class Change:
     risk: str = ""
     needs_consent: bool = False
     loss: Loss | None = None
-    stops: str = field(default="", compare=False)
-    ends: str = field(default="", compare=False)
+    stops: str = field(default=_IMPLIED, compare=False)
+    ends: str = field(default=_IMPLIED, compare=False)
+    moves: tuple[Edit, ...] = field(default=(), compare=False)
     ports: tuple[HeldPort, ...] = field(default=(), compare=False)
+
+    def __post_init__(self) -> None:
+        noun = getattr(self.subject, "noun", None)  # the record of a run has only its text
+        name = str(self.subject) if isinstance(noun, DaemonType) or noun is Noun.DEPLOYMENT else ""
+        if self.stops == _IMPLIED:
+            object.__setattr__(self, "stops", name if self.action in _RESTARTING else "")
+        if self.ends == _IMPLIED:
+            object.__setattr__(self, "ends", name if self.action is Action.REMOVE else "")
+
+    @property
+    def destroys(self) -> bool:
+        """Whether it wipes something, or removes something that can hold the data of users."""
+        is_removal = self.action is Action.REMOVE and self.subject.noun in _HOLDERS_OF_DATA
+        return is_removal or self.action is Action.DESTROY
 
     @property
     def warning(self) -> str:
@@ -138,6 +166,18 @@ class PlacedMon:
         if not self.address:
             return ""
         return endpoints.address_vector(self.address, self.ports)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Layout:
+    """Which cluster a plan is for, its mons, and the host on which `ceph` commands run.
+
+    Without an admin host, the cluster must not be changed. Only its mons may be repaired then.
+    """
+
+    fsid: Fsid | None = None
+    mons: tuple[PlacedMon, ...] = ()
+    admin_host: HostName | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -329,13 +369,17 @@ class HostServices:
 class Base:
     """The base class of all plan steps. It has the step's changes and identifies the cluster.
 
+    - `phase`: its place in the order of the plan
+    - `prepared_by`: steps that are needed only for this one. They run before it, if it runs at all.
     - `admin_host`: the host on which `ceph` commands run
     - `mons`: all desired mons; every ceph.conf that the step writes lists them
     - `services`: auxiliary services that are set up after the step's own work
     - `only_restarts`: true if this upgrade step only has to restart daemons on hosts
     """
 
+    phase: Phase = field(compare=False)
     changes: tuple[Change, ...]
+    prepared_by: tuple["Step", ...] = ()
     fsid: Fsid | None
     mons: tuple[PlacedMon, ...]
     admin_host: HostName
@@ -348,11 +392,21 @@ class Base:
         """The names of the daemons that it restarts. The gate judges the step by them."""
         return tuple(change.stops for change in self.changes if change.stops)
 
+    @property
+    def moves(self) -> tuple[Edit, ...]:
+        """The changes of Ceph's maps that make data move. The forecast judges the step by them."""
+        return tuple(edit for change in self.changes for edit in change.moves)
+
+    @property
+    def destroys(self) -> tuple[Subject, ...]:
+        return tuple(change.subject for change in self.changes if change.destroys)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PackageStep(Base):
     """Installs or upgrades Ceph's packages. The hosts work in parallel, and no daemon restarts."""
 
+    phase: Phase = field(default=Phase.PACKAGES, compare=False)
     hosts: Mapping[HostName, Order]
 
 
@@ -368,6 +422,7 @@ class MonStep(Base):
     - `restarts`: running mons that must restart so that another mon can join the quorum
     """
 
+    phase: Phase = field(default=Phase.MONS, compare=False)
     targets: tuple[PlacedDaemon, ...]
     new_cluster: bool
     settings: tuple[ConfigSetting, ...] = ()
@@ -375,6 +430,12 @@ class MonStep(Base):
     full_ratios: Mapping[str, float] = field(default_factory=dict)
     readdressed: tuple[str, ...] = ()
     restarts: tuple[str, ...] = ()
+
+    @property
+    def needing_ok_to_stop(self) -> list[str]:
+        """The mons that stop only if Ceph agrees. A mon that must rejoin the quorum cannot wait."""
+        names = (name.removeprefix("mon.") for name in self.stops)
+        return [name for name in names if name not in (*self.readdressed, *self.restarts)]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -443,6 +504,7 @@ class CreationStep(Base):
     all sub-steps.
     """
 
+    phase: Phase = field(default=Phase.MONS, compare=False)
     parts: tuple[Part, ...]
 
 
@@ -533,6 +595,7 @@ class CleanupStep(Base):
     If the field `destroy` is set, the cluster's data and keys are removed too.
     """
 
+    phase: Phase = field(default=Phase.REMOVAL, compare=False)
     hosts: tuple[CleanHost, ...]
     destroy: Sanitizing | None = None
 
@@ -558,6 +621,8 @@ class ClaimStep(ObjectStep):
 class RestartStep(ObjectStep):
     """Restarts one daemon, because somebody has asked for that."""
 
+    phase: Phase = field(default=Phase.REQUESTED_RESTARTS, compare=False)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoveStep(ObjectStep):
@@ -568,6 +633,8 @@ class MoveStep(ObjectStep):
 class ImageStep(ObjectStep):
     """Pulls Ceph's image, lets hosts use it or their packages, or removes former images."""
 
+    phase: Phase = field(default=Phase.IMAGES, compare=False)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CephadmStep(ObjectStep):
@@ -577,6 +644,8 @@ class CephadmStep(ObjectStep):
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddonStep(ObjectStep):
     """Sets up or removes programs beside Ceph, such as haproxy."""
+
+    phase: Phase = field(default=Phase.ADDONS, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -593,6 +662,13 @@ class RetirementStep(ObjectStep):
 
     It holds the variables for that role.
     """
+
+    def without(self, dropped: Collection[Change]) -> "RetirementStep":
+        """Return the step without these changes. A step that moves data has an order for each."""
+        pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
+        kept = {change: order for change, order in pairs if change not in dropped}
+        roles = {"retirement": {"retirement_orders": list(kept.values())}}
+        return replace(self, changes=tuple(kept), roles=roles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -680,6 +756,10 @@ class Plan:
     again: float | None = None
     mons: tuple[PlacedMon, ...] = ()
     admin_host: HostName | None = None
+
+    @property
+    def layout(self) -> Layout:
+        return Layout(fsid=self.fsid, mons=self.mons, admin_host=self.admin_host)
 
     @property
     def first(self) -> Step | None:

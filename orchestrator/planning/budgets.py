@@ -8,26 +8,29 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.facts import Cluster, Facts, Host, Service
-from orchestrator.model.plan import HostServices, HostStep, Plan, Reason, WantedService
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import HostServices, HostStep, Reason, WantedService
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.planning.daemons import drained_nodes
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.options.records import config_hash
 from orchestrator.planning.osds import drains
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.retirement import in_service
 from orchestrator.planning.services.host_services import BUDGETS, change_of
 from orchestrator.shared.wording import join_limited
 
 
-def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
+def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
     """Plan at most one step. While Ceph's state is unknown, the budgets stay as they are."""
     host, service = next(_reported(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
-        return Plan()
+        return NOTHING
     wanted, again = WantedService(name=BUDGETS, present=False), None
     if spec.disruption_management.manage_pod_budgets:
         rules = drains.eviction_rules(spec, in_service.without_leavers(facts), service.notes)
         if rules is None:
-            return Plan(again=drains.UNKNOWN_SECONDS)
+            return Proposal(again=drains.UNKNOWN_SECONDS)
         wanted = _service(rules)
         if rules.noout and _has_lost_noout(service, rules.draining, facts.cluster):
             service = replace(service, drifted=(f"noout of {rules.draining} was unset",))
@@ -35,15 +38,16 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     elif service.notes.get("noout") == "true":
         wanted = replace(wanted, settings={"released": [service.notes["draining"]]})
     if (change := change_of(host, service, wanted)) is None:
-        return Plan(again=again)
+        return Proposal(again=again)
     step = HostStep(
+        phase=Phase.BUDGETS,
         changes=(change,),
         fsid=facts.cluster.fsid,
         mons=(),
         admin_host=host.name,
         services=(HostServices(host=host.name, services=(wanted,)),),
     )
-    return Plan(steps=(step,), again=again)
+    return Proposal(steps=(step,), again=again)
 
 
 def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
@@ -52,11 +56,9 @@ def _has_lost_noout(service: Service, domain: str, cluster: Cluster) -> bool:
     return was_set and is_known and "noout" not in cluster.osd_flags.get(domain, ())
 
 
-def prepend_to(rest: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
-    """A plan without an admin host is one for a cluster that must not be changed."""
-    own = plan(spec, facts) if rest.admin_host else Plan()
-    again = min(filter(None, (own.again, rest.again)), default=None)
-    return replace(rest, steps=(*own.steps, *rest.steps), again=again)
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the step for the budgets, if the cluster may be changed at all."""
+    return plan(inputs.spec, inputs.views.inventory) if inputs.layout.admin_host else NOTHING
 
 
 def _reported(facts: Facts) -> Iterator[tuple[Host, Service]]:

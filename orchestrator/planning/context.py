@@ -5,10 +5,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from types import MappingProxyType
 
-from orchestrator.model.facts import Facts, Osd
+from orchestrator.model.facts import Osd
 from orchestrator.model.names import Fsid, HostName, OsdId
-from orchestrator.model.plan import PlacedMon
+from orchestrator.model.plan import Layout, PlacedMon
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.disks.survey import Survey
 from orchestrator.planning.options import resources
 
@@ -27,24 +28,28 @@ class Context:
     """
 
     spec: CephClusterSpec
-    facts: Facts
+    view: View
     fsid: Fsid | None
     mons: tuple[PlacedMon, ...]
     admin_host: HostName
     mgrs: Mapping[str, HostName] = field(default_factory=lambda: MappingProxyType({}))
     names_to_lose: frozenset[str] = frozenset()
 
+    @property
+    def layout(self) -> Layout:
+        return Layout(fsid=self.fsid, mons=self.mons, admin_host=self.admin_host)
+
     @cached_property
     def survey(self) -> Survey:
         """The decisions about which disks become OSDs, for all hosts. The result is cached."""
-        return Survey(spec=self.spec, facts=self.facts, fsid=self.fsid)
+        return Survey(spec=self.spec, facts=self.view, fsid=self.fsid)
 
     @cached_property
     def known_osds(self) -> KnownOsds:
         """All OSDs that Ceph lists, by id. None if Ceph did not answer."""
-        if self.facts.cluster is None or "osds" in self.facts.cluster.unanswered:
+        if self.view.cluster is None or "osds" in self.view.cluster.unanswered:
             return None
-        return {osd.id: osd for osd in self.facts.cluster.osds}
+        return {osd.id: osd for osd in self.view.cluster.osds}
 
     @cached_property
     def told_classes(self) -> Mapping[OsdId, str]:

@@ -1,37 +1,35 @@
-"""Predicts the facts after earlier steps, so that later steps do not repeat the same work."""
+"""Predicts the hosts after earlier steps, so that later steps do not repeat the same work."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
-from types import MappingProxyType
 
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
-from orchestrator.model.plan import AbsentStep, MgrStep, MonStep
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import AbsentStep, MgrStep, MonStep, Step
 from orchestrator.planning.context import Context
 
-Foreseen = MonStep | MgrStep | AbsentStep
+_FORESEEN = frozenset({Phase.MONS, Phase.MGRS})
 
 
-def predict_context(context: Context, steps: Iterable[Foreseen]) -> Context:
-    """Predict what the planning context will be after the given steps have run.
+def predict_context(context: Context, steps: Iterable[Step]) -> Context:
+    """Return the context as it will be after the steps for mons and mgrs among `steps`.
 
     - If a step writes ceph.conf on a host, the result shows the new ceph.conf there.
     - If a step removes a daemon, the result omits that daemon. This matters because a host's
       remaining daemons decide which later step writes its ceph.conf.
     """
-    hosts = dict(context.facts.hosts)
-    changed = False
-    for step in steps:
-        changed = True
+    if not (foreseen := [step for step in steps if step.phase in _FORESEEN]):
+        return context
+    hosts = dict(context.view.hosts)
+    for step in foreseen:
         if isinstance(step, AbsentStep):
-            gone = {(one.host, one.type, one.id) for one in step.daemons}
+            gone = {(daemon.host, daemon.type, daemon.id) for daemon in step.daemons}
             hosts = {name: _without_daemons(host, gone) for name, host in hosts.items()}
-        else:
+        elif isinstance(step, MonStep | MgrStep):
             names = {target.host for target in step.targets} & hosts.keys()
             hosts |= {name: _with_new_ceph_conf(hosts[name], context) for name in names}
-    if not changed:
-        return context
-    return replace(context, facts=replace(context.facts, hosts=MappingProxyType(hosts)))
+    return replace(context, view=context.view.with_hosts(hosts))
 
 
 def _without_daemons(host: Host, gone: Collection[tuple[HostName, DaemonType, str]]) -> Host:

@@ -11,11 +11,14 @@ from dataclasses import replace
 from orchestrator.model.facts import DaemonType, Host
 from orchestrator.model.formats.numbers import is_whole
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Reason, Step
+from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.config import config
 from orchestrator.planning.context import Context
+from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.options import module_options
+from orchestrator.planning.outlook import Outlook
+from orchestrator.planning.proposals import Proposal
 
 _WITH_RANGE = (DaemonType.MGR, DaemonType.OSD, DaemonType.MDS)
 """The daemon types that choose their ports from Ceph's port range."""
@@ -41,7 +44,7 @@ def _range(port: str) -> tuple[int, int]:
 
 def blocked_mgr_ports(context: Context, mgr: str, host_name: HostName) -> tuple[str, ...]:
     """Return the mgr's dashboard and metrics ports that are blocked by the host's firewall."""
-    host = context.facts.hosts[host_name]
+    host = context.view.hosts[host_name]
     return blocked_ports(host, _web_ports(context, mgr)) if host.closed_ports else ()
 
 
@@ -79,7 +82,7 @@ def creation_refusals(context: Context) -> Iterator[Reason]:
 
     Daemons take the lowest free ports of their range, so a closed end of it does no harm yet.
     """
-    hosts = context.facts.hosts.values()
+    hosts = context.view.hosts.values()
     for host in hosts if len(hosts) > 1 else ():
         if not host.closed_ports or host.firewall_managed or host.firewall_unmanaged:
             continue
@@ -92,17 +95,17 @@ def creation_refusals(context: Context) -> Iterator[Reason]:
             yield replace(why, message=f"{why.message}. {own}")
 
 
-def notices(context: Context, steps: Sequence[Step]) -> Iterator[Reason]:
-    """Report required ports that will still be closed after the planned steps."""
-    for host in context.facts.hosts.values():
-        if host.closed_ports:
-            opened = (
-                set(_ports_opened_by_steps(context, host, steps))
-                if host.firewall_managed
-                else set()
-            )
-            if ports := blocked_ports(host, set(_needed_ports(context, host)) - opened):
-                yield closed_ports_notice(host, ports, "Ceph's daemons listen")
+@needs_admin_host
+def propose(inputs: Inputs, context: Context) -> Proposal:
+    """Report the required ports that will still be closed after the planned steps."""
+    return Proposal(notices=tuple(_notices(context, inputs.outlook)))
+
+
+def _notices(context: Context, outlook: Outlook) -> Iterator[Reason]:
+    for host in (host for host in context.view.hosts.values() if host.closed_ports):
+        opened = set(_opened_ports(context, host, outlook)) if host.firewall_managed else set()
+        if ports := blocked_ports(host, set(_needed_ports(context, host)) - opened):
+            yield closed_ports_notice(host, ports, "Ceph's daemons listen")
 
 
 def closed_ports_notice(host: Host, ports: Sequence[str], purpose: str) -> Reason:
@@ -146,13 +149,10 @@ def _mon_ports(context: Context, host: Host) -> Iterator[str]:
             yield from (f"{port}/tcp" for port in (mon.ports.v2, mon.ports.v1) if port)
 
 
-def _ports_opened_by_steps(context: Context, host: Host, steps: Sequence[Step]) -> Iterator[str]:
+def _opened_ports(context: Context, host: Host, outlook: Outlook) -> Iterator[str]:
     """Yield the ports that the planned steps will open on a host with a managed firewall."""
-    for step in steps:
-        if isinstance(step, MonStep) and any(one.host == host.name for one in step.targets):
+    for setup in (setup for setup in outlook.setups if setup.host == host.name):
+        if setup.type is DaemonType.MON:
             yield from _mon_ports(context, host)
-        elif isinstance(step, OsdStep) and any(one.host == host.name for one in step.hosts):
-            yield from DaemonType.OSD.about.ports
-        elif isinstance(step, MgrStep):
-            for mgr in (one for one in step.targets if one.host == host.name):
-                yield from (*DaemonType.MGR.about.ports, *mgr.closed_ports)
+        else:
+            yield from (*setup.type.about.ports, *setup.web_ports)

@@ -15,7 +15,7 @@ from functools import cached_property, partial
 from orchestrator.model.daemons import overview, roster, supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.disks import retirement
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Restarts, StopAnswer
+from orchestrator.model.facts import Daemon, DaemonType, Host, Restarts, StopAnswer
 from orchestrator.model.names import HostName, OsdId
 from orchestrator.model.plan import (
     AbsentStep,
@@ -28,8 +28,10 @@ from orchestrator.model.plan import (
     Step,
 )
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.planning import stop_consent
+from orchestrator.model.view import View
+from orchestrator.planning import preparations, stop_consent
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
@@ -49,7 +51,7 @@ class Gate:
     """
 
     spec: CephClusterSpec
-    facts: Facts
+    view: View
     own_hosts: Collection[HostName] = ()
 
     def objection(self, name: str) -> Reason | None:
@@ -76,7 +78,7 @@ class Gate:
 
     def doubtful_osd(self, name: str) -> OsdId | None:
         """Return the id of an OSD that is up while copies are missing. A look must count them."""
-        cluster, (kind, _, number) = self.facts.cluster, name.partition(".")
+        cluster, (kind, _, number) = self.view.cluster, name.partition(".")
         if kind != DaemonType.OSD or cluster is None:
             return None
         osd, down = OsdId(int(number)), {one.id for one in cluster.osds if not one.up}
@@ -85,7 +87,7 @@ class Gate:
         return osd if is_asked and osd not in down and lacks_copies else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
-        answers = self.facts.cluster and self.facts.cluster.ok_to_stop
+        answers = self.view.cluster and self.view.cluster.ok_to_stop
         return next((answer for answer in answers or () if answer.osd == osd), None)
 
     def _objections(self, name: str) -> Iterator[Reason]:
@@ -94,12 +96,12 @@ class Gate:
             yield self._promised[name]
         if name not in self._serving:
             return
-        if kind in _PINNED and retirement.are_requests_unknown(self.facts):
+        if kind in _PINNED and retirement.are_requests_unknown(self.view):
             yield _waits(code="RequestUnreadable", message="the stored requests are not known")
         if name in self._promised:
             yield self._promised[name]
         for daemon in self._on_claims.get(name, ()):
-            if deleted_claims.endangers(self.facts, daemon):
+            if deleted_claims.endangers(self.view, daemon):
                 yield _waits(code="RestartWaits", message="its PVC is deleted")
         if kind == DaemonType.MON:
             yield from self._to_mon_restart(daemon_id)
@@ -118,11 +120,11 @@ class Gate:
 
     @cached_property
     def _held(self) -> set[str]:
-        return {name for (_, name), turn in self.facts.turns.items() if turn.held}
+        return {name for (_, name), turn in self.view.turns.items() if turn.held}
 
     @cached_property
     def _unhealthy_pgs(self) -> str:
-        return stop_consent.pg_wait_message(self.spec, stop_consent.pgmap(self.facts.cluster))
+        return stop_consent.pg_wait_message(self.spec, stop_consent.pgmap(self.view.cluster))
 
     @cached_property
     def _promised_osds(self) -> list[Reason]:
@@ -183,10 +185,10 @@ class Gate:
         for host, daemon in self._cordoned:
             why = f"{host.name} is cordoned; end that with `kubectl uncordon {host.name}`"
             found[daemon.name] = _waits(code="NodeCordoned", host=host.name, message=why)
-        for request in retirement.maintenances(self.facts):
+        for request in retirement.maintenances(self.view):
             if request.host in self.own_hosts:
                 continue
-            host = self.facts.hosts.get(request.host, Host(name=request.host))
+            host = self.view.hosts.get(request.host, Host(name=request.host))
             seen = () if host.platform.places_daemons else host.daemons
             names = (
                 *(daemon.name for daemon in seen),
@@ -212,7 +214,7 @@ class Gate:
 
     @cached_property
     def _cordoned(self) -> list[tuple[Host, Daemon]]:
-        placed = ((x, one) for x in self.facts.hosts.values() if x.cordon for one in x.daemons)
+        placed = ((x, one) for x in self.view.hosts.values() if x.cordon for one in x.daemons)
         return [(host, daemon) for host, daemon in placed if self._is_cordoned(host, daemon)]
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
@@ -224,31 +226,35 @@ class Gate:
 
     @cached_property
     def _mons(self) -> overview.Roll:
-        return overview.in_maps(self.facts.cluster)[DaemonType.MON] if self.facts.cluster else {}
+        return overview.in_maps(self.view.cluster)[DaemonType.MON] if self.view.cluster else {}
 
     @cached_property
     def _serving(self) -> dict[str, None]:
         """If Ceph did not list the daemons of a type, each that runs may serve."""
-        rolls = overview.serving(self.facts)
+        rolls = overview.serving(self.view)
         for kind in set(DaemonType) - rolls.keys() if rolls else ():
-            rolls[kind] = {daemon.id: daemon.running for _, daemon in self.facts.daemons(kind)}
+            rolls[kind] = {daemon.id: daemon.running for _, daemon in self.view.daemons(kind)}
         return {
             f"{kind}.{x}": None for kind in rolls for x, serves in rolls[kind].items() if serves
         }
 
     @cached_property
     def _rows(self) -> list[roster.Row]:
-        return roster.rows(self.facts)
+        return roster.rows(self.view)
 
     @cached_property
     def _on_claims(self) -> Mapping[str, Sequence[Daemon]]:
-        daemons = (daemon for host in self.facts.hosts.values() for daemon in host.daemons)
+        daemons = (daemon for host in self.view.hosts.values() for daemon in host.daemons)
         return grouped((one for one in daemons if one.claim), lambda one: str(one.name))
 
 
-def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
-    """Return the plan without the steps that must wait, and with the reasons for that."""
-    gate, added, removed = Gate(spec=spec, facts=facts), set[str](), set[str]()
+def admit(plan: Plan, inputs: Inputs) -> Plan:
+    """Return the plan without the steps that must wait, and with the reasons for that.
+
+    Only the steps that are admitted get their preparations.
+    """
+    gate = Gate(spec=inputs.spec, view=inputs.views.inventory)
+    added, removed = set[str](), set[str]()
     admitted: list[Step] = []
     delayed: list[Step] = []
     waiting: dict[Reason, list[str]] = {}
@@ -270,13 +276,11 @@ def admit(plan: Plan, spec: CephClusterSpec, facts: Facts) -> Plan:
     is_roll_asking = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
     if doubted is not None and not is_roll_asking:
         plan = replace(plan, restarts=Restarts(waiting=(doubted,)), asks=not gate.answer(doubted))
-    if not delayed:
-        return plan
     explained = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
     reasons = (delay(names, why) for why, names in waiting.items() if why.code not in explained)
     return replace(
         plan,
-        steps=tuple(admitted),
+        steps=preparations.expand(admitted),
         later=(*(change for step in delayed for change in step.changes), *plan.later),
         blocked=(*plan.blocked, *reasons),
     )
@@ -293,9 +297,9 @@ def _with_way_out(why: Reason, step: Step) -> Reason:
 
 
 def _objections_to(step: Step, gate: Gate) -> dict[str, Reason]:
-    found = {name: why for name in step.stops if (why := gate.objection(name))}
-    rescuers = (f"mon.{name}" for name in step.restarts) if isinstance(step, MonStep) else ()
-    found |= {name: why for name in rescuers if (why := gate.objection_to_rescue(name))}
+    is_rescue = isinstance(step, MonStep) and step.restarts
+    ask = gate.objection_to_rescue if is_rescue else gate.objection
+    found = {name: why for name in step.stops if (why := ask(name))}
     ending = [change.ends for change in step.changes if change.ends]
     why = gate.objection_to_removal(ending)
     return found | dict.fromkeys(ending, why) if why else found

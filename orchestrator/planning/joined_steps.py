@@ -1,31 +1,56 @@
-"""Joins the steps that create a new cluster on bare hosts, so that they share one Ansible run.
+"""Chooses how Ansible carries out the steps: some share a playbook, and some need a shorter one.
 
-This saves time, because each Ansible run must start up and gather facts. A new cluster
-needs no new facts between its steps, because the hosts of mgrs and OSDs are chosen in
-advance. If the mons get no quorum, the run ends on all hosts.
+Each playbook must start up and gather facts, so sharing saves time. A new cluster needs no new
+facts between its steps, because the hosts of mgrs and OSDs are chosen in advance. If the mons get
+no quorum, the playbook ends on all hosts.
 """
 
 from collections.abc import Sequence
-from itertools import chain
+from dataclasses import replace
+from itertools import chain, pairwise
 
 from orchestrator.model.facts import Facts
-from orchestrator.model.plan import CreationStep, MgrStep, MonStep, OsdStep, Part, Step
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import CreationStep, MgrStep, MonStep, OsdStep, Part, Plan, Step
+from orchestrator.planning.daemons import upgrade_restarts
 from orchestrator.planning.daemons.daemon_repair import merge_ceph_conf_changes
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.packages import conversions
 
 ORDER: tuple[type[Part], ...] = (MonStep, MgrStep, OsdStep)
 """The order of the plays in `site.yml`."""
 
 
+def choose_playbooks(plan: Plan, inputs: Inputs) -> Plan:
+    """Return the plan with the same changes, in as few and as short playbooks as possible."""
+    view = inputs.views.usable
+    steps = merge_creation_steps(_merge_host_services(plan.steps), view)
+    marked = conversions.mark_renewals(upgrade_restarts.mark_plain_restarts(steps, view), view)
+    return replace(plan, steps=tuple(marked))
+
+
+def _merge_host_services(steps: Sequence[Step]) -> Sequence[Step]:
+    """Let a step that creates OSDs also set up the host services, if these come next."""
+    for place, (osds, services) in enumerate(pairwise(steps)):
+        creates_osds = isinstance(osds, OsdStep) and any(host.devices for host in osds.hosts)
+        if creates_osds and services.phase is Phase.HOST_SERVICES:
+            changes = (*osds.changes, *services.changes)
+            both = replace(osds, changes=changes, services=services.services)
+            return (*steps[:place], both, *steps[place + 2 :])
+    return steps
+
+
 def merge_creation_steps(steps: Sequence[Step], facts: Facts) -> tuple[Step, ...]:
-    """Merge the steps that create a new cluster into one step. Later steps stay as they are.
+    """Merge the steps that create a new cluster into one step. Other steps stay as they are.
 
     In Kubernetes, nothing is merged. There, the disks are examined while the mons are
     created. So the OSDs can be planned only after the step for the mons.
     """
-    parts = () if facts.platform.examines_disks_late else _joinable_steps(steps)
+    first = sum(step.phase < Phase.MONS for step in steps)
+    parts = () if facts.platform.examines_disks_late else _joinable_steps(steps[first:])
     if len(parts) < 2:  # noqa: PLR2004 - a single step cannot be joined
         return tuple(steps)
-    return (_creation(parts), *steps[len(parts) :])
+    return (*steps[:first], _creation(parts), *steps[first + len(parts) :])
 
 
 def _joinable_steps(steps: Sequence[Step]) -> tuple[Part, ...]:

@@ -1,6 +1,7 @@
-"""The table of operations: work that outlasts a run. `status` and `release` read it.
+"""The table of operations: work that outlasts a run. Plans, `status` and `release` read it.
 
-Each row finds the open operations of one kind, in the mons' store or on the hosts.
+Each row finds the open operations of one kind, in the mons' store or on the hosts, and names the
+planner that carries them out.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -13,11 +14,14 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.records import KeyRecord
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal, Source
-from orchestrator.planning.keys import members
+from orchestrator.model.view import View
+from orchestrator.planning import requested_restarts
+from orchestrator.planning.inputs import Planner
+from orchestrator.planning.keys import members, rotation
 from orchestrator.planning.moves.what_if import Judge
 from orchestrator.planning.packages import conversions
-from orchestrator.planning.retirement import in_service, retiring_osd
-from orchestrator.planning.upgrades import autoscaler, releases
+from orchestrator.planning.retirement import in_service, retirement_plan, retiring_osd
+from orchestrator.planning.upgrades import autoscaler, releases, upgrade_reasons
 from orchestrator.shared.wording import join_limited, pluralize
 
 _RUN, _RESUME, _MANIFEST = "orchestrator run", "orchestrator move resume", "the manifest"
@@ -49,13 +53,18 @@ class Operation:
 @dataclass(frozen=True, slots=True)
 class _Seen:
     spec: CephClusterSpec
-    facts: Facts
+    view: View
     cluster: Cluster
 
 
+def _retirement(seen: _Seen) -> Iterator[Operation]:
+    yield from _hosts(seen)
+    yield from _osds(seen)
+
+
 def _hosts(seen: _Seen) -> Iterator[Operation]:
-    for request in retirement.host_requests(seen.facts):
-        host, is_drain = seen.facts.hosts.get(request.host), request.goal is HostGoal.DRAIN
+    for request in retirement.host_requests(seen.view):
+        host, is_drain = seen.view.hosts.get(request.host), request.goal is HostGoal.DRAIN
         if request.done and host is None:
             continue
         progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
@@ -76,7 +85,7 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
 
 def _may_go_off(host: str, seen: _Seen) -> str:
     """Another host may have failed since the maintenance was granted."""
-    judge = Judge(seen.facts, seen.cluster)
+    judge = Judge(seen.view, seen.cluster)
     own = [part for part in judge.representatives("host") if host in part.hosts]
     verdict = judge.by_rules(own)
     if not verdict.has_quorum:
@@ -87,7 +96,7 @@ def _may_go_off(host: str, seen: _Seen) -> str:
 
 
 def _osds(seen: _Seen) -> Iterator[Operation]:
-    for osd in retiring_osd.find_all(seen.facts):
+    for osd in retiring_osd.find_all(seen.view):
         request, progress = osd.request, "it is destroyed"
         if request.done:
             continue
@@ -124,7 +133,7 @@ def _restarts(seen: _Seen) -> Iterator[Operation]:
     """The request for a daemon that was removed meanwhile does nothing, and expires."""
     if not (requested := seen.cluster.requests.restarts):
         return
-    facts = in_service.without_leavers(seen.facts)
+    facts = in_service.without_leavers(seen.view)
     if names := [x.name for x in roster.rows(facts) if x.name in requested]:
         yield Operation(
             kind="restart",
@@ -149,7 +158,7 @@ def _reboots(seen: _Seen) -> Iterator[Operation]:
 
 def _upgrade(seen: _Seen) -> Iterator[Operation]:
     """Only a plan knows the target. Without one, daemons of two versions show an upgrade."""
-    planned, is_held = seen.facts.upgrade, autoscaler.is_held(seen.cluster)
+    planned, is_held = seen.view.upgrade, autoscaler.is_held(seen.cluster)
     running = releases.count_daemons_by_version(seen.cluster, "overall")
     if planned or is_held or len(running) > 1:
         counts = (f"{running[x]} of {releases.format_version(x)}" for x in sorted(running))
@@ -164,7 +173,7 @@ def _upgrade(seen: _Seen) -> Iterator[Operation]:
 
 
 def _key_rotation(seen: _Seen) -> Iterator[Operation]:
-    facts, stored = seen.facts, seen.cluster.requests.cephx_keys
+    facts, stored = seen.view, seen.cluster.requests.cephx_keys
     wanted = key_generations.wanted_generation(seen.spec.security.cephx.daemon)
 
     def is_new(record: KeyRecord) -> bool:
@@ -192,7 +201,7 @@ def _key_rotation(seen: _Seen) -> Iterator[Operation]:
 
 
 def _conversion(seen: _Seen) -> Iterator[Operation]:
-    if left := conversions.waiting_daemons(seen.facts):
+    if left := conversions.waiting_daemons(seen.view):
         yield Operation(
             kind="conversion",
             subject="ceph_runtime",
@@ -208,7 +217,7 @@ def _move(seen: _Seen) -> Iterator[Operation]:
         yield Operation(
             kind="move",
             subject="",
-            progress=pace.progress_text(move, seen.cluster, seen.facts.pace),
+            progress=pace.progress_text(move, seen.cluster, seen.view.pace),
             owner=_MANIFEST,
             resume=_RESUME if requested_state in {"pause", "undo"} else _RUN,
             cancel="" if requested_state == "undo" else "orchestrator move undo",
@@ -216,7 +225,7 @@ def _move(seen: _Seen) -> Iterator[Operation]:
 
 
 def _recovery(seen: _Seen) -> Iterator[Operation]:
-    if hosts := [host.name for host in seen.facts.hosts.values() if host.recovering]:
+    if hosts := [host.name for host in seen.view.hosts.values() if host.recovering]:
         yield Operation(
             kind="recovery",
             subject=join_limited(hosts),
@@ -226,25 +235,33 @@ def _recovery(seen: _Seen) -> Iterator[Operation]:
         )
 
 
-TABLE: tuple[Callable[[_Seen], Iterator[Operation]], ...] = (
-    _recovery,
-    _hosts,
-    _osds,
-    _move,
-    _reboots,
-    _restarts,
-    _upgrade,
-    _key_rotation,
-    _conversion,
+@dataclass(frozen=True, slots=True)
+class Row:
+    """One kind of operation. It has no planner if a command or a pass does its work."""
+
+    find: Callable[[_Seen], Iterator[Operation]]
+    planner: Planner | None = None
+
+
+TABLE = (
+    Row(_recovery),  # `orchestrator recover`
+    Row(_retirement, retirement_plan.propose),
+    Row(_move),  # the pass `throttle_moves`
+    Row(_reboots),  # `orchestrator host reboot`
+    Row(_restarts, requested_restarts.propose),
+    Row(_upgrade, upgrade_reasons.propose),
+    Row(_key_rotation, rotation.propose),
+    Row(_conversion, conversions.propose),
 )
+PLANNERS = tuple(row.planner for row in TABLE if row.planner)
 
 
 def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
     """Return None if the mons did not tell what they store."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
-    seen = _Seen(spec, facts, facts.cluster)
-    return [operation for row in TABLE for operation in row(seen)]
+    seen = _Seen(spec, View.of(facts), facts.cluster)
+    return [operation for row in TABLE for operation in row.find(seen)]
 
 
 def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:

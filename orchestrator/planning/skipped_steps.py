@@ -19,6 +19,7 @@ from orchestrator.model.plan import (
     Reason,
     Step,
 )
+from orchestrator.planning import preparations
 from orchestrator.planning.moves.gentle import makes_osds
 
 ChangeKey = tuple[type[Step], str, HostName | None]
@@ -43,10 +44,13 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     """
     if not given_up:
         return plan
-    left = tuple(step for step in plan.steps if given_up.keys() >= set(change_keys(step)))
+    every = preparations.expand(plan.steps)
+    left = tuple(step for step in every if given_up.keys() >= set(change_keys(step)))
     mons = any(changes_mons(step) for step in left)
     steps = tuple(
-        step for step in plan.steps if step not in left and not (mons and changes_mons(step))
+        replace(step, prepared_by=tuple(first for first in step.prepared_by if first not in left))
+        for step in plan.steps
+        if replace(step, prepared_by=()) not in left and not (mons and changes_mons(step))
     )
     if any(isinstance(step, KeyStep) for step in left):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))

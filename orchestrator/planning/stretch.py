@@ -7,16 +7,18 @@ users have created any pools. New pools wait until stretch mode is on.
 """
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.mons import mon_zones
 from orchestrator.model.mons.mon_zones import Zones
-from orchestrator.model.plan import Action, Change, ObjectStep, Plan, Reason
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, Layout, ObjectStep, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.crush import topology
 from orchestrator.planning.crush.crush_names import crush_name
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.upgrades import known_versions, releases
 
 RULE = "default_stretch_cluster_rule"
@@ -49,32 +51,33 @@ def _has_pools_of_users(cluster: Cluster) -> bool:
     return any(pool.name not in _POOLS_OF_MGR for pool in cluster.pools or ())
 
 
-def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the step that turns stretch mode on, or say what that waits for."""
+    spec, layout, facts = inputs.spec, inputs.layout, inputs.views.usable
     zones, cluster = mon_zones.of_stretch_cluster(spec), facts.cluster
     if cluster and cluster.tiebreaker:
-        return plan if zones else replace(plan, notices=(*plan.notices, NOT_IN_MANIFEST))
-    if zones is None or plan.admin_host is None:
-        return plan
+        return NOTHING if zones else Proposal(notices=(NOT_IN_MANIFEST,))
+    if zones is None or layout.admin_host is None:
+        return NOTHING
     if not holds_resources(spec, facts):
-        return replace(plan, blocked=(*plan.blocked, HAS_POOLS))
-    missing = next(_missing_conditions(spec, zones, plan, cluster), "")
+        return Proposal(blocked=(HAS_POOLS,))
+    missing = next(_missing_conditions(spec, zones, layout, cluster), "")
     if not missing:
-        return replace(plan, steps=(*plan.steps, _step(spec, zones, plan)))
+        return Proposal(steps=(_step(spec, zones, layout),))
     text = f"stretch mode is turned on, and pools are made, when {missing}"
-    if plan.steps:
-        return replace(plan, notices=(*plan.notices, Reason(code="StretchWaits", message=text)))
-    return replace(plan, blocked=(*plan.blocked, Reason(code="StretchWaits", message=text)))
+    waits = (Reason(code="StretchWaits", message=text),)
+    return Proposal(notices=waits) if inputs.outlook.has_steps else Proposal(blocked=waits)
 
 
 def _missing_conditions(
-    spec: CephClusterSpec, zones: Zones, plan: Plan, cluster: Cluster | None
+    spec: CephClusterSpec, zones: Zones, layout: Layout, cluster: Cluster | None
 ) -> Iterator[str]:
     if cluster is None or cluster.pools is None:
         yield "the mons and OSDs run"
         return
     seats = sorted(zone for zone, count in zones.seats.items() for _ in range(count))
-    names = {mon.name for mon in plan.mons}
-    if sorted(mon.zone for mon in plan.mons) != seats or names != set(cluster.quorum_names):
+    names = {mon.name for mon in layout.mons}
+    if sorted(mon.zone for mon in layout.mons) != seats or names != set(cluster.quorum_names):
         yield f"the mons in quorum are in these zones: {', '.join(seats)}"
     buckets = {above.get(zones.level, "") for above in cluster.crush_hosts.values()}
     if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
@@ -141,15 +144,15 @@ def _places_for_copies(cluster: Cluster, level: str, zone: str, below: str) -> s
     return {one[below] for one in places if one.get(level) == crush_name(zone) and below in one}
 
 
-def _step(spec: CephClusterSpec, zones: Zones, plan: Plan) -> ObjectStep:
-    assert plan.admin_host is not None  # noqa: S101 - the caller has checked it
-    tiebreaker = next(mon.name for mon in plan.mons if mon.zone == zones.arbiter)
+def _step(spec: CephClusterSpec, zones: Zones, layout: Layout) -> ObjectStep:
+    assert layout.admin_host is not None  # noqa: S101 - the caller has checked it
+    tiebreaker = next(mon.name for mon in layout.mons if mon.zone == zones.arbiter)
     reason = (
         f"each pool gets two replicas in each of the zones {' and '.join(zones.with_data)}; "
         f"mon.{tiebreaker} is the tiebreaker"
     )
     variables = {
-        "stretch_locations": {mon.name: mon.location for mon in plan.mons},
+        "stretch_locations": {mon.name: mon.location for mon in layout.mons},
         "stretch_tiebreaker": tiebreaker,
         "stretch_rule": RULE,
         "stretch_root": topology.root(spec),
@@ -157,9 +160,10 @@ def _step(spec: CephClusterSpec, zones: Zones, plan: Plan) -> ObjectStep:
     }
     subject = Subject(Noun.PART, "stretch mode")
     return ObjectStep(
+        phase=Phase.STRETCH_MODE,
         changes=(Change(action=Action.SET, subject=subject, reason=reason),),
-        fsid=plan.fsid,
-        mons=plan.mons,
-        admin_host=plan.admin_host,
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host,
         roles={"stretch": variables},
     )

@@ -41,6 +41,7 @@ from orchestrator.model.spec import CephCluster
 from orchestrator.planning import operations
 from orchestrator.planning.moves import consequences, survived
 from orchestrator.reconcile import planner
+from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.reconcile.planner import Memory, Release
 from orchestrator.status.condition_times import Condition
 from orchestrator.stores import IdentityStore, SpecSource, StatusSink
@@ -184,12 +185,12 @@ def compute_plan(
         facts, plan = _with_stop_answers(cluster, world, facts, plan)
     if consequences.is_question_due(plan, facts, all_steps=all_steps):
         told = ask(world, consequences.question(plan))
-        facts = world.cache.facts[cluster.key] = consequences.with_answer(facts, plan.edits, told)
+        facts = world.cache.facts[cluster.key] = with_forecast(facts, plan.edits, told)
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # what stood before the restarts is blocked
             fresh, _ = _with_stop_answers(cluster, world, facts, plan)
             asked_edits = plan.forecast.asked if plan.forecast else ()
-            facts = consequences.with_answer(fresh, asked_edits, told)
+            facts = with_forecast(fresh, asked_edits, told)
             plan = _plan(cluster, world, facts)
     return facts, plan
 
@@ -223,7 +224,7 @@ def plan_for_predicted_facts(cluster: CephCluster, world: World, facts: Facts) -
     """Compute the plan for facts that are expected after a change, as a preview."""
     plan = planner.plan(_objects(cluster, world), facts, world.memory)
     if consequences.is_question_due(plan, facts, all_steps=True):
-        facts = consequences.with_answer(facts, plan.edits, ask(world, consequences.question(plan)))
+        facts = with_forecast(facts, plan.edits, ask(world, consequences.question(plan)))
         plan = planner.plan(_objects(cluster, world), facts, world.memory)
     return world.review(plan)
 

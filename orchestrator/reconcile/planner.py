@@ -1,102 +1,140 @@
 """The one entry to the plan: from objects, facts and a run's memory to the ordered steps.
 
-`planning` plans the CephCluster, and `kinds` its pools, filesystems and other resources. This
-module says in which order they and the rest take their turns. It changes none of its arguments.
+Each planner proposes its steps, and sees those of no other. `model/phases.py` has the order in
+which steps run. A few passes then need the whole plan. No argument is changed.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from types import MappingProxyType
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
-from orchestrator import planning
 from orchestrator.addons import planning as addons
-from orchestrator.kinds import all_resources as resources
-from orchestrator.kinds import leaving, upgrading
+from orchestrator.kinds import all_resources, leaving
 from orchestrator.kinds.table import CHILDREN
 from orchestrator.model import consent, defects, unreadable_secrets
-from orchestrator.model.facts import Facts, StoredIdentity
-from orchestrator.model.names import HostName
-from orchestrator.model.objects import Child, Children, Objects
-from orchestrator.model.outcome import Failure
-from orchestrator.model.plan import (
-    CephadmStep,
-    ImageStep,
-    ObjectPlan,
-    PackageStep,
-    Plan,
-    Reason,
-    Step,
-)
+from orchestrator.model.facts import Facts
+from orchestrator.model.names import ClusterKey, Fsid
+from orchestrator.model.objects import Child, Objects
+from orchestrator.model.plan import ObjectPlan, Plan, Reason
+from orchestrator.model.spec import CephCluster, CephClusterSpec
 from orchestrator.planning import (
     budgets,
+    cluster,
+    firewall,
     gate,
+    joined_steps,
+    location,
     operations,
+    proposals,
     requested_restarts,
     skipped_steps,
     stretch,
 )
-from orchestrator.planning.handover import from_cephadm, release
-from orchestrator.planning.hosts import shared_conf
+from orchestrator.planning.deletion import deletion_order
+from orchestrator.planning.handover import first_step, from_cephadm, release
+from orchestrator.planning.inputs import Inputs, Planner
 from orchestrator.planning.moves import consequences, gentle
-from orchestrator.planning.packages import conversions, images
-from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
+from orchestrator.planning.packages import images, package_plan
+from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.recovery import census
-from orchestrator.planning.retirement import in_service
-from orchestrator.planning.skipped_steps import ChangeKey
+from orchestrator.planning.services import host_services
 from orchestrator.planning.upgrades import upgrade_reasons
+from orchestrator.reconcile import views
+from orchestrator.reconcile.memory import (
+    Adoption,
+    Memory,
+    ObjectDeletion,
+    Release,
+    Resources,
+    Restarts,
+    Validation,
+)
+
+__all__ = [
+    "Adoption",
+    "Memory",
+    "ObjectDeletion",
+    "Release",
+    "Resources",
+    "Restarts",
+    "Validation",
+    "plan",
+    "plan_spec",
+]
+
+Pass = Callable[[Plan, Inputs], Plan]
+
+CLUSTER: tuple[Planner, ...] = (
+    location.propose,
+    cluster.propose_mons,
+    cluster.propose_settings,
+    cluster.report_notices,
+    cluster.propose_mgrs,
+    cluster.report_daemons,
+    cluster.propose_osds,
+    host_services.propose,
+    firewall.propose,
+    stretch.propose,
+)
+PLANNERS: tuple[Planner, ...] = (
+    *CLUSTER,
+    package_plan.propose,
+    images.propose,
+    all_resources.propose,
+    addons.propose,
+    *operations.PLANNERS,
+    first_step.propose,
+    from_cephadm.propose,
+    leaving.report_unlisted,
+)
+"""A planner's `Outlook` has the effects of those above it, and its reasons stand below theirs."""
 
 
-@dataclass(frozen=True, slots=True)
-class Adoption:
-    """Try the manifests of `orchestrator adopt`: the resources if there are any, else the cluster.
+def _planners_and_passes(
+    objects: Objects, memory: Memory
+) -> tuple[Sequence[Planner], Sequence[Pass]]:
+    """Return the tables for the task of this run. No pass after the gate changes a step."""
 
-    Another tool is still in charge, and this plan is never carried out.
-    """
+    def drop_failed_steps(plan: Plan, _inputs: Inputs) -> Plan:
+        return skipped_steps.drop_failed_steps(plan, memory.given_up)
 
-
-@dataclass(frozen=True, slots=True)
-class ObjectDeletion:
-    """Do nothing but delete `objects`, for `orchestrator delete KIND/NAME`."""
-
-    objects: Children
-
-
-@dataclass(frozen=True, slots=True)
-class Release:
-    """Undo the cluster's adoption, for `orchestrator release`."""
-
-
-@dataclass(frozen=True, slots=True)
-class Restarts:
-    """Do only the requested restarts. Edits of the manifest wait for `orchestrator run`."""
-
-
-@dataclass(frozen=True, slots=True)
-class Resources:
-    """Plan only the resources and the removal of `deleted`, for the operator's lane of them."""
-
-    deleted: Children = ()
+    admit = (drop_failed_steps, gate.admit)
+    if isinstance(memory.mode, Resources):
+        return (partial(all_resources.propose_alone, deleted=memory.mode.deleted),), (
+            _list_moves,
+            *admit,
+        )
+    if objects.cluster.deleting:
+        return (location.propose, deletion_order.propose), admit
+    if memory.mode:
+        return _planners_of_task(memory.mode, objects), admit
+    passes = (
+        joined_steps.choose_playbooks,
+        consequences.forecast_moves,
+        gentle.throttle_moves,
+        *admit,
+        _explain_waiting,
+    )
+    return PLANNERS if memory.has_budget_loop else (*PLANNERS, budgets.propose), passes
 
 
-@dataclass(slots=True, kw_only=True)
-class Memory:
-    """What a run knows, and neither the manifests nor the hosts can tell.
-
-    - `mode`: a special task that replaces the normal plan. No status is written for it.
-    - `failed_hosts`: hosts that are skipped because a task failed there
-    - `given_up`: changes that are not tried again, and why
-    - `wiped`: the cluster that this run has begun to wipe. Afterwards the hosts no longer name it.
-    - `unusable_image`: why the manifest's image was refused, and the one that runs is used instead
-    - `has_budget_loop`: the operator keeps the disruption budgets in a loop of its own
-    """
-
-    mode: Adoption | ObjectDeletion | Release | Resources | Restarts | None = None
-    failed_hosts: dict[HostName, Failure] = field(default_factory=dict)
-    given_up: dict[ChangeKey, str] = field(default_factory=dict)
-    wiped: StoredIdentity | None = None
-    unusable_image: Reason | None = None
-    has_budget_loop: bool = False
+def _planners_of_task(
+    mode: Adoption | ObjectDeletion | Release | Restarts | Validation, objects: Objects
+) -> Sequence[Planner]:
+    match mode:
+        case Adoption() if objects.children:
+            return (all_resources.propose_alone,)
+        case Adoption():
+            return (*CLUSTER, *operations.PLANNERS, first_step.propose)
+        case ObjectDeletion(objects=doomed):
+            return cluster.require_admin_host, partial(leaving.propose_deletion, to_delete=doomed)
+        case Release():
+            return partial(cluster.require_admin_host, otherwise=release.NO_ANSWER), _release
+        case Restarts():
+            return cluster.require_admin_host, requested_restarts.propose
+        case Validation():
+            return all_resources.propose, addons.propose
 
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
@@ -112,6 +150,62 @@ def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
         if partial_plan := _plan_without_culprits(objects, facts, memory):
             return partial_plan
         raise
+
+
+def plan_spec(
+    spec: CephClusterSpec, facts: Facts, *, deleting: bool = False, despite: Collection[Fsid] = ()
+) -> Plan:
+    """Return the plan for a CephCluster that has only this spec, and no other resources."""
+    annotations = {consent.DESPITE: ",".join(despite)} if despite else {}
+    key = ClusterKey(namespace=facts.namespace, name=facts.namespace)
+    wanted = CephCluster(key=key, spec=spec, deleting=deleting, annotations=annotations)
+    return plan(Objects(cluster=wanted), facts, Memory())
+
+
+def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
+    if isinstance(memory.mode, Resources) and _must_resources_wait(objects, facts):
+        return Plan()
+    if not isinstance(memory.mode, Adoption | Validation):
+        objects = images.with_default_image(objects, facts)
+    view = views.as_remembered(objects, facts, memory)
+    if refused := tuple(views.refusals(objects, view, memory)):
+        return Plan(blocked=refused)
+    inputs = views.build_inputs(objects, view, memory)
+    planners, passes = _planners_and_passes(objects, memory)
+    proposed = []
+    for planner in planners:
+        proposed.append(planner(inputs))
+        inputs = inputs.after(proposed[-1])
+    whole = proposals.combine(proposed, inputs.layout)
+    for run_pass in passes:
+        whole = run_pass(whole, inputs)
+    return whole
+
+
+def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
+    """Return whether the operator's resources wait for the cluster. They get no admin host then."""
+    is_stretching = objects.children and stretch.holds_resources(objects.cluster.spec, facts)
+    return facts.cluster is None or any(census.blank_quorum_reasons(facts)) or bool(is_stretching)
+
+
+def _release(inputs: Inputs) -> Proposal:
+    unfinished = operations.unfinished(inputs.spec, inputs.views.inventory)
+    return release.plan(inputs.layout, inputs.views.usable, unfinished)
+
+
+def _list_moves(plan: Plan, _inputs: Inputs) -> Plan:
+    """Return the plan with its edits. The planner of pools reads the forecast for them itself."""
+    return replace(plan, edits=tuple(edit for step in plan.steps for edit in step.moves))
+
+
+def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
+    """Return the plan with the reasons that are needed only if no planner has a better one."""
+    view = inputs.views.inventory
+    return replace(
+        plan,
+        blocked=(*plan.blocked, *upgrade_reasons.waiting_reasons(plan, view)),
+        notices=(*plan.notices, *unreadable_secrets.notices(plan.blocked, view)),
+    )
 
 
 def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
@@ -140,146 +234,3 @@ def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Pl
     failed = {key: ObjectPlan(blocked=(reason,)) for key, reason in reasons.items()}
     blocked = (*rest.blocked, *reasons.values())
     return replace(rest, blocked=blocked, resources={**rest.resources, **failed})
-
-
-def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    """Plan packages and images first, then the cluster, then its resources."""
-    if isinstance(memory.mode, Resources):
-        return _plan_resources(objects, with_turns(objects, facts), memory.mode)
-    if isinstance(memory.mode, Adoption):
-        return _plan_adoption(objects, facts)
-    objects = images.with_default_image(objects, facts)
-    cluster = objects.cluster
-    facts = mark_failed_hosts(facts, memory.failed_hosts)
-    if cluster.deleting and facts.identity is None:
-        facts = replace(facts, identity=memory.wiped)
-    if refused := tuple(_refusals(objects, facts, memory)):
-        return Plan(blocked=refused)
-    facts = upgrading.mark_daemons(objects, facts)
-    packages = _packages(objects, facts, memory)
-    facts = packages.predict_facts(facts)
-    pulls = _images(objects, facts, memory, held=packages.stops_upgrade)
-    facts = in_service.with_turns(conversions.with_turns(pulls.predict_facts(facts)))
-    objects = addons.with_options(objects, facts)  # they depend on the version of Ceph
-    cluster = objects.cluster
-
-    despite = consent.tolerated_fsids(cluster.annotations)
-    whole = planning.propose(
-        cluster.spec,
-        facts,
-        deleting=cluster.deleting,
-        despite=despite,
-        names_to_lose=consent.names_to_lose(cluster.annotations),
-    )
-    whole = packages.prepend_to(pulls.prepend_to(whole))
-    if not cluster.deleting:
-        whole = _with_resources(whole, objects, facts, memory)
-    if not (cluster.deleting or memory.mode or memory.has_budget_loop):
-        whole = budgets.prepend_to(whole, cluster.spec, facts)
-    whole = skipped_steps.drop_failed_steps(whole, memory.given_up)
-    whole = gate.admit(whole, cluster.spec, facts)
-    return whole if memory.mode else upgrade_reasons.block_if_upgrade_unfinished(whole, facts)
-
-
-def with_turns(objects: Objects, facts: Facts) -> Facts:
-    """Return the facts with what an upgrade or a maintenance asks of each daemon."""
-    return in_service.with_turns(upgrading.mark_daemons(objects, facts))
-
-
-def _plan_adoption(objects: Objects, facts: Facts) -> Plan:
-    if objects.children:
-        return resources.plan_alone(objects, (), facts, Plan())
-    return planning.plan(objects.cluster.spec, facts)
-
-
-def _plan_resources(objects: Objects, facts: Facts, mode: Resources) -> Plan:
-    """The plan has no admin host while the resources must wait for the cluster.
-
-    What holds up the CephCluster's own work does not hold them up.
-    """
-    spec = objects.cluster.spec
-    is_lost = any(census.blank_quorum_reasons(facts))
-    if (
-        facts.cluster is None
-        or is_lost
-        or (objects.children and stretch.holds_resources(spec, facts))
-    ):
-        return Plan()
-    cluster_plan = planning.propose(spec, facts, deleting=False, despite=())
-    admin_host = cluster_plan.admin_host or next(iter(facts.hosts), None)
-    place = Plan(fsid=facts.cluster.fsid, mons=cluster_plan.mons, admin_host=admin_host)
-    facts = in_service.without_leavers(facts)
-    return gate.admit(resources.plan_alone(objects, mode.deleted, facts, place), spec, facts)
-
-
-def mark_failed_hosts(facts: Facts, failed: Mapping[HostName, Failure]) -> Facts:
-    """Return the facts with the failed hosts as unreachable, so that nothing is done there."""
-    hosts = dict(facts.hosts)
-    for name in failed.keys() & hosts.keys():
-        text = f"it failed in this run: {failed[name].message}"
-        hosts[name] = replace(
-            hosts[name], reachable=False, error=text, refusal="HostFailed", devices=()
-        )
-    return replace(facts, hosts=MappingProxyType(hosts)) if failed else facts
-
-
-def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
-    texts = dict.fromkeys(why for (kind, _, _), why in memory.given_up.items() if kind in kinds)
-    return tuple(Reason(code="StepFailed", message=text) for text in texts)
-
-
-def _refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
-    cluster = objects.cluster
-    # Without these steps, the rest would fight with cephadm or lack its programs.
-    needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
-    yield from _failures(memory, *needed)
-    if isinstance(memory.mode, Release):
-        if facts.cluster and facts.cluster.move:
-            yield gentle.UNFINISHED
-        return
-    yield from shared_conf.refusals(facts)
-    avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
-    if (memory.mode or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
-        yield from_cephadm.STILL_ON
-    elif not (memory.mode or cluster.deleting):
-        yield from from_cephadm.refusals(facts)
-        yield from images.refusals(cluster.spec, facts)
-
-
-def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
-    if objects.cluster.deleting or memory.mode:
-        return images.ImagePlan()
-    if memory.unusable_image:
-        return images.ImagePlan(blocked=(memory.unusable_image,))
-    if failed := _failures(memory, ImageStep):
-        return replace(images.without_packages(facts), blocked=failed)
-    return images.plan_images(objects, facts, held=held)
-
-
-def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
-    failed = _failures(memory, PackageStep)
-    if objects.cluster.deleting or memory.mode or facts.platform.has_one_image or failed:
-        return PackagePlan()
-    if _failures(memory, ImageStep):
-        return PackagePlan(stops_upgrade=True)
-    return plan_packages(objects, facts)
-
-
-def _with_resources(cluster_plan: Plan, objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    if isinstance(memory.mode, Release):
-        return release.plan(cluster_plan, facts, operations.unfinished(objects.cluster.spec, facts))
-    facts = in_service.without_leavers(facts)
-    if isinstance(memory.mode, ObjectDeletion):
-        return leaving.plan_deletion(memory.mode.objects, objects, facts, cluster_plan)
-    if isinstance(memory.mode, Restarts):
-        blocked = () if facts.cluster and cluster_plan.admin_host else cluster_plan.blocked
-        bare = replace(cluster_plan, steps=(), later=(), notices=(), asks=False, blocked=blocked)
-        return requested_restarts.add_to_plan(objects.cluster.spec, bare, facts)
-    whole = resources.plan(objects, facts, cluster_plan)
-    whole = gentle.add_to_plan(objects.cluster, consequences.add_to_plan(whole, facts), facts)
-    whole = addons.add_to_plan(whole, objects, facts)
-    whole = requested_restarts.add_to_plan(objects.cluster.spec, whole, facts)
-    whole = from_cephadm.prepend_to(conversions.add_to_plan(whole, facts), facts)
-    unused = unreadable_secrets.notices(whole.blocked, facts)
-    whole = replace(whole, notices=(*whole.notices, *unused))
-    return leaving.add_not_in_manifest_notices(whole, objects, facts)

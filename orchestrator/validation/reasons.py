@@ -3,8 +3,6 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
-from orchestrator.addons import planning as addons
-from orchestrator.kinds import all_resources
 from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Objects
@@ -52,8 +50,7 @@ def _plans(objects: Objects, facts: Facts) -> Iterator[Plan]:
     if not (objects.cluster.spec.external.enable and facts.platform.stores_objects):
         yield (plan := planner.plan(objects, facts, planner.Memory()))
     if plan.admin_host is None:
-        place = Plan(admin_host=next(iter(facts.hosts)))
-        yield addons.add_to_plan(all_resources.plan(objects, facts, place), objects, facts)
+        yield planner.plan(objects, facts, planner.Memory(mode=planner.Validation()))
 
 
 def _is_decided(reason: Reason, known: Collection[Input]) -> bool:

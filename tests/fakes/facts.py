@@ -23,6 +23,7 @@ from orchestrator.model.facts import (
 from orchestrator.model.names import Fsid, HostName, OsdId
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.context import Context
 from orchestrator.planning.mgrs import mgrs
 from orchestrator.planning.mons import mons
@@ -109,9 +110,9 @@ def hosts(*given: Host) -> dict[HostName, Host]:
     return {one.name: one for one in given}
 
 
-def empty(*names: str) -> Facts:
+def empty(*names: str) -> View:
     """Return the facts of hosts that never had a cluster."""
-    return Facts(hosts=MappingProxyType(hosts(*(host(name) for name in names))))
+    return View(hosts=MappingProxyType(hosts(*(host(name) for name in names))))
 
 
 def view(**values: Any) -> Cluster:
@@ -136,7 +137,7 @@ def view(**values: Any) -> Cluster:
     return Cluster(**{**plain, **values})
 
 
-def healthy() -> Facts:
+def healthy() -> View:
     """Return the facts of a healthy cluster with three mons, two mgrs and three OSDs.
 
     With `spec(mgr={"count": 2})`, this cluster needs no changes.
@@ -147,7 +148,7 @@ def healthy() -> Facts:
         own = [mon(name[-1]), osd(number, bare)] + ([mgr(name[-1])] if number < 2 else [])
         found.append(replace(bare, daemons=tuple(own), devices=(osd_disk("sdb", number),)))
     stored = StoredIdentity(fsid=OURS, established=True)
-    return Facts(hosts=MappingProxyType(hosts(*found)), cluster=view(), identity=stored)
+    return View(hosts=MappingProxyType(hosts(*found)), cluster=view(), identity=stored)
 
 
 def changed(facts: Facts, *given: Host, **values: Any) -> Facts:
@@ -165,7 +166,7 @@ def with_daemon(facts: Facts, name: str, kind: DaemonType, **values: Any) -> Fac
 def context(facts: Facts, **values: Any) -> Context:
     return Context(
         spec=spec(**{"mgr": {"count": 2}, **values}),
-        facts=facts,
+        view=View.of(facts),
         fsid=OURS,
         mons=MONS,
         admin_host=HostName("store-a"),

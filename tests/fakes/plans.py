@@ -2,20 +2,27 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from functools import partial
 
+from orchestrator.kinds import leaving
 from orchestrator.model import consent
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
 from orchestrator.model.objects import Children, Objects
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout, Plan, Step
 from orchestrator.model.spec import CephClusterSpec
-from orchestrator.reconcile import planner
+from orchestrator.model.view import View
+from orchestrator.planning import proposals
+from orchestrator.planning.context import Context
+from orchestrator.planning.inputs import Inputs, Location, Planner
+from orchestrator.planning.outlook import Outlook
+from orchestrator.reconcile import planner, views
 from tests.fakes.clusters import cluster
 
 _CLUSTER = cluster()
 
 
-def plan_for(  # noqa: PLR0913 - a test names only the options that it needs
+def plan_for(
     spec: CephClusterSpec,
     facts: Facts,
     *,
@@ -34,3 +41,34 @@ def plan_for(  # noqa: PLR0913 - a test names only the options that it needs
     wanted = replace(_CLUSTER, spec=spec, deleting=deleting, annotations=annotations)
     objects = Objects(cluster=wanted, children=children)
     return planner.plan(objects, facts, memory or planner.Memory())
+
+
+def inputs_for(facts: Facts, objects: Objects | None = None) -> Inputs:
+    """Return what planners and passes get, with neither packages nor an upgrade."""
+    memory = planner.Memory(mode=planner.Validation())
+    return views.build_inputs(objects or Objects(cluster=_CLUSTER), View.of(facts), memory)
+
+
+def propose_with(
+    propose: Planner,
+    objects: Objects,
+    facts: Facts,
+    layout: Layout,
+    outlook: Outlook | None = None,
+) -> Plan:
+    """Return one planner's part of the plan, for facts that are too few for a whole cluster."""
+    inputs = inputs_for(facts, objects)
+    inputs = replace(inputs, location=Location(layout=layout), outlook=outlook or Outlook())
+    return proposals.combine([propose(inputs)], layout)
+
+
+def deletion_plan(doomed: Children, objects: Objects, facts: Facts, layout: Layout) -> Plan:
+    return propose_with(partial(leaving.propose_deletion, to_delete=doomed), objects, facts, layout)
+
+
+def steps_in(propose: Planner, context: Context) -> tuple[Step, ...]:
+    """Return the steps of one planner of the CephCluster, without those of the others."""
+    objects = Objects(cluster=replace(_CLUSTER, spec=context.spec))
+    inputs = inputs_for(context.view, objects)
+    place = Location(layout=context.layout, context=context)
+    return propose(replace(inputs, location=place, expected=context)).steps

@@ -297,8 +297,8 @@ def _losses(step: ObjectStep) -> dict[str, Any]:
 
 def _mon_consent_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
     """Without a quorum nobody can be asked."""
-    asks = isinstance(step, MonStep) and step.stops and facts.cluster
-    return {"mon_need_consent": [name.removeprefix("mon.") for name in step.stops]} if asks else {}
+    mons = step.needing_ok_to_stop if isinstance(step, MonStep) and facts.cluster else []
+    return {"mon_need_consent": mons} if mons else {}
 
 
 def _restart_consent_variables(step: OsdStep) -> OkToStopVariables:

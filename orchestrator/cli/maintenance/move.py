@@ -60,5 +60,7 @@ def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
     change = Change(
         action=Action.SET, subject=Subject(Noun.PART, "throttled backfill"), reason=action
     )
-    mon_playbooks.require_ok(station, station.request(gentle.step(plan, change, action=action)))
+    mon_playbooks.require_ok(
+        station, station.request(gentle.step(plan.layout, change, action=action))
+    )
     ending.stop(ending.CONVERGED, last_words)

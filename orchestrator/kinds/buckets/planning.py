@@ -24,6 +24,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.view import View
 
 ROLE = "buckets"
 UNKNOWN = Reason(
@@ -47,11 +48,11 @@ class _ClaimPlan:
     delivered: Delivery = field(default_factory=Delivery)
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     claims = [one for one in wanted.of(names.KIND) if not one.deleting]
-    if facts.cluster is not None and facts.cluster.made is None and claims:
+    if view.cluster is not None and view.cluster.made is None and claims:
         return ObjectPlan(blocked=(UNKNOWN,))
-    work = _plan_claims(wanted, facts)
+    work = _plan_claims(wanted, view)
     changes = tuple(
         change
         for one in work
@@ -59,23 +60,23 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     )
     return ObjectPlan(
         changes=changes,
-        roles={ROLE: _role_variables(work, facts)} if changes else {},
+        roles={ROLE: _role_variables(work, view)} if changes else {},
         hosts=file_variables([(one.claim, one.delivered) for one in work]),
         blocked=tuple(
             reason
             for one in work
             for reason in about(one.claim.key, one.blocked, one.delivered.blocked)
         ),
-        notices=tuple(notice for one in claims for notice in about(one.key, _notices(one, facts))),
+        notices=tuple(notice for one in claims for notice in about(one.key, _notices(one, view))),
     )
 
 
-def _plan_claims(wanted: Objects, facts: Facts) -> list[_ClaimPlan]:
-    usable = stores.usability_by_store(wanted, facts)
+def _plan_claims(wanted: Objects, view: View) -> list[_ClaimPlan]:
+    usable = stores.usability_by_store(wanted, view)
     known = {one.key.name: one for one in wanted.of(stores.KIND) if one.key.name in usable}
     claims = (one for one in wanted.of(names.KIND) if not one.deleting)
-    work = (_plan_claim(one, known, usable, facts) for one in claims)
-    locations = {name: found_gateways.realm_input(name, facts, wanted) for name in known}
+    work = (_plan_claim(one, known, usable, view) for one in claims)
+    locations = {name: found_gateways.realm_input(name, view, wanted) for name in known}
     return [_located(one, locations) for one in work]
 
 

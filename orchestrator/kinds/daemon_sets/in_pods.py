@@ -3,20 +3,21 @@
 from orchestrator.kinds import pod_daemons
 from orchestrator.kinds.daemon_sets import order
 from orchestrator.kinds.daemon_sets.wanted import DaemonChange, DaemonSet, SetPlan
-from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.facts import Daemon, Host
 from orchestrator.model.plan import Action, Change, Reason
+from orchestrator.model.view import View
 
 
-def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> SetPlan:
+def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPlan:
     """Plan one Deployment for each id. `starting` is the kind's word for one without any pod."""
-    place = pod_daemons.ansible_host(facts)
+    place = pod_daemons.ansible_host(view)
     due = {
         entry["id"]: DaemonChange(change=change, host=place, entry=entry)
         for entry in map(wanted.describe, wanted.ids)
-        for change in pod_daemons.plan_change(wanted.type, entry, facts, wanted.reason)
+        for change in pod_daemons.plan_change(wanted.type, entry, view, wanted.reason)
     }
     members = [
-        _member(wanted, facts, (host, daemon), due.get(daemon.id), starting)
+        _member(wanted, view, (host, daemon), due.get(daemon.id), starting)
         for host, daemon in wanted.present
         if daemon.id in wanted.ids
     ]
@@ -28,7 +29,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
             entry={"id": daemon.id},
         )
         for host, daemon in wanted.present
-        if daemon.id not in wanted.ids and not facts.turn(host, daemon).rest
+        if daemon.id not in wanted.ids and not view.turn(host, daemon).rest
     ]
     creations = [work for work in due.values() if work.change.action is Action.CREATE]
     return order.plan(wanted, members, creations, removals)
@@ -36,7 +37,7 @@ def plan(wanted: DaemonSet, facts: Facts, starting: Reason | None = None) -> Set
 
 def _member(
     wanted: DaemonSet,
-    facts: Facts,
+    view: View,
     placed: tuple[Host, Daemon],
     work: DaemonChange | None,
     starting: Reason | None,
@@ -44,7 +45,7 @@ def _member(
     host, daemon = placed
     down = daemon.running_seconds < 0
     why = daemon.not_serving or ("no pod runs" if down else wanted.objection(daemon))
-    outage = order.outage(host, daemon, why, facts.namespace) if why else None
+    outage = order.outage(host, daemon, why, view.namespace) if why else None
     if down:  # if it needs a change, the failure of that change tells more
         outage = None if work else starting or outage
     # A Deployment without a record is Rook's, and its takeover only writes annotations.
@@ -54,5 +55,5 @@ def _member(
         outage=outage,
         work=work,
         restarts=bool(daemon.record),
-        rest=facts.turn(host, daemon).rest,
+        rest=view.turn(host, daemon).rest,
     )

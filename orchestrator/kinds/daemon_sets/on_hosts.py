@@ -15,6 +15,7 @@ from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.kube import Placement
 from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
 from orchestrator.planning import firewall, gate
 from orchestrator.planning.daemons.daemon_repair import Repair, needed_repair
 from orchestrator.planning.mons import mon_members
@@ -55,7 +56,7 @@ class HostSet:
     """
 
     wanted: DaemonSet
-    facts: Facts
+    view: View
     cluster: CephClusterSpec
     placement: Placement
     labels: Mapping[str, str] = field(default_factory=dict)
@@ -98,12 +99,12 @@ class HostSet:
         )
 
     @property
-    def facts_with_ports(self) -> Facts:
-        """The facts for the next set, in which the daemons of this one have their ports."""
+    def view_with_ports(self) -> View:
+        """The view for the next set, in which the daemons of this one have their ports."""
         kept = () if self._port_conflicts else self._with_our_ports
         daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
         daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
-        return ports.promised(self.facts, daemons, self.ports)
+        return ports.promised(self.view, daemons, self.ports)
 
     # Which daemons stay, and which go
 
@@ -112,7 +113,7 @@ class HostSet:
         kind = self.wanted.type
         placement = {**self.cluster.placement, str(kind): self.placement}
         spec = self.cluster.model_copy(update={"placement": placement})
-        return Rules(spec=spec, facts=self.facts, kind=kind, labels=self.labels)
+        return Rules(spec=spec, facts=self.view, kind=kind, labels=self.labels)
 
     def _eviction(self, host: Host, daemon: Daemon) -> str:
         return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
@@ -130,8 +131,8 @@ class HostSet:
     @cached_property
     def _unseen(self) -> tuple[str, ...]:
         kind, ids = self.wanted.type, self.wanted.ids
-        own = self.keyed or (name for name in ids if name in ids_with_keys(kind, name, self.facts))
-        return unseen(own, {daemon.id for _, daemon in self.wanted.present}, self.facts)
+        own = self.keyed or (name for name in ids if name in ids_with_keys(kind, name, self.view))
+        return unseen(own, {daemon.id for _, daemon in self.wanted.present}, self.view)
 
     @cached_property
     def _extra(self) -> Sequence[Placed]:
@@ -186,7 +187,7 @@ class HostSet:
     @cached_property
     def _candidates(self) -> Sequence[Host]:
         used = () if self.shares_hosts else {host.name for host, _ in self.wanted.present}
-        eligible = host_choice.eligible_hosts(self.facts, self.wanted.type) if self.grows else ()
+        eligible = host_choice.eligible_hosts(self.view, self.wanted.type) if self.grows else ()
         return [host for host in eligible if host.reachable and host.name not in used]
 
     def _unfit(self, host: Host) -> Reason | None:
@@ -213,7 +214,7 @@ class HostSet:
 
     @cached_property
     def _gate(self) -> gate.Gate:
-        return gate.Gate(spec=self.cluster, facts=self.facts)
+        return gate.Gate(spec=self.cluster, view=self.view)
 
     def _admitted(self, ordered: SetPlan) -> SetPlan:
         """The gate would delay the whole step, and with it the work of all other resources."""
@@ -231,8 +232,8 @@ class HostSet:
             if daemon.running and daemon.record
             else ""
         )
-        outage = order.outage(host, daemon, why, self.facts.namespace) if why else None
-        turn = self.facts.turn(host, daemon)
+        outage = order.outage(host, daemon, why, self.view.namespace) if why else None
+        turn = self.view.turn(host, daemon)
         member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage, rest=turn.rest)
         if not host.reachable or turn.held or turn.rest or daemon.id in self._port_conflicts:
             return member
@@ -250,7 +251,7 @@ class HostSet:
         """Warn if clients depend on hosts that are switched off, or may be at any moment."""
         if any(member.serves and not member.rest for member in members):
             return
-        resting = {request.host for request in retirement.maintenances(self.facts)}
+        resting = {request.host for request in retirement.maintenances(self.view)}
         away = [
             f"{daemon.name} is on {host.name}, which is in maintenance"
             for host, daemon in self._kept
@@ -262,10 +263,10 @@ class HostSet:
             yield Reason(code="NoDaemonLeft", message=text)
 
     def _repair(self, host: Host, daemon: Daemon) -> Repair | None:
-        fsid = self.facts.cluster.fsid if self.facts.cluster else None
-        record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.facts)
-        daemon = caps.with_lost_user(daemon, self.facts.cluster)
-        turn = self.facts.turn(host, daemon)
+        fsid = self.view.cluster.fsid if self.view.cluster else None
+        record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.view)
+        daemon = caps.with_lost_user(daemon, self.view.cluster)
+        turn = self.view.turn(host, daemon)
         repair = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons)
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:

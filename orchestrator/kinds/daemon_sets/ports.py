@@ -4,9 +4,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.facts import DaemonType, Facts, HeldPort, Host
+from orchestrator.model.facts import DaemonType, HeldPort, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 
 
 def of_daemon(host: Host, name: str) -> list[int]:
@@ -58,13 +59,13 @@ def contested(host: Host, name: str, rival: HeldPort) -> Reason:
 
 
 def promised(
-    facts: Facts, daemons: Iterable[tuple[HostName, str]], wanted: Sequence[HeldPort]
-) -> Facts:
-    """Return the facts in which these daemons have their ports, for the next set's plan."""
+    view: View, daemons: Iterable[tuple[HostName, str]], wanted: Sequence[HeldPort]
+) -> View:
+    """Return the view in which these daemons have their ports, for the next set's plan."""
     changed = {}
     for place, name in daemons:
-        host = facts.hosts[place]
+        host = view.hosts[place]
         new = (port for port in wanted if port.port not in of_daemon(host, name))
         if more := [replace(port, daemon=name, listens=False) for port in new]:
             changed[place] = replace(host, held_ports=(*host.held_ports, *more))
-    return replace(facts, hosts={**facts.hosts, **changed}) if changed else facts
+    return view.expecting(changed)

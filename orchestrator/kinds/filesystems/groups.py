@@ -18,6 +18,7 @@ from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.mgrs import failed_modules
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared import quantities, wording
@@ -35,24 +36,24 @@ UNKNOWN = Reason(
 )
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephFilesystemSubVolumeGroups."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    if facts.cluster and None in (facts.cluster.made, facts.cluster.filesystems):
+    if view.cluster and None in (view.cluster.made, view.cluster.filesystems):
         return ObjectPlan(blocked=(UNKNOWN,) if children else ())
-    usable = planning.usable_filesystem_names(wanted, facts)
+    usable = planning.usable_filesystem_names(wanted, view)
     changes, entries = [], []
     blocked: list[Reason] = []
     for child in children:
         if child.spec.filesystem_name not in usable:
-            blocked.append(replace(_wait_reason(child, wanted, facts), object=child.key))
-        elif change := _change(child, facts):
-            obstacles = (*module_obstacles(child, facts), *_pool_refusal(child, wanted, facts))
+            blocked.append(replace(_wait_reason(child, wanted, view), object=child.key))
+        elif change := _change(child, view):
+            obstacles = (*module_obstacles(child, view), *_pool_refusal(child, wanted, view))
             blocked += about(child.key, obstacles)
             if not obstacles:
                 changes.append(replace(change, object=child.key))
-                entries.append(_entry_with_takeover(child, facts))
-    on_hosts = () if facts.platform.stores_objects else children
+                entries.append(_entry_with_takeover(child, view))
+    on_hosts = () if view.platform.stores_objects else children
     return ObjectPlan(
         changes=tuple(changes),
         roles={"subvolume_groups": {"subvolume_groups_wanted": entries}} if entries else {},
@@ -63,7 +64,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
                 for child in on_hosts
                 for reason in about(child.key, _ignored_field_notices(child))
             ),
-            *_unread_notices(children, facts),
+            *_unread_notices(children, view),
         ),
     )
 

@@ -14,9 +14,10 @@ from orchestrator.kinds.daemon_sets.wanted import DaemonSet, SetPlan, by_resourc
 from orchestrator.kinds.filesystems.spec import FilesystemSpec
 from orchestrator.model import names
 from orchestrator.model.daemons.resources import DaemonResources
-from orchestrator.model.facts import Daemon, DaemonType, Facts, Filesystem, Host
+from orchestrator.model.facts import Daemon, DaemonType, Filesystem, Host
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import did_not_come_back
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import describe
@@ -47,7 +48,7 @@ class Daemons:
     name: str
     spec: FilesystemSpec
     cluster: CephClusterSpec
-    facts: Facts
+    view: View
     adopted: tuple[str, ...] = ()
     """The ids of the MDS daemons that we took over from another tool or person.
 
@@ -64,10 +65,10 @@ class Daemons:
     @cached_property
     def present(self) -> Mapping[str, tuple[Host, Daemon]]:
         """The filesystem's existing MDS daemons by id, including any that we did not set up."""
-        named = by_resource(DaemonType.MDS, "-", self.facts).get(self.name, ())
+        named = by_resource(DaemonType.MDS, "-", self.view).get(self.name, ())
         return {
             one.id: (host, one)
-            for host, one in (self.facts.daemons(DaemonType.MDS) if self.adopted else named)
+            for host, one in (self.view.daemons(DaemonType.MDS) if self.adopted else named)
             if (belongs_to_filesystem(self.name, one.id) or one.id in self.adopted)
             and (one.data or one.running or one.record)
         }
@@ -76,7 +77,7 @@ class Daemons:
     def plan(self) -> SetPlan:
         return HostSet(
             wanted=self._set,
-            facts=self.facts,
+            view=self.view,
             cluster=self.cluster,
             placement=self.spec.metadata_server.placement,
             labels={pods.FILESYSTEM: self.name},
@@ -106,7 +107,7 @@ class Daemons:
 
     @cached_property
     def _filesystem(self) -> Filesystem | None:
-        return known.filesystems(self.facts.cluster).get(self.name)
+        return known.filesystems(self.view.cluster).get(self.name)
 
     def _objection(self, mds: Daemon) -> str:
         states = self._filesystem.mds_states if self._filesystem else None
@@ -141,14 +142,14 @@ class Daemons:
         The result is also true while an upgrade is paused and the daemons run a mix of versions.
         For an MDS on an unreachable host, we assume the old version.
         """
-        upgrade = self.facts.upgrade
+        upgrade = self.view.upgrade
         if upgrade is None:
             return False
         own = self.present.values()
         versions = {mds.version for _, mds in own if mds.version}
         unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
         mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
-        return mixed or any(self.facts.turn(host, mds).upgrade_to for host, mds in own)
+        return mixed or any(self.view.turn(host, mds).upgrade_to for host, mds in own)
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
@@ -161,7 +162,7 @@ class Daemons:
                 yield section, "mds_cache_memory_limit", str(cache)
 
     def differing(self) -> Iterator[tuple[str, str, str]]:
-        config = self.facts.cluster.config if self.facts.cluster else ()
+        config = self.view.cluster.config if self.view.cluster else ()
         stored = {(one.section, one.name): one.value for one in config if not one.mask}
         for section, name, value in self.settings():
             if not option_values.are_equivalent(stored.get((section, name), ""), value):
@@ -172,7 +173,7 @@ class Daemons:
 
         `entities` has the names of these daemons, such as `mds.files-a`.
         """
-        for one in self.facts.cluster.config if self.facts.cluster else ():
+        for one in self.view.cluster.config if self.view.cluster else ():
             if one.section in entities and belongs_to_filesystem(
                 self.name, one.section.partition(".")[2]
             ):
@@ -207,7 +208,7 @@ class Daemons:
         waiting = ", ".join(change.subject for change in self.plan.later)
         for host, daemon in self.present.values() if waiting else ():
             if daemon.id not in self.wanted or not did_not_come_back(
-                daemon, self._entry(daemon.id)["record"], self.facts.turn(host, daemon)
+                daemon, self._entry(daemon.id)["record"], self.view.turn(host, daemon)
             ):
                 continue
             text = f"{daemon.name} is not running with its new configuration; the restart of "

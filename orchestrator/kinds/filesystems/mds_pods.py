@@ -25,13 +25,13 @@ class PodDaemons(Daemons):
     @cached_property
     def waits(self) -> bool:
         """Whether the MDS daemons must wait for their turn in an upgrade."""
-        own = [self.facts.turn(host, mds) for host, mds in self.present.values()]
+        own = [self.view.turn(host, mds) for host, mds in self.present.values()]
         held = any(turn.held for turn in own) and not any(turn.upgrade_to for turn in own)
-        return held or turns.is_image_ahead(self.facts)
+        return held or turns.is_image_ahead(self.view)
 
     @cached_property
     def plan(self) -> SetPlan:
-        return SetPlan() if self.waits else in_pods.plan(self._set, self.facts)
+        return SetPlan() if self.waits else in_pods.plan(self._set, self.view)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
         server = self.spec.metadata_server

@@ -18,10 +18,11 @@ from orchestrator.kinds.pools import crush_roots, owners
 from orchestrator.kinds.pools import planning as pools
 from orchestrator.kinds.pools.planning import WantedPool
 from orchestrator.model import adoption
-from orchestrator.model.facts import Cluster, DaemonType, Facts, Filesystem
+from orchestrator.model.facts import Cluster, DaemonType, Filesystem
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks
 from orchestrator.planning.upgrades.mds_ranks import RankChange
 from orchestrator.shared.kube_names import LABEL_LIMIT
@@ -42,12 +43,12 @@ UNKNOWN = Reason(
 )
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephFilesystems."""
     children = [child for child in wanted.of(KIND) if not child.deleting]
-    if facts.cluster is not None and facts.cluster.filesystems is None:
+    if view.cluster is not None and view.cluster.filesystems is None:
         return ObjectPlan(blocked=(UNKNOWN,))
-    found = [_Judged(child, wanted, facts) for child in children]
+    found = [_Judged(child, wanted, view) for child in children]
     due = [one for one in found if one.is_ours or not one.held]
     own = ObjectPlan(
         changes=(
@@ -69,24 +70,24 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
     )
     usable = (child for child, one in zip(children, found, strict=True) if not one.held)
-    return join((own, *(mirroring.plan(child, wanted, facts).about(child.key) for child in usable)))
+    return join((own, *(mirroring.plan(child, wanted, view).about(child.key) for child in usable)))
 
 
-def usable_filesystem_names(wanted: Objects, facts: Facts) -> frozenset[str]:
+def usable_filesystem_names(wanted: Objects, view: View) -> frozenset[str]:
     """Return the names of filesystems that exist already, or will exist after this run."""
-    there = facts.cluster.filesystems or () if facts.cluster else ()
-    found = (_Judged(child, wanted, facts) for child in wanted.of(KIND) if not child.deleting)
+    there = view.cluster.filesystems or () if view.cluster else ()
+    found = (_Judged(child, wanted, view) for child in wanted.of(KIND) if not child.deleting)
     new = (one.name for one in found if not one.held)
     return frozenset((*(one.name for one in there), *new))
 
 
-def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:
+def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the MDS that no run touches, because the takeover of their filesystem is refused."""
-    for judged in (_Judged(child, wanted, facts) for child in wanted.of(KIND)):
+    for judged in (_Judged(child, wanted, view) for child in wanted.of(KIND)):
         reasons = (*judged.blocked, *judged.stored.blocked)
         if not judged.is_ours and not all(reason.transient for reason in reasons):
             yield from (f"mds.{name}" for name in judged.mds.wanted)
-            named = by_resource(DaemonType.MDS, "-", facts).get(judged.name, ())
+            named = by_resource(DaemonType.MDS, "-", view).get(judged.name, ())
             yield from (daemon.name for _, daemon in named)
 
 
@@ -109,18 +110,18 @@ def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
     return filesystem is not None and filesystem.metadata_pool not in own
 
 
-def _mds(child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> Daemons:
+def _mds(child: Child[FilesystemSpec], wanted: Objects, view: View) -> Daemons:
     cluster = wanted.cluster.spec
-    if not facts.platform.places_daemons:
+    if not view.platform.places_daemons:
         ids = adoption.daemon_ids(child.annotations)
         return Daemons(
-            name=child.key.name, spec=child.spec, cluster=cluster, facts=facts, adopted=ids
+            name=child.key.name, spec=child.spec, cluster=cluster, view=view, adopted=ids
         )
     return PodDaemons(
         name=child.key.name,
         spec=child.spec,
         cluster=cluster,
-        facts=facts,
+        view=view,
         child=child,
     )
 
@@ -132,29 +133,29 @@ class _Judged:
     existing filesystem are still repaired in that case.
     """
 
-    def __init__(self, child: Child[FilesystemSpec], wanted: Objects, facts: Facts) -> None:
+    def __init__(self, child: Child[FilesystemSpec], wanted: Objects, view: View) -> None:
         self.name, self.spec = child.key.name, child.spec
         self.key, self.subject = child.key, Subject(Noun.FILESYSTEM, self.name)
         self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
-        self.found = known.filesystems(facts.cluster).get(self.name)
-        self.is_ours = bool(self.found and facts.cluster and is_managed(self.found, facts.cluster))
-        self.renamed = Renamed(self.name, self.pools, self.found, facts.cluster)
-        self.stored = self._pool_plan(facts.cluster, crush_roots.of_cluster(wanted))
-        self.mds = _mds(child, wanted, facts)
+        self.found = known.filesystems(view.cluster).get(self.name)
+        self.is_ours = bool(self.found and view.cluster and is_managed(self.found, view.cluster))
+        self.renamed = Renamed(self.name, self.pools, self.found, view.cluster)
+        self.stored = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
+        self.mds = _mds(child, wanted, view)
         self.ranks = RankChange(
             filesystem=self.name,
             present=self.found.max_mds if self.found else 1,
             wanted=1 if self.mds.is_upgrade else self.spec.metadata_server.active_count,
-            cluster=facts.cluster,
+            cluster=view.cluster,
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
         )
         self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
         self._outages = tuple(
             outages.closed(self.found)
             if self.found
-            else outages.removed(self.name, [pool.name for pool in self.pools], facts.cluster)
+            else outages.removed(self.name, [pool.name for pool in self.pools], view.cluster)
         )
-        self.in_pods = facts.platform.places_daemons
+        self.in_pods = view.platform.places_daemons
         self.work = self.mds.plan.work
         self.held = bool(self.blocked or self.stored.blocked)
         self.surplus = () if self.held else self.mds.plan.surplus

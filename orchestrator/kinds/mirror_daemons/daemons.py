@@ -20,6 +20,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import describe
 from orchestrator.shared.wording import pluralize
@@ -37,12 +38,12 @@ def managed_daemons(kind: DaemonType, facts: Facts) -> tuple[tuple[Host, Daemon]
 
 
 def plan_hosts(
-    kind: DaemonType, child: Child[MirrorSpec], cluster: CephClusterSpec, facts: Facts
+    kind: DaemonType, child: Child[MirrorSpec], cluster: CephClusterSpec, view: View
 ) -> SetPlan:
     """Plan at most one daemon for a host. We take over those of others that have a wanted id."""
     ids = daemon_ids(kind, child.spec.daemons)
     present = [
-        (host, daemon) for host, daemon in facts.daemons(kind) if daemon.record or daemon.id in ids
+        (host, daemon) for host, daemon in view.daemons(kind) if daemon.record or daemon.id in ids
     ]
     wanted = DaemonSet(
         type=kind,
@@ -52,9 +53,9 @@ def plan_hosts(
         present=present,
         describe=partial(_host_entry, kind, child.spec),
         reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
-        objection=partial(_objection, facts),
+        objection=partial(_objection, view),
     )
-    plan = HostSet(wanted=wanted, facts=facts, cluster=cluster, placement=child.spec.placement).plan
+    plan = HostSet(wanted=wanted, view=view, cluster=cluster, placement=child.spec.placement).plan
     if not plan.lacking:
         return plan
     text = (
@@ -73,7 +74,7 @@ def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str,
     return {"id": daemon_id, "record": record, **limits}
 
 
-def plan_pods(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> SetPlan:
+def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan:
     """Plan one Deployment whose replicas share a key, as in Rook."""
     ids = daemon_ids(kind, 1)
     owner = {**pod_daemons.describe_owner(child, child.spec, 0), "replicas": child.spec.daemons}
@@ -82,14 +83,14 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], facts: Facts) -> SetPl
         owner=f"{child.key.kind} {child.key.name}",
         count=1,
         ids=ids,
-        present=[placed for placed in facts.daemons(kind) if placed[1].id in ids],
+        present=[placed for placed in view.daemons(kind) if placed[1].id in ids],
         describe=partial(pod_daemons.describe_daemon, kind, object=owner),
         reason=f"{child.spec.daemons} wanted",
-        objection=partial(_objection, facts),
+        objection=partial(_objection, view),
     )
     text = f"no pod of {kind.about.program} runs yet: "
-    text += supervisor.pods_command(facts.namespace, f"app=rook-ceph-{kind}")
-    return in_pods.plan(wanted, facts, Reason(code="MirrorStarts", message=text, transient=True))
+    text += supervisor.pods_command(view.namespace, f"app=rook-ceph-{kind}")
+    return in_pods.plan(wanted, view, Reason(code="MirrorStarts", message=text, transient=True))
 
 
 def _objection(facts: Facts, daemon: Daemon) -> str:

@@ -11,12 +11,13 @@ from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
+from orchestrator.model.view import View
 
 ROLE = "mirror_daemons"
 KINDS = {DaemonType.RBD_MIRROR: "CephRBDMirror", DaemonType.FS_MIRROR: "CephFilesystemMirror"}
 
 
-def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for the cluster's CephRBDMirror or CephFilesystemMirror.
 
     A cluster can have only one resource of each kind. Additional resources are refused.
@@ -30,12 +31,12 @@ def plan(kind: DaemonType, wanted: Objects, facts: Facts) -> ObjectPlan:
     child = next((one for one in children if one.key.name == first), None)
     if child is None:
         return ObjectPlan(blocked=refused)
-    if facts.platform.places_daemons:
-        own = daemons.plan_pods(kind, child, facts)
+    if view.platform.places_daemons:
+        own = daemons.plan_pods(kind, child, view)
     else:
-        own = daemons.plan_hosts(kind, child, wanted.cluster.spec, facts)
+        own = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
     found = _object_plan(kind, own, daemons.daemon_ids(kind, child.spec.daemons)).about(child.key)
-    unused = daemon_reasons(child, wanted, facts) if kind is DaemonType.RBD_MIRROR else ()
+    unused = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
     return replace(found, blocked=(*refused, *found.blocked, *about(child.key, unused)))
 
 

@@ -20,6 +20,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning import new_daemons
 from orchestrator.planning.mgrs import failed_modules, modules
 from orchestrator.planning.options.records import config_hash
@@ -44,18 +45,18 @@ def is_unknown(facts: Facts) -> bool:
     )
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephNFS resources."""
-    if is_unknown(facts):
+    if is_unknown(view):
         return ObjectPlan(blocked=(UNKNOWN,))
-    pool = shared_pool.plan(wanted, facts)
+    pool = shared_pool.plan(wanted, view)
     if pool.blocked:
         return pool
     children = [one for one in wanted.of(KIND) if not one.deleting]
     refused = [one for one in children if not _NAME.fullmatch(one.key.name)]
-    found = list(_compare([one for one in children if one not in refused], wanted, facts))
+    found = list(_compare([one for one in children if one not in refused], wanted, view))
     due = [one for one in found if one.is_possible]
-    module = tuple(_module_changes(wanted, facts)) if due else ()
+    module = tuple(_module_changes(wanted, view)) if due else ()
     own = (change for nfs in due for change in about(nfs.key, nfs.changes))
     changes = (*(pool.changes if due else ()), *module, *own)
     variables = {
@@ -105,22 +106,22 @@ def _module_changes(wanted: Objects, facts: Facts) -> Iterator[Change]:
         yield Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, MODULE), reason=reason)
 
 
-def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, facts: Facts) -> Iterator["_Nfs"]:
+def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) -> Iterator["_Nfs"]:
     """Compare each CephNFS with its current state in the cluster.
 
     Two NFS servers on one host cannot share a port. So a new server is placed on a host where its
     port is still free, also of the RGWs that the same step creates.
     """
-    filesystems = usable_filesystem_names(wanted, facts)
-    if not facts.platform.places_daemons:
-        facts = new_daemons.with_ports(facts, stores.plan(wanted, facts).changes)
+    filesystems = usable_filesystem_names(wanted, view)
+    if not view.platform.places_daemons:
+        view = new_daemons.with_ports(view, stores.plan(wanted, view).changes)
     for child in children:
-        if facts.platform.places_daemons:
-            yield _Nfs(child, servers.plan_pods(child, facts), wanted, facts, filesystems)
+        if view.platform.places_daemons:
+            yield _Nfs(child, servers.plan_pods(child, view), wanted, view, filesystems)
             continue
-        own = servers.host_set(child, wanted.cluster.spec, facts)
-        yield _Nfs(child, own.plan, wanted, facts, filesystems)
-        facts = own.facts_with_ports
+        own = servers.host_set(child, wanted.cluster.spec, view)
+        yield _Nfs(child, own.plan, wanted, view, filesystems)
+        view = own.view_with_ports
 
 
 class _Nfs:

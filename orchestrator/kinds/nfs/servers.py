@@ -21,6 +21,7 @@ from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
 from orchestrator.planning.options import resources
 from orchestrator.planning.options.records import describe
 
@@ -93,23 +94,23 @@ def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
     return DaemonChange(change=change, host=host.name, entry={"id": server_id})
 
 
-def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, facts: Facts) -> HostSet:
+def host_set(child: Child[NfsSpec], cluster: CephClusterSpec, view: View) -> HostSet:
     name, server = child.key.name, child.spec.server
     wanted = DaemonSet(
         type=NFS,
         owner=f"{KIND} {name}",
         count=server.active,
-        present=tuple(existing(name, facts).values()),
-        describe=partial(_host_entry, child, facts),
+        present=tuple(existing(name, view).values()),
+        describe=partial(_host_entry, child, view),
         reason=f"{server.active} wanted for {KIND} {name}, on port {server.port}",
     )
     return HostSet(
         wanted=wanted,
-        facts=facts,
+        view=view,
         cluster=cluster,
         placement=server.placement,
         labels={"ceph_nfs": name},
-        keyed=with_keys(name, facts),
+        keyed=with_keys(name, view),
         new_ids=partial(_free_ids, name),
         ports=[HeldPort(port=server.port)],
         port_field=lambda _port: "spec.server.port",
@@ -132,21 +133,21 @@ def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str
     return {"id": server_id, "record": record, **own, **limits}
 
 
-def plan_pods(child: Child[NfsSpec], facts: Facts) -> SetPlan:
+def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
     name, active = child.key.name, child.spec.server.active
     wanted = DaemonSet(
         type=NFS,
         owner=f"{KIND} {name}",
         count=active,
         ids=[f"{name}.{names.daemon_letter(index)}" for index in range(active)],
-        present=tuple(existing(name, facts).values()),
-        describe=partial(_pod_entry, child, facts),
+        present=tuple(existing(name, view).values()),
+        describe=partial(_pod_entry, child, view),
         reason=f"{active} wanted for {KIND} {name}",
     )
     down = ", ".join(server.id for _, server in wanted.present if server.running_seconds < 0)
     text = f"{KIND} {name} waits for {down}: "
-    text += supervisor.pods_command(facts.namespace, f"ceph_nfs={name}")
-    return in_pods.plan(wanted, facts, Reason(code="NfsServersStart", message=text, transient=True))
+    text += supervisor.pods_command(view.namespace, f"ceph_nfs={name}")
+    return in_pods.plan(wanted, view, Reason(code="NfsServersStart", message=text, transient=True))
 
 
 def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:

@@ -17,18 +17,19 @@ from orchestrator.model.applications import losses
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, ObjectPlan, Reason
+from orchestrator.model.view import View
 from orchestrator.planning.options.records import config_hash
 
 Topic = Child[TopicSpec]
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
-    if records.are_unknown(facts):
+def plan(wanted: Objects, view: View) -> ObjectPlan:
+    if records.are_unknown(view):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    usable = stores.usability_by_store(wanted, facts)
+    usable = stores.usability_by_store(wanted, view)
     topics = (one for one in wanted.of(TOPIC) if not one.deleting)
     return work.to_plan(
-        found for one in topics for found in work.of(one, _plan_topic(one, usable, wanted, facts))
+        found for one in topics for found in work.of(one, _plan_topic(one, usable, wanted, view))
     )
 
 

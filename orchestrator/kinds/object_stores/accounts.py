@@ -20,6 +20,7 @@ from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared import kube_names
 
@@ -66,15 +67,15 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
     return account.spec.account_id or f"RGW{int(digits, 16):017d}", root
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreAccounts."""
-    usable = planning.usability_by_store(wanted, facts)
+    usable = planning.usability_by_store(wanted, view)
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    blocked = {one.key: about(one.key, blocking_reasons(one, usable, facts)) for one in children}
+    blocked = {one.key: about(one.key, blocking_reasons(one, usable, view)) for one in children}
     changes: list[Change] = []
     variables: dict[str, list[Any]] = {}
     for account in (one for one in children if not blocked[one.key]):
-        own, more = _plan_account(account, wanted, facts)
+        own, more = _plan_account(account, wanted, view)
         changes += about(account.key, own)
         for name in filter(more.get, more):
             variables.setdefault(name, []).extend(more[name])
@@ -86,7 +87,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
             replace(notice, object=account.key)
             for account in children
             for notice in contents.suspension_notices(
-                ids(account, facts)[1], account.spec.store, facts
+                ids(account, view)[1], account.spec.store, view
             )
         ),
     )

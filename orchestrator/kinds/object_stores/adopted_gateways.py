@@ -36,17 +36,17 @@ class AdoptedGateways(Gateways):
 
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
-        adopted = (pair for pair in self.facts.daemons(RGW) if pair[1].id in self.ids)
+        adopted = (pair for pair in self.view.daemons(RGW) if pair[1].id in self.ids)
         return (*adopted, *self._made_here)
 
     @property
     def _made_here(self) -> tuple[tuple[Host, Daemon], ...]:
-        named = existing_gateways(self.store, self.facts)
+        named = existing_gateways(self.store, self.view)
         return tuple(pair for pair in named if pair[1].id not in self.ids)
 
     @cached_property
     def _adopted(self) -> list[FoundGateway]:
-        found = found_gateways.find_gateways(self.facts)
+        found = found_gateways.find_gateways(self.view)
         return [one for one in found if one.daemon.id in self.ids]
 
     @property

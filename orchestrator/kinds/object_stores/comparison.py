@@ -34,6 +34,7 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 
@@ -47,46 +48,46 @@ class ComparedStore:
         self,
         child: Child[ObjectStoreSpec],
         wanted: Objects,
-        facts: Facts,
+        view: View,
         *,
         root: bool,
     ) -> None:
-        self.name, self.spec, self._facts = child.key.name, child.spec, facts
+        self.name, self.spec, self._facts = child.key.name, child.spec, view
         self.adopted = (
-            () if facts.platform.places_daemons else adoption.daemon_ids(child.annotations)
+            () if view.platform.places_daemons else adoption.daemon_ids(child.annotations)
         )
         self._child, self._wanted = child, wanted
         self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
-        self.site = sites.of_zone(zone, facts.cluster, wanted) if zone else None
+        self.site = sites.of_zone(zone, view.cluster, wanted) if zone else None
         own = iter(()) if zone else self._own_pools(root=root)
         self._has_own_zone = not (zone or self.adopted)
-        self._layout = StoreLayout(self.name, self.spec.shared_pools, facts.cluster)
+        self._layout = StoreLayout(self.name, self.spec.shared_pools, view.cluster)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
-            for pool in (_adopted_pools(own, self.spec, facts) if self.adopted else own)
+            for pool in (_adopted_pools(own, self.spec, view) if self.adopted else own)
         ]
         self.stored = pools.plan_pools(
-            self.wanted_pools, facts.cluster, crush_roots.of_cluster(wanted)
+            self.wanted_pools, view.cluster, crush_roots.of_cluster(wanted)
         )
-        self._platform = facts.platform
+        self._platform = view.platform
         self.gateways = self._gateways(self.spec)
         self.refused_pools: tuple[Reason, ...] = ()
-        whole = all(pool.name in known.pools(facts.cluster) for pool in self.wanted_pools)
+        whole = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
         if self.stored.blocked and self.gateways.present and whole:  # its clients need no change
             self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
         self._withheld = self._withhold_later_fields()
-        self.secrets = GatewaySecrets(self.name, self.gateways.spec, facts)
+        self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
 
     def _gateways(self, spec: ObjectStoreSpec) -> Gateways | PodGateways:
         facts, cluster = self._facts, self._wanted.cluster.spec
         if self._platform.places_daemons:
-            return PodGateways(child=replace(self._child, spec=spec), facts=facts, site=self.site)
+            return PodGateways(child=replace(self._child, spec=spec), view=facts, site=self.site)
         if self.adopted:
             return AdoptedGateways(
-                store=self.name, spec=spec, cluster=cluster, facts=facts, ids=self.adopted
+                store=self.name, spec=spec, cluster=cluster, view=facts, ids=self.adopted
             )
-        return Gateways(store=self.name, spec=spec, cluster=cluster, facts=facts, site=self.site)
+        return Gateways(store=self.name, spec=spec, cluster=cluster, view=facts, site=self.site)
 
     def _withhold_later_fields(self) -> list[str]:
         """Keep a newer orchestrator from restarting gateways only because it knows more fields.

@@ -17,6 +17,7 @@ from orchestrator.model.facts import Daemon, DaemonType, Facts, HeldPort, Host
 from orchestrator.model.formats.raw import text_at
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.options import option_values, resources
 from orchestrator.planning.options.records import describe
 from orchestrator.planning.placement import host_choice
@@ -32,7 +33,7 @@ class Gateways:
     store: str
     spec: ObjectStoreSpec
     cluster: CephClusterSpec
-    facts: Facts
+    view: View
     ids: tuple[str, ...] = ()
     """The ids of adopted gateways."""
     site: Site | None = None
@@ -48,7 +49,7 @@ class Gateways:
 
     @cached_property
     def present(self) -> tuple[tuple[Host, Daemon], ...]:
-        return tuple(existing_gateways(self.store, self.facts))
+        return tuple(existing_gateways(self.store, self.view))
 
     @property
     def _conf_options(self) -> dict[str, str]:
@@ -57,7 +58,7 @@ class Gateways:
     @cached_property
     def _sync_on(self) -> dict[str, str]:
         """Overrule a `false` that the mons hold for these gateways, as Rook stores it."""
-        config = self.facts.cluster.config if self.site and self.facts.cluster else ()
+        config = self.view.cluster.config if self.site and self.view.cluster else ()
         return {
             setting.name: "true"
             for setting in config
@@ -91,7 +92,7 @@ class Gateways:
         )
         return HostSet(
             wanted=wanted,
-            facts=self.facts,
+            view=self.view,
             cluster=self.cluster,
             placement=self.spec.gateway.placement,
             keyed=self._ids_with_keys,
@@ -126,13 +127,13 @@ class Gateways:
 
     @property
     def _ids_with_keys(self) -> list[str]:
-        ids = on_hosts.ids_with_keys(RGW, f"{self.store}.", self.facts)
+        ids = on_hosts.ids_with_keys(RGW, f"{self.store}.", self.view)
         return [name for name in ids if belongs_to_store(self.store, name)]
 
     def _new_ids(self, used: Collection[str]) -> list[str]:
         ids = (*used, *self._ids_with_keys)
         taken = [name.rpartition(".")[2] for name in ids if belongs_to_store(self.store, name)]
-        letters = host_choice.next_daemon_ids(len(self.facts.hosts), taken)
+        letters = host_choice.next_daemon_ids(len(self.view.hosts), taken)
         return [f"{self.store}.{letter}" for letter in letters]
 
     def _changed_options(self, host: Host, daemon: Daemon) -> list[str]:
@@ -151,7 +152,7 @@ class Gateways:
 
     def _given(self, name: str) -> dict[str, Any]:
         """Return the parts of a gateway's description that only some stores have."""
-        secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.facts)
+        secrets = gateway_secrets.GatewaySecrets(self.store, self.spec, self.view)
         environment = secrets.environment
         if self.spec.gateway.ca_bundle_ref:
             files = options.FILES_ON_HOSTS.replace("$id", f"rgw.{name}")

@@ -21,15 +21,16 @@ from orchestrator.model import unreadable_secrets
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason, about
+from orchestrator.model.view import View
 from orchestrator.shared.stored import RGW_ROOT_POOL
 
 KIND = "CephObjectStore"
 ROLE = "object_stores"
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStores."""
-    found = list(_compare_stores(wanted, facts))
+    found = list(_compare_stores(wanted, view))
     due = [one for one in found if one.changes and not one.blocked]
     own = ObjectPlan(
         changes=tuple(change for one in due for change in about(one.key, one.changes)),
@@ -65,9 +66,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         for one in found
         if not one.blocked and not any(one.secrets.certificate_refusals())
     )
-    return joined(
-        [own, *noted, *(external.plan(store, facts).about(store.key) for store in others)]
-    )
+    return joined([own, *noted, *(external.plan(store, view).about(store.key) for store in others)])
 
 
 class Usability(Enum):
@@ -78,17 +77,17 @@ class Usability(Enum):
     REFUSED = auto()
 
 
-def usability_by_store(wanted: Objects, facts: Facts) -> Mapping[str, Usability]:
+def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
     """Return a dict that says for each object store whether it will exist after this run.
 
     The keys are the names of the stores in the manifest.
     """
     elsewhere = {
-        store.key.name: Usability.USABLE if external.is_usable(store, facts) else Usability.COMING
+        store.key.name: Usability.USABLE if external.is_usable(store, view) else Usability.COMING
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return elsewhere | {one.name: _usability(one) for one in _compare_stores(wanted, facts)}
+    return elsewhere | {one.name: _usability(one) for one in _compare_stores(wanted, view)}
 
 
 def _usability(store: ComparedStore) -> Usability:
@@ -115,21 +114,21 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
     )
 
 
-def stalled_daemons(wanted: Objects, facts: Facts) -> Iterator[str]:
+def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the running gateways that no run touches, because their store is blocked."""
-    for store in (store for store in _compare_stores(wanted, facts) if store.blocked):
+    for store in (store for store in _compare_stores(wanted, view) if store.blocked):
         yield from (
             daemon.name for _, daemon in store.gateways.present if daemon.running_seconds >= 0
         )
 
 
-def endpoints_by_zone(wanted: Objects, facts: Facts) -> Mapping[str, list[str]]:
+def endpoints_by_zone(wanted: Objects, view: View) -> Mapping[str, list[str]]:
     """Return the URLs of the gateways that will sync each zone after the run.
 
     A zone is left out if some of its URLs are not known.
     """
     by_zone: dict[str, list[list[str] | None]] = {}
-    for store in _compare_stores(wanted, facts):
+    for store in _compare_stores(wanted, view):
         if store.spec.zone.name and not store.spec.gateway.disable_multisite_sync_traffic:
             by_zone.setdefault(store.spec.zone.name, []).append(store.endpoints)
     return {
@@ -139,7 +138,7 @@ def endpoints_by_zone(wanted: Objects, facts: Facts) -> Mapping[str, list[str]]:
     }
 
 
-def _compare_stores(wanted: Objects, facts: Facts) -> Iterator[ComparedStore]:
+def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
     """Compare each CephObjectStore with its current state in the cluster.
 
     This also prevents port conflicts. For example, if store A uses port 80 on a host, and store B
@@ -147,17 +146,17 @@ def _compare_stores(wanted: Objects, facts: Facts) -> Iterator[ComparedStore]:
     """
     children = [one for one in wanted.of(KIND) if not one.deleting]
     named = {RGW_ROOT_POOL} & zone_obstacles.block_pools(wanted)
-    if zone_pools.has_root(facts) or wanted.of(sites.REALM):  # the plan of a realm creates it
+    if zone_pools.has_root(view) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(RGW_ROOT_POOL)
     for child in children:
-        store = ComparedStore(child, wanted, facts, root=RGW_ROOT_POOL not in named)
+        store = ComparedStore(child, wanted, view, root=RGW_ROOT_POOL not in named)
         if is_external(child.spec) and not store.gateways.present:
             continue
         yield store
         if not store.blocked:
             named.add(RGW_ROOT_POOL)
         if isinstance(store.gateways, Gateways):
-            facts = store.gateways.on_hosts.facts_with_ports
+            view = store.gateways.on_hosts.view_with_ports
 
 
 def manifest_pool_names(store: str, spec: ObjectStoreSpec) -> list[str]:

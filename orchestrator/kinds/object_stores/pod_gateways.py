@@ -16,10 +16,11 @@ from orchestrator.kinds.object_stores import gateway_secrets, options
 from orchestrator.kinds.object_stores.spec import ObjectStoreSpec
 from orchestrator.kinds.sites import Site
 from orchestrator.model.daemons import supervisor
-from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.objects import Child
 from orchestrator.model.plan import Action, Change, Reason
 from orchestrator.model.subjects import Subject
+from orchestrator.model.view import View
 from orchestrator.planning.options import option_values
 from orchestrator.planning.upgrades import turns
 
@@ -36,7 +37,7 @@ class PodGateways:
     """Plans the gateways of one store in Kubernetes. `Gateways` is the equivalent for hosts."""
 
     child: Child[ObjectStoreSpec]
-    facts: Facts
+    view: View
     site: Site | None = None
 
     @property
@@ -66,7 +67,7 @@ class PodGateways:
 
     @cached_property
     def present(self) -> tuple[Placed, ...]:
-        placed = pod_daemons.existing_daemons(RGW, self.facts).get(self._id)
+        placed = pod_daemons.existing_daemons(RGW, self.view).get(self._id)
         return (placed,) if placed else ()
 
     @cached_property
@@ -81,15 +82,15 @@ class PodGateways:
             describe=self.entry,
             reason=f"{self.count} wanted for {owner}",
         )
-        plan = in_pods.plan(wanted, self.facts, self._starting)
+        plan = in_pods.plan(wanted, self.view, self._starting)
         # The role also writes the Deployment, which must not get a new image before its turn.
-        held = any(self.facts.turn(host, daemon).held for host, daemon in self.present)
+        held = any(self.view.turn(host, daemon).held for host, daemon in self.present)
         names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or held or turns.is_image_ahead(self.facts) or not names:
+        if plan.work or held or turns.is_image_ahead(self.view) or not names:
             return plan
         reason = f"options {', '.join(names)}"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
-        place = pod_daemons.ansible_host(self.facts)
+        place = pod_daemons.ansible_host(self.view)
         return replace(
             plan, work=(DaemonChange(change=change, host=place, entry=self.entry(self._id)),)
         )
@@ -98,7 +99,7 @@ class PodGateways:
     def settings(self) -> tuple[tuple[str, str, str], ...]:
         """The options to set in the mon config database, each as (section, name, value)."""
         section = RGW.about.entity(self._id)
-        config = self.facts.cluster.config if self.facts.cluster else ()
+        config = self.view.cluster.config if self.view.cluster else ()
         known = {one.name: one.value for one in config if one.section == section and not one.mask}
         return tuple(
             (section, name, value)
@@ -113,7 +114,7 @@ class PodGateways:
         return [f"{section}/{name}" for name in options.mon_config_options(self.spec)]
 
     def _dropped_options(self) -> list[str]:
-        record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.facts.cluster)
+        record = takeover.stored_record(f"GatewayOptions/{self.child.key.name}", self.view.cluster)
         dropped = sorted(set(record.split()) - set(self.own_options))
         return [f"{option.partition('/')[2]} (unset)" for option in dropped]
 
@@ -147,7 +148,7 @@ class PodGateways:
     def _given(self) -> dict[str, Any]:
         """Return the settings that only some stores have."""
         gateway, log = self.spec.gateway, self.spec.gateway.ops_log_sidecar
-        secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.facts)
+        secrets = gateway_secrets.GatewaySecrets(self.child.key.name, self.spec, self.view)
         return {
             "environment": secrets.environment,
             "given_files": secrets.files,
@@ -167,7 +168,7 @@ class PodGateways:
     @property
     def _starting(self) -> Reason:
         text = f"object store {self.child.key.name} waits for its first RGW: "
-        text += supervisor.pods_command(self.facts.namespace, f"rgw={self.child.key.name}")
+        text += supervisor.pods_command(self.view.namespace, f"rgw={self.child.key.name}")
         return Reason(code="GatewaysStart", message=text, transient=True)
 
     def shortfall(self) -> Iterator[Reason]:

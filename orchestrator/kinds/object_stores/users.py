@@ -33,6 +33,7 @@ from orchestrator.model.manifest.mistakes.problems import Finding
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import Action, Change, ObjectPlan, Reason, about
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.options.records import config_hash
 from orchestrator.shared import quantities
 from orchestrator.shared.stored import NEW_MARK
@@ -67,33 +68,33 @@ REFUSALS = (
 )
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreUsers."""
     children = [one for one in wanted.of(KIND) if not one.deleting]
-    if facts.cluster is not None and facts.cluster.made is None and children:
+    if view.cluster is not None and view.cluster.made is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
-    known = stored_records(facts.cluster) if facts.cluster else {}
-    usable = planning.usability_by_store(wanted, facts)
+    known = stored_records(view.cluster) if view.cluster else {}
+    usable = planning.usability_by_store(wanted, view)
     stores = {one.key.name: one for one in wanted.of(planning.KIND) if not one.deleting}
     blocked = {
         one.key: about(
             one.key,
-            _blocking_reasons(one, stores.get(one.spec.store), usable, wanted, facts),
-            _account_obstacles(one, wanted, usable, facts),
+            _blocking_reasons(one, stores.get(one.spec.store), usable, wanted, view),
+            _account_obstacles(one, wanted, usable, view),
         )
         for one in children
     }
     free = [one for one in children if not blocked[one.key]]
-    changes = {user.key: _change(user, _entry(user, wanted, facts), known, facts) for user in free}
+    changes = {user.key: _change(user, _entry(user, wanted, view), known, view) for user in free}
     due = [user for user in free if changes[user.key]]
     renewed = {one.key for one in due}
     work = [
-        (one, secrets.plan_secret(one, stores[one.spec.store], facts, renewed=one.key in renewed))
+        (one, secrets.plan_secret(one, stores[one.spec.store], view, renewed=one.key in renewed))
         for one in free
         # A tenant gets keys only after the mons have recorded that the user is the tenant's.
         if not (user_context.of(one).tenant and one.key in renewed)
     ]
-    variables = _variables(due, work, wanted, facts)
+    variables = _variables(due, work, wanted, view)
     return ObjectPlan(
         changes=(
             *(replace(change, object=key) for key, change in changes.items() if change),
@@ -101,7 +102,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(notice for user in free for notice in about(user.key, _notices(user, facts))),
+        notices=tuple(notice for user in free for notice in about(user.key, _notices(user, view))),
     )
 
 

@@ -18,6 +18,7 @@ from orchestrator.kinds.pools import (
     history,
     mirroring,
     owners,
+    pool_edits,
     statistics,
 )
 from orchestrator.kinds.pools.placement_groups import Budget, left_to_autoscaler
@@ -209,6 +210,9 @@ class _Judged:
         wanted, owner = self.wanted, owners.next_tag(self.wanted.owner, existing, cluster)
         self.wanted = replace(wanted, owner=owner)
         self.rule = changes.new_crush_rule_name(wanted.spec, existing, cluster)
+        if self.changes and (moves := pool_edits.of_pool(wanted.spec, existing, self.rule)):
+            # Ceph makes a pool's changes together, so the first one stands for all.
+            self.changes = (replace(self.changes[0], moves=moves), *self.changes[1:])
         self.changes += (
             *changes.owner_tag_changes(owner, existing, cluster),
             *statistics.changes(wanted.name, wanted.statistics),

@@ -13,10 +13,11 @@ from orchestrator.kinds.zones.spec import RealmSpec, ZoneSpec
 from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan, Reason
+from orchestrator.model.view import View
 from orchestrator.planning.options.records import config_hash
 
 
-def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
+def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectZones.
 
     The first zone group in the manifests is the master, so its zones are planned first.
@@ -24,12 +25,12 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
     children = [one for one in wanted.of(ZONE) if not one.deleting]
     children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
-    urls = stores.endpoints_by_zone(wanted, facts)
+    urls = stores.endpoints_by_zone(wanted, view)
     return realms.join(
         [
             part.about(zone.key)
             for zone in children
-            for part in _plan_zone(zone, urls.get(zone.key.name, []), wanted, facts)
+            for part in _plan_zone(zone, urls.get(zone.key.name, []), wanted, view)
         ]
     )
 

@@ -11,6 +11,7 @@ from orchestrator.model.stored_requests.retirements import (
     OsdRequest,
     Request,
 )
+from orchestrator.model.view import View
 
 DESTROYED = "00000000-0000-0000-0000-000000000000"
 """The uuid that the OSD map shows for a destroyed OSD."""
@@ -70,11 +71,13 @@ def host_refusal(facts: Facts, host: HostName) -> str:
     return "the host is drained" if request.goal is HostGoal.DRAIN else "the host is in maintenance"
 
 
-def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> Facts:
-    """Return a copy of the facts with changed OSD and host requests. Nothing is saved.
+def with_requests(facts: Facts, stored: Iterable[Request], removed: Iterable[str] = ()) -> View:
+    """Return a view with changed OSD and host requests. Nothing is saved.
 
     - `stored`: the requests to add or replace
     - `removed`: the keys of the requests to delete
     """
     documents = facts.requests.documents_after(stored, removed)
-    return replace(facts, cluster=facts.cluster and replace(facts.cluster, intents=documents))
+    return replace(
+        View.of(facts), cluster=facts.cluster and replace(facts.cluster, intents=documents)
+    )

@@ -13,8 +13,6 @@ from types import MappingProxyType
 from typing import Any
 
 from orchestrator.model.daemons.daemon_types import DaemonType
-from orchestrator.model.daemons.turn import USUAL, Rest, Turn
-from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts.cluster import (
     AuthEntity,
@@ -61,7 +59,7 @@ from orchestrator.model.facts.host import (
     UnreadableSecret,
     UserSecret,
 )
-from orchestrator.model.names import NO_FSID, DaemonName, Fsid, HostName, OsdId
+from orchestrator.model.names import NO_FSID, Fsid, HostName, OsdId
 from orchestrator.model.platform import Platform
 from orchestrator.model.stored_requests import UNKNOWN, StoredRequests
 
@@ -202,7 +200,6 @@ class Facts:
 
     - `owner`: this orchestrator's id. A lock with this id is our own, so it does not stop us.
     - `restarts`: the progress of OSD restarts in this run; optional for planning
-    - `upgrade`, `turns`: what the open operations ask; decided for one plan, never cached
     - `outages`: how long mons have been out of quorum, by name
     - `namespace`: the cluster's Kubernetes namespace, used in pod selectors
     - `cephx_status`: the previous `status.cephx`; it shows how often Rook has rotated the keys
@@ -214,15 +211,13 @@ class Facts:
     identity: StoredIdentity | None = None
     owner: str = ""
     restarts: Restarts = NO_RESTARTS
-    upgrade: Upgrade | None = None
-    turns: Mapping[tuple[HostName, DaemonName], Turn] = field(default_factory=dict)
     outages: Mapping[str, Outage] = field(default_factory=dict)
     namespace: str = "rook-ceph"
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
     pace: int = 0
 
     def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
-        """Return a copy with new facts for the given hosts and for the cluster."""
+        """Return a copy with what was seen later of the given hosts and of the cluster."""
         return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
 
     @property
@@ -242,10 +237,6 @@ class Facts:
         The value is None if the claims are unknown, or if the cluster uses no claims.
         """
         return next((host.claims for host in self.hosts.values() if host.claims is not None), None)
-
-    def turn(self, host: Host, daemon: Daemon) -> Turn:
-        turn = self.turns.get((host.name, daemon.name), USUAL)
-        return Turn(held=turn.held, rest=Rest.LABEL) if daemon.left_alone else turn
 
     def daemons(self, kind: DaemonType) -> tuple[tuple[Host, Daemon], ...]:
         return tuple(

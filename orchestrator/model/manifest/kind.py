@@ -17,8 +17,9 @@ from orchestrator.model.objects import Child, Objects
 from orchestrator.model.plan import ObjectPlan
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.spec.base import Section
+from orchestrator.model.view import View
 
-Planning = Callable[[Objects, Facts], ObjectPlan]
+Planning = Callable[[Objects, View], ObjectPlan]
 """A function that plans the work for all resources of one kind, such as CephBlockPool."""
 
 Removing = Callable[[Child[Any], Facts], ObjectPlan]

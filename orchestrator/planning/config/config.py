@@ -18,6 +18,7 @@ from types import MappingProxyType
 from orchestrator.model.deltas import Delta
 from orchestrator.model.disks import pace
 from orchestrator.model.facts import Cluster, DaemonType, Owned
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     Action,
     Change,
@@ -153,7 +154,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
     There is no step if nothing differs.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster and "config" in cluster.unanswered:
         return
     owned = cluster.owned if cluster else Owned()
@@ -164,16 +165,16 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     restored = tuple(_settings_to_restore(left, owned))
     removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
     # For a new cluster, the step that creates the mons also mutes the health warnings.
-    expected = csi_users.warnings_to_mute(context.spec, context.facts)
+    expected = csi_users.warnings_to_mute(context.spec, context.view)
     muting = mutes.plan_mutes(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
     collects = not context.spec.crash_collector.disable
-    repaired = tuple(caps.plan_repairs(context.facts, crashes=collects))
+    repaired = tuple(caps.plan_repairs(context.view, crashes=collects))
     changed = {one.name for one in differing} | {one.name for one in left}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
     dropped_ratios = full_ratios.dropped(context.spec, cluster)
-    release = "" if context.facts.upgrade else osd_release.release_to_require(cluster)
-    resumed = tuple(autoscaler.release_changes(context.facts))
+    release = "" if context.view.upgrade else osd_release.release_to_require(cluster)
+    resumed = tuple(autoscaler.release_changes(context.view))
     updates = osd_updates.Updates(context=context)
     changes = (
         *(_set(setting, current, files) for setting in differing),
@@ -190,6 +191,7 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     )
     if changes:
         yield ConfigStep(
+            phase=Phase.SETTINGS,
             changes=changes,
             fsid=context.fsid,
             mons=context.mons,
@@ -219,8 +221,8 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     """
     yield from overruled.reasons(overruled.find_overrides(context, _required_settings(context)))
     yield from moved_options.unapplied(context, "file")
-    yield from secrets.resolve_options(context).reasons(context.facts)
-    yield from full_ratios.blocking_reasons(context.spec, context.facts.cluster)
+    yield from secrets.resolve_options(context).reasons(context.view)
+    yield from full_ratios.blocking_reasons(context.spec, context.view.cluster)
 
 
 def notices(context: Context) -> Iterator[Reason]:
@@ -228,12 +230,12 @@ def notices(context: Context) -> Iterator[Reason]:
     yield from moved_options.unapplied(context, "cmdline", "env", "override")
     yield from moved_options.remembered(context)
     yield from mon_release.notices(context)
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     asked = {_key(setting): setting.value for setting in manifest_settings(context)}
-    yield from osd_networks.restart_notices(context.facts, {**_current_values(cluster), **asked})
+    yield from osd_networks.restart_notices(context.view, {**_current_values(cluster), **asked})
     settings = _required_settings(context) if cluster else manifest_settings(context)
     yield from mclock.notices(
-        mclock.settings_removed_by_osds(settings, context.facts, _current_values(cluster))
+        mclock.settings_removed_by_osds(settings, context.view, _current_values(cluster))
     )
 
 
@@ -241,8 +243,8 @@ def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
     due = _required_settings(context)
-    futile = mclock.settings_removed_by_osds(due, context.facts, current)
-    if as_found.is_adopted(context.facts):
+    futile = mclock.settings_removed_by_osds(due, context.view, current)
+    if as_found.is_adopted(context.view):
         due = tuple(one for one in due if not _would_change_clients(context, one, current))
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
     for setting in due:
@@ -264,7 +266,7 @@ def _would_change_clients(context: Context, setting: ConfigSetting, current: Cur
     return (
         _key(setting) == ("global", network_options.MAP_OPTIONS)
         and _key(setting) not in {*current, *named}
-        and as_found.had_only_v2(context.facts.cluster)
+        and as_found.had_only_v2(context.view.cluster)
     )
 
 
@@ -277,12 +279,12 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     If the cluster has neither OSDs nor mgrs, its creation may have been interrupted. In that
     case, add Rook's defaults too.
     """
-    cluster, own = context.facts.cluster, manifest_settings(context)
+    cluster, own = context.view.cluster, manifest_settings(context)
     named = {_key(setting) for setting in own}
     found = (one for one in secrets.resolve_options(context).settings if _key(one) not in named)
     if cluster is None:
         return _sort_settings((*(one for one in own if redact.is_secret(one.name)), *found))
-    begun = cluster.osds or context.facts.daemons(DaemonType.MGR)
+    begun = cluster.osds or context.view.daemons(DaemonType.MGR)
     lacked = mon_release.unknown_options(context)
     first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
     defaults = (one for one in first if not one.owned)
@@ -325,7 +327,7 @@ def _dropped_options(
     1. Options that still have our value. The caller restores their original value or unsets them.
     2. Options that somebody else has changed or unset. The caller leaves them alone.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None:
         return (), ()
     found = secrets.resolve_options(context)
@@ -372,7 +374,7 @@ def _modules_to_restart(context: Context, names: set[str]) -> tuple[str, ...]:
 
     These modules read their options only when they start.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or not cluster.mgr.available:
         return ()
     mgrs = {cluster.mgr.active, *cluster.mgr.standbys}

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 
 from orchestrator.model.adoption import RunningOption
 from orchestrator.model.facts import Daemon, Host
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, ConfigSetting, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
@@ -40,14 +41,15 @@ class Stale:
 
 
 def steps(context: Context) -> Iterator[AdoptionStep]:
-    cluster = context.facts.cluster
-    if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.facts):
+    cluster = context.view.cluster
+    if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
         return
     settings = tuple(_moving(context))
-    found = (_work(context, host, settings) for host in context.facts.hosts.values())
+    found = (_work(context, host, settings) for host in context.view.hosts.values())
     hosts = tuple(one for one in found if one.options or one.running)
     if hosts:
         yield AdoptionStep(
+            phase=Phase.SETTINGS,
             changes=tuple(change for one in hosts for change in _changes(one)),
             fsid=context.fsid,
             mons=context.mons,
@@ -64,7 +66,7 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
     `file` (ceph.conf) or `env` (the environment). `ORIGINS` lists all sources.
     """
     found: dict[tuple[str, RunningOption, str], list[str]] = {}
-    for host in context.facts.hosts.values():
+    for host in context.view.hosts.values():
         for one in _stale(context, host):
             if not one.moved and one.running.source in sources:
                 found.setdefault((one.name, one.running, one.wanted), []).append(one.daemon)
@@ -87,7 +89,7 @@ def remembered(context: Context) -> Iterator[Reason]:
     keeps the old value from ceph.conf until it restarts.
     """
     wanted = _wanted(context)
-    for host in context.facts.hosts.values():
+    for host in context.view.hosts.values():
         moved = {name for options in host.adoption.moved.values() for name in options}
         running = {
             name
@@ -114,7 +116,7 @@ def _wanted(context: Context) -> dict[str, dict[str, str]]:
 
 def _moving(context: Context) -> Iterator[ConfigSetting]:
     wanted = _wanted(context)
-    for one in file_options.options_in_files(context.facts) if wanted else ():
+    for one in file_options.options_in_files(context.view) if wanted else ():
         given = wanted.get(one.name, {})
         if not one.obstacle and all(
             section in given and option_values.are_equivalent(value, given[section])
@@ -170,7 +172,7 @@ def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, s
     - The value has a metavariable, such as `$host`.
     - Another entry of the config database overrides the value.
     """
-    config = context.facts.cluster.config if context.facts.cluster else ()
+    config = context.view.cluster.config if context.view.cluster else ()
     values = {**{one.who: one.value for one in config if one.name == name}, **given}
     value = file_options.value_for(daemon, {}, given)
     plain = "$" not in (value or "") and not any("/" in who for who in values)

@@ -29,7 +29,7 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
     # The versions are checked first, because it takes long to decide about all disks of a fleet.
     faulty = (
         name
-        for name, host in context.facts.hosts.items()
+        for name, host in context.view.hosts.items()
         if parse_version(host.ceph_version) in FAULT
     )
     concerned = any(one.wanted for name in faulty for one in context.survey.decisions.get(name, ()))
@@ -39,7 +39,7 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
 
 
 def _is_set_by_others(context: Context) -> bool:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     stored = {one.name for one in cluster.config} if cluster else set()
     given = context.spec.ceph_config.items()
     named = {option_key(section, name)[1] for section, options in given for name in options}

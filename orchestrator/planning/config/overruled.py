@@ -41,7 +41,7 @@ def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
     The result maps each line to the hosts that have this line.
     """
     found: dict[Line, list[HostName]] = {}
-    for host in context.facts.hosts.values():
+    for host in context.view.hosts.values():
         for line in dict.fromkeys(_overrides_on_host(host, wanted)):
             found.setdefault(line, []).append(host.name)
     return found

@@ -44,7 +44,7 @@ def digest(context: Context, secret: SecretKey) -> str:
 
     The result is empty if there is no value.
     """
-    host = context.facts.hosts.get(context.admin_host)
+    host = context.view.hosts.get(context.admin_host)
     return host.secrets.get(secret.name, {}).get(secret.key, "") if host else ""
 
 
@@ -63,6 +63,6 @@ def resolve_options(context: Context) -> Secrets:
                 settings.append(
                     ConfigSetting(section=key[0], name=key[1], value=value, secret=secret)
                 )
-            elif not source.optional or unreadable_secrets.find(source.name, context.facts):
+            elif not source.optional or unreadable_secrets.find(source.name, context.view):
                 missing.append((key, secret))
     return Secrets(settings=tuple(settings), missing=tuple(missing))

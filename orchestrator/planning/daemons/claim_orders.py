@@ -5,6 +5,7 @@ from typing import Any
 
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import wording
@@ -17,10 +18,11 @@ The input goes to the Ansible role `volume_claims`.
 
 
 def step(
-    work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
+    phase: Phase, work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
 ) -> Iterator[ClaimStep]:
     if found := list(work):
         yield ClaimStep(
+            phase=phase,
             changes=tuple(change for changes, _ in found for change in changes),
             fsid=fsid,
             mons=(),

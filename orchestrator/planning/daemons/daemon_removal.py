@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from orchestrator.model.facts import Daemon, DaemonType, Host
 from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Action, Change, PlacedMon, Remains, RemovedDaemon
 
 Removal = tuple[Host, Daemon, str]
@@ -13,7 +14,8 @@ _OF_NO_USE = (DaemonType.MON, DaemonType.OSD)
 """A mon has left the monmap before, and an OSD is down."""
 
 
-def step(
+def step(  # noqa: PLR0913, PLR0917 - three of them name the cluster
+    phase: Phase,
     removals: Sequence[Removal],
     data: Remains,
     fsid: Fsid | None,
@@ -25,7 +27,9 @@ def step(
         RemovedDaemon(type=daemon.type, id=daemon.id, host=host.name, data=data)
         for host, daemon, _ in removals
     )
-    return AbsentStep(changes=changes, fsid=fsid, mons=mons, admin_host=admin_host, daemons=daemons)
+    return AbsentStep(
+        phase=phase, changes=changes, fsid=fsid, mons=mons, admin_host=admin_host, daemons=daemons
+    )
 
 
 def _change(host: Host, daemon: Daemon, why: str) -> Change:

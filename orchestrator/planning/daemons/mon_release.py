@@ -19,7 +19,7 @@ def oldest_version(context: Context) -> Version | None:
 
     Return None if the release of any mon is unknown.
     """
-    cluster, hosts = context.facts.cluster, context.facts.hosts
+    cluster, hosts = context.view.cluster, context.view.hosts
     listed = cluster.versions.get("mon") if cluster else None
     texts = (
         [str(text) for text in listed]

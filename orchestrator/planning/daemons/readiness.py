@@ -11,13 +11,14 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.derived import grouped
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import deleted_claims, drained_nodes
 
 
 def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
     """Report mgrs and OSDs that are running, but have not yet registered with the mons."""
-    facts, cluster = context.facts, context.facts.cluster
+    facts, cluster = context.view, context.view.cluster
     if cluster is None:
         return
     if "mgr" not in cluster.unanswered:
@@ -28,9 +29,9 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
             yield Reason(code="OsdStarting", message=text, transient=True)
 
 
-def _messages(facts: Facts, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
+def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
     def cause(host: Host, daemon: Daemon) -> str:
-        if rest := facts.turn(host, daemon).rest:
+        if rest := view.turn(host, daemon).rest:
             return f"left alone, because {rest}"
         if supervisor.awaits_process(host, daemon):
             return "these have no running pod yet, and `kubectl describe pod` says why"

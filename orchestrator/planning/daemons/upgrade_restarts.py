@@ -6,38 +6,36 @@ A daemon may need a second change besides the upgrade, such as new resource limi
 its full Ansible role makes both changes, so that the daemon restarts only once.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.turn import Turn
-from orchestrator.model.facts import Facts
-from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Plan, Step
+from orchestrator.model.plan import Action, Change, MgrStep, MonStep, OsdStep, Part, Step
+from orchestrator.model.view import View
 from orchestrator.planning.daemons.daemon_repair import needed_repair
 
 
-def mark_plain_restarts(plan: Plan, facts: Facts) -> Plan:
-    """Return a copy of the plan. Each step that only restarts daemons gets `only_restarts=True`."""
-    steps = (
-        replace(step, only_restarts=True) if _only_restarts(step, facts) else step
-        for step in plan.steps
-    )
-    return replace(plan, steps=tuple(steps))
+def mark_plain_restarts(steps: Sequence[Step], view: View) -> list[Step]:
+    """Return the steps. Each step that only restarts daemons gets `only_restarts=True`."""
+    return [
+        replace(step, only_restarts=True) if _only_restarts(step, view) else step for step in steps
+    ]
 
 
-def _only_restarts(step: Step, facts: Facts) -> bool:
+def _only_restarts(step: Step, view: View) -> bool:
     return (
         isinstance(step, MonStep | MgrStep | OsdStep)
         and {one.action for one in step.changes} == {Action.UPGRADE}
-        and all(_is_otherwise_intact(step, one, facts) for one in step.changes)
+        and all(_is_otherwise_intact(step, one, view) for one in step.changes)
     )
 
 
-def _is_otherwise_intact(step: Part, change: Change, facts: Facts) -> bool:
-    host = facts.hosts[change.host or step.admin_host]
+def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
+    host = view.hosts[change.host or step.admin_host]
     daemon = next(one for one in host.daemons if one.subject == change.subject)
     record = dict(_wanted_records(step)).get(daemon.id, "")
-    besides = Turn(renewal=facts.turn(host, daemon).renewal)
+    besides = Turn(renewal=view.turn(host, daemon).renewal)
     other_repair = needed_repair(
         host, daemon, besides, record=record, fsid=step.fsid, mons=step.mons
     )

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from orchestrator.model.facts import Facts
 from orchestrator.model.names import Fsid
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import claim_orders
@@ -28,4 +29,4 @@ def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
             work.append(((change,), {"action": "delete", "name": one.name}))
     if work:
         host = next(host for host in facts.hosts.values() if host.claims is not None)
-        yield from claim_orders.step(work, fsid, host.name)
+        yield from claim_orders.step(Phase.REMOVAL, work, fsid, host.name)

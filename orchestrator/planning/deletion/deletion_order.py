@@ -14,13 +14,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from orchestrator.model.disks import volume_claims
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import Fsid
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     AbsentStep,
     Action,
     Change,
     CleanHost,
     CleanupStep,
-    Plan,
     Reason,
     Remains,
     Sanitizing,
@@ -32,8 +32,9 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.deletion import claims, cluster_parts, volumes
 from orchestrator.planning.deletion.cluster_parts import ClusterParts
-from orchestrator.planning.identity.identity import fsid_conflict
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.osds import osd_reasons
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.services import host_services
 from orchestrator.shared import wording
 
@@ -46,19 +47,18 @@ EVERYWHERE = frozenset({"mon", "mgr", "osd", "crash", "ceph-exporter"})
 CONFIRMED = "confirmed by cleanupPolicy"
 
 
-def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
-    """Return all steps that remove the cluster from its hosts.
+def propose(inputs: Inputs) -> Proposal:
+    """Propose all steps that remove the cluster from its hosts.
 
     The data of the cluster stays, unless the manifest confirms that it may be destroyed.
     """
-    doubt = fsid_conflict(facts)
-    if doubt:
-        return Plan(blocked=(doubt,))
-    fsid = cluster_parts.fsid_of(facts)
+    if inputs.location.is_refused:
+        return NOTHING
+    spec, facts, fsid = inputs.spec, inputs.views.usable, inputs.layout.fsid
     destroy = _sanitize_settings(spec)
     silent = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
-        return Plan(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *silent))
+        return Proposal(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *silent))
     claimed = volume_claims.osd_uuids(facts.claims)
     found = [
         cluster_parts.find_on_host(host, fsid, claimed)
@@ -67,16 +67,14 @@ def plan(spec: CephClusterSpec, facts: Facts) -> Plan:
     ]
     holding = tuple(volumes.blocking_reasons(spec, facts, found)) if destroy else ()
     if holding:
-        return Plan(blocked=(*holding, *silent), fsid=fsid)
+        return Proposal(blocked=(*holding, *silent))
     steps: tuple[Step, ...] = (
         *_stop_steps(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
         *_stop_steps(found, fsid, (DaemonType.MON,)),
         *_cleanup_steps(found, fsid, destroy),
         *claims.steps(facts, fsid, destroy=destroy is not None),
     )
-    return Plan(
-        steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)), fsid=fsid
-    )
+    return Proposal(steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)))
 
 
 def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
@@ -156,7 +154,7 @@ def _stop_steps(
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
         gone = [(host, daemon, DELETED) for host, daemon in pairs]
-        yield daemon_removal.step(gone, Remains.KEEP, fsid, mons=(), admin_host=pairs[0][0].name)
+        yield daemon_removal.step(Phase.REMOVAL, gone, Remains.KEEP, fsid, (), pairs[0][0].name)
 
 
 def _cleanup_steps(

@@ -1,14 +1,16 @@
 """Plans the take-over from cephadm. Nothing else is done while its module is on."""
 
 from collections.abc import Collection, Iterator
-from dataclasses import replace
 
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.containers import OtherContainer
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
-from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, CephadmStep, Change, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import whole_cluster
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.ips import bracket_ipv6
 from orchestrator.shared.wording import join_limited
 
@@ -72,32 +74,35 @@ def _refusal(text: str, host: Host | None = None) -> Reason:
     return Reason(code="AdoptionRefused", host=host.name if host else None, message=text)
 
 
-def prepend_to(plan: Plan, facts: Facts) -> Plan:
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the step that turns cephadm off, and keeps what it has set up working."""
+    facts, layout = inputs.views.in_service, inputs.layout
     hosts = [host for host in facts.hosts.values() if host.reachable and host.containers.services]
     if not hosts or facts.cluster is None:
-        return plan
+        return NOTHING
     mgrs = _mgr_targets(facts, facts.cluster)
     changes = [
         *[_OFF] * is_in_charge(facts),
         *(one for host in hosts for one in _changes(host, mgrs)),
     ]
-    plan = replace(plan, notices=(*plan.notices, *_unmanaged(hosts)))
-    if not changes or plan.admin_host is None:
-        return plan
+    notices = tuple(_unmanaged(hosts))
+    if not changes or layout.admin_host is None:
+        return Proposal(notices=notices)
     variables = {
         "cephadm_daemons": {host.hostname: dict(host.containers.services) for host in hosts},
         "cephadm_mgrs": mgrs,
         "cephadm_active_mgr": facts.cluster.mgr.address,
     }
     step = CephadmStep(
+        phase=Phase.LEAVE_CEPHADM,
         changes=tuple(changes),
         roles={"cephadm": variables},
         hosts={host.name: {} for host in hosts},
-        fsid=plan.fsid,
-        mons=plan.mons,
-        admin_host=plan.admin_host,
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host,
     )
-    return replace(plan, steps=(step, *plan.steps))
+    return Proposal(steps=(step,), notices=notices)
 
 
 def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:

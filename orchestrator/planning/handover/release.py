@@ -4,12 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from orchestrator.model.adoption import Sections
 from orchestrator.model.facts import Cluster, Facts, Host
-from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Plan, Reason
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, AdoptedHost, AdoptionStep, Change, Layout, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import as_found, to_cephadm, whole_cluster
-from orchestrator.planning.hosts import cluster_hosts
-from orchestrator.planning.identity import foreign_hosts
 from orchestrator.planning.options import option_values
+from orchestrator.planning.proposals import NOTHING, Proposal
 
 NOT_ADOPTED = Reason(
     code="NotAdopted",
@@ -34,44 +34,40 @@ CRASH_USER = Change(
 )
 
 
-def plan(usual: Plan, seen: Facts, operations: Sequence[str]) -> Plan:
-    """Return the plan for the command `orchestrator release`.
-
-    `usual` is the plan for `orchestrator run`. It provides the fsid, the mons and the admin host.
-    `operations` names those that are open, and must end first.
-    """
-    facts, cluster = (
-        foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))[0],
-        seen.cluster,
-    )
-    if cluster is None or usual.admin_host is None:
-        return Plan(blocked=usual.blocked or (NO_ANSWER,), fsid=usual.fsid)
+def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
+    """Propose the step that undoes the adoption. `operations` are open, and must end first."""
+    cluster = facts.cluster
+    if layout.admin_host is None:
+        return NOTHING  # the search for the cluster has said why
+    if cluster is None:
+        return Proposal(blocked=(NO_ANSWER,))
     if refused := tuple(_obstacles(facts, cluster, operations)):
-        return Plan(blocked=refused, fsid=usual.fsid)
+        return Proposal(blocked=refused)
     if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
-        return to_cephadm.plan(usual, facts, cluster, usual.admin_host)
+        return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_records(host)]
     found, now = cluster.requests.adoption, as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
     if not found:
-        return Plan(blocked=(NOT_ADOPTED,)) if hosts else Plan(notices=notices, fsid=usual.fsid)
+        return Proposal(blocked=(NOT_ADOPTED,)) if hosts else Proposal(notices=notices)
     moved = found.mons != now.mons
     added = now.had_crash_user and not found.had_crash_user
     step = AdoptionStep(
+        phase=Phase.REMOVAL,
         changes=(
             *(_change(host, mons_changed=moved) for host in hosts),
             *([CRASH_USER] if added else []),
             RECORDS,
         ),
-        fsid=usual.fsid,
-        mons=usual.mons,
-        admin_host=usual.admin_host,
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host,
         hosts=tuple(AdoptedHost(host=one.name, options=_returning(one, cluster)) for one in hosts),
         releases=True,
         mons_changed=moved,
         removed_users=(as_found.CRASH,) if added else (),
     )
-    return Plan(steps=(step,), notices=notices, fsid=usual.fsid)
+    return Proposal(steps=(step,), notices=notices)
 
 
 def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:

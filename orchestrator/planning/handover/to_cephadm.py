@@ -8,10 +8,12 @@ from typing import Any
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Cluster, Facts, Host
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, CephadmStep, Change, Plan, Reason
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, CephadmStep, Change, Layout, Reason
 from orchestrator.model.stored_requests.records import AdoptionRecord
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.handover import as_found, from_cephadm
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.shared.wording import join_limited
 
 _OF_CEPH = ("mon", "mgr", "mds", "rgw", "crash")
@@ -22,14 +24,14 @@ Daemons = Mapping[str, Mapping[str, str]]
 """For each host, the service of each container."""
 
 
-def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> Plan:
+def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -> Proposal:
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
-        return Plan(fsid=usual.fsid)
+        return NOTHING
     if refused := [
         Reason(code="ReleaseWaits", message=text) for text in _obstacles(facts, cluster)
     ]:
-        return Plan(blocked=tuple(refused), fsid=usual.fsid)
+        return Proposal(blocked=tuple(refused))
     hosts = [
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
     ]
@@ -47,14 +49,15 @@ def plan(usual: Plan, facts: Facts, cluster: Cluster, admin_host: HostName) -> P
         "adoption_removed_users": [] if collects or adoption.had_crash_user else [as_found.CRASH],
     }
     step = CephadmStep(
+        phase=Phase.REMOVAL,
         changes=tuple(_changes(hosts, changed, daemons)),
         roles={"cephadm": variables},
         hosts={host.name: {"cephadm_services": daemons[host.hostname]} for host in hosts},
-        fsid=usual.fsid,
-        mons=usual.mons,
+        fsid=layout.fsid,
+        mons=layout.mons,
         admin_host=admin_host,
     )
-    return Plan(steps=(step,), fsid=usual.fsid)
+    return Proposal(steps=(step,))
 
 
 def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[str]:

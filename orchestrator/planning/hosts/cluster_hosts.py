@@ -8,14 +8,14 @@ A host with daemons or disks of the cluster always belongs to the cluster.
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
-from types import MappingProxyType
 
 from orchestrator.model.daemons import inventory_groups, supervisor
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName, is_localhost
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 from orchestrator.planning.hosts import same_machine
 
 WORKSTATION = (
@@ -25,8 +25,8 @@ WORKSTATION = (
 OUTSIDER = "it is unreachable, and no group of the cluster's daemons names it"
 
 
-def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
-    """Return `facts` with only the hosts that belong to the cluster.
+def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> View:
+    """Return a view with only the hosts that belong to the cluster.
 
     If that would leave no hosts, keep all of them. A machine with two names in the inventory
     appears only once in the result.
@@ -40,13 +40,11 @@ def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
     return tuple(same_machine.reasons(same_machine.find_duplicates(_keep_cluster_hosts(facts))))
 
 
-def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> Facts:
-    inventory = _Inventory(facts=facts)
+def _keep_cluster_hosts(facts: Facts, *, deleting: bool = False) -> View:
+    inventory, view = _Inventory(facts=facts), View.of(facts)
     has = inventory.may_hold_remains if deleting else inventory.includes
     kept = {name: inventory.identified(host) for name, host in facts.hosts.items() if has(host)}
-    if not kept or kept == facts.hosts:
-        return facts
-    return replace(facts, hosts=MappingProxyType(kept))
+    return view if not kept or kept == facts.hosts else view.with_hosts(kept)
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,10 +7,10 @@ there. An existing cluster uses only the machine's first name.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from types import MappingProxyType
 
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 
 Doubled = Sequence[Sequence[Host]]
 
@@ -35,17 +35,17 @@ def reasons(duplicates: Doubled) -> Iterator[Reason]:
         yield Reason(code="SameMachine", message=text)
 
 
-def merge_duplicates(facts: Facts, duplicates: Doubled) -> Facts:
-    """Return the facts, with all inventory entries of the same machine merged into one host.
+def merge_duplicates(view: View, duplicates: Doubled) -> View:
+    """Return the view, with all inventory entries of the same machine merged into one host.
 
     The merged host has the name of the first entry, and the groups and labels of all entries.
     """
     if not duplicates:
-        return facts
+        return view
     first = {hosts[0].name: _merge_hosts(hosts) for hosts in duplicates}
     others = {host.name for hosts in duplicates for host in hosts[1:]}
-    kept = {name: first.get(name, one) for name, one in facts.hosts.items() if name not in others}
-    return replace(facts, hosts=MappingProxyType(kept))
+    kept = {name: first.get(name, one) for name, one in view.hosts.items() if name not in others}
+    return view.with_hosts(kept)
 
 
 def _merge_hosts(hosts: Sequence[Host]) -> Host:

@@ -9,37 +9,33 @@ If we are not sure, identity.py refuses all changes.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
-from types import MappingProxyType
 
 from orchestrator.model.facts import Facts, Host
 from orchestrator.model.names import Fsid, HostName
 from orchestrator.model.plan import Reason
+from orchestrator.model.view import View
 from orchestrator.planning.identity import other_clusters
 from orchestrator.planning.identity.identity import Claim, format_locations, fsids_on_host
 
 Foreign = Mapping[HostName, Sequence[Claim]]
 
 
-def exclude(facts: Facts) -> tuple[Facts, tuple[Reason, ...]]:
-    """Mark hosts of other clusters as unreachable.
-
-    Return the new facts and a reason per host.
-    """
-    ours = _our_fsid(facts)
-    found = _foreign_fsids_by_host(facts, ours) if ours else {}
-    if facts.cluster is None and _has_running_daemon(found):
-        return facts, ()
+def exclude(view: View) -> tuple[View, tuple[Reason, ...]]:
+    """Return the view in which hosts of other clusters are unreachable, and a reason for each."""
+    ours = _our_fsid(view)
+    found = _foreign_fsids_by_host(view, ours) if ours else {}
+    if view.cluster is None and _has_running_daemon(found):
+        return view, ()
     reasons = {name: _reason(name, ours, claims) for name, claims in found.items()}
-    if facts.cluster is not None:
-        reasons |= _hosts_of_other_tools(facts, ours)
+    if view.cluster is not None:
+        reasons |= _hosts_of_other_tools(view, ours)
     if not reasons:
-        return facts, ()
+        return view, ()
     hosts = {
         name: _mark_unreachable(host) if name in reasons else host
-        for name, host in facts.hosts.items()
+        for name, host in view.hosts.items()
     }
-    return replace(facts, hosts=MappingProxyType(hosts)), tuple(reasons.values())
+    return view.with_hosts(hosts), tuple(reasons.values())
 
 
 def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason]:

@@ -8,7 +8,7 @@ be reachable.
 """
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from orchestrator.model.consent import DESPITE
 from orchestrator.model.daemons import supervisor
@@ -192,10 +192,11 @@ def _identify_new_cluster(
     claims: Sequence[Claim],
     tolerated_fsids: Collection[Fsid],
 ) -> Identity:
-    if facts.identity and facts.identity.established and facts.identity.fsid in tolerated_fsids:
-        facts = replace(facts, identity=None)  # the user has given up this cluster
+    stored = facts.identity
+    if stored and stored.established and stored.fsid in tolerated_fsids:
+        stored = None  # the user has given up this cluster
         claims = [claim for claim in claims if claim.where != STORED]
-    begun = facts.identity or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
+    begun = stored or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
     others = other_clusters.blocking_reasons(
         facts, tolerated_fsids, begun=bool(begun), claimed={claim.fsid for claim in claims}
     )
@@ -205,9 +206,9 @@ def _identify_new_cluster(
     if silent:
         return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in silent))
     where = next(_osds_of(facts, claims[0].fsid), "") if claims else ""
-    if facts.identity and facts.identity.established and (facts.platform.has_secrets or not where):
+    if stored and stored.established and (facts.platform.has_secrets or not where):
         lost = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
-        return Unknown(reasons=(lost(facts.identity.fsid),))
+        return Unknown(reasons=(lost(stored.fsid),))
     if where:
         return Unknown(reasons=(_osds_without_mons_reason(claims[0].fsid, where),))
     if claims and not begun:

@@ -10,6 +10,7 @@ from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
+from orchestrator.model.view import View
 from orchestrator.planning.daemons import deleted_claims
 from orchestrator.planning.upgrades import parts
 
@@ -55,10 +56,10 @@ class Member:
         return f"{self.group}/{self.name}"
 
 
-def in_rotation_order(facts: Facts, cluster: Cluster) -> list[Member]:
+def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
     users = {"mon.", *(one.entity for one in cluster.auth)}
-    daemons = list(_daemons(facts, cluster))
-    found = (*_shared_keys(facts, cluster), *daemons, *_without_host(cluster, daemons))
+    daemons = list(_daemons(view, cluster))
+    found = (*_shared_keys(view, cluster), *daemons, *_without_host(cluster, daemons))
     return sorted(
         (one for one in found if one.name in users or not one.has_key),
         key=lambda one: (GROUPS.index(one.group), one.name == f"mgr.{cluster.mgr.active}"),
@@ -79,16 +80,16 @@ def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
             yield Member(group=name, name=user, hosts=hosts, shared=True, restarts=name != "crash")
 
 
-def _daemons(facts: Facts, cluster: Cluster) -> Iterator[Member]:
+def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
     uuids = {f"osd.{one.id}": one.uuid for one in cluster.osds}
     down = {f"osd.{one.id}" for one in cluster.osds if not one.up}
-    for host in facts.hosts.values():
+    for host in view.hosts.values():
         for one in host.daemons if host.reachable else ():
             if parts.is_managed(host, one) and one.osd_uuid == uuids.get(one.name, ""):
-                endangered = one.claim and deleted_claims.endangers(facts, one)
+                endangered = one.claim and deleted_claims.endangers(view, one)
                 obstacle = "its PVC was deleted" if endangered else ""
                 obstacle = "it is down" if one.name in down else obstacle
-                yield _daemon(host, one, facts.turn(host, one).rest, obstacle)
+                yield _daemon(host, one, view.turn(host, one).rest, obstacle)
 
 
 def _daemon(host: Host, daemon: Daemon, rest: Rest | None, obstacle: str) -> Member:

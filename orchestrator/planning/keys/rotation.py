@@ -16,13 +16,16 @@ from orchestrator.model.daemons import key_generations
 from orchestrator.model.daemons.turn import Rest
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, DaemonType
-from orchestrator.model.plan import Action, Change, KeyStep, Plan, Reason
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, KeyStep, Reason
 from orchestrator.model.stored_requests.retirements import HostGoal
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning import stop_consent
 from orchestrator.planning.context import Context
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.keys import members, releases
 from orchestrator.planning.keys.members import Member
+from orchestrator.planning.proposals import NOTHING, Proposal
 
 FIELD = "spec.security.cephx.daemon"
 SILENT = frozenset({"HostUnreachable", "HostFailed", "HostnameMismatch"})
@@ -38,20 +41,17 @@ MON_KEY_STAYS = Reason(
 )
 
 
-def add_to_plan(plan: Plan, context: Context) -> Plan:
-    """Add the rotation of keys to a plan.
-
-    `context` describes the present state.
-    """
-    cluster = context.facts.cluster
-    if cluster is None:
-        return plan
-    rotation = Rotation(context, cluster)
-    return replace(
-        plan,
-        steps=(*rotation.resumed_steps(), *plan.steps, *rotation.new_steps()),
-        blocked=(*plan.blocked, *rotation.blocked()),
-        notices=(*plan.notices, *rotation.notices()),
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the steps that rotate keys. They are for the daemons that exist now."""
+    context = inputs.location.context
+    if not (context and context.view.cluster):
+        return NOTHING
+    rotation = Rotation(context, context.view.cluster)
+    resumed = (replace(step, phase=Phase.INTERRUPTED_KEYS) for step in rotation.resumed_steps())
+    return Proposal(
+        steps=(*resumed, *rotation.new_steps()),
+        blocked=tuple(rotation.blocked()),
+        notices=tuple(rotation.notices()),
     )
 
 
@@ -62,7 +62,7 @@ class Rotation:
 
     def resumed_steps(self) -> Iterator[KeyStep]:
         for one in self._unfinished:
-            record = key_generations.record(self.context.facts, one.record_name)
+            record = key_generations.record(self.context.view, one.record_name)
             served = set(one.hosts) <= set(record.hosts)
             in_reach = one.hosts and not isinstance(one.obstacle, Rest)
             if in_reach and not (served and self._silent_hosts):
@@ -74,7 +74,7 @@ class Rotation:
 
         Such a mon has missed the change, and must read the new key from its keyring.
         """
-        facts = self.context.facts
+        facts = self.context.view
         key = key_generations.record(facts, "mon/mon.")
         if not key or key.is_unfinished:
             return
@@ -149,7 +149,7 @@ class Rotation:
         return [] if self._silent_hosts else sorted(users - {one.name for one in self._members})
 
     def _is_behind(self, group: str) -> bool:
-        status = key_generations.group_status(self.context.facts, group)
+        status = key_generations.group_status(self.context.view, group)
         return status.generation < self._generation
 
     @cached_property
@@ -159,11 +159,11 @@ class Rotation:
 
     @cached_property
     def _members(self) -> list[Member]:
-        return members.in_rotation_order(self.context.facts, self.cluster)
+        return members.in_rotation_order(self.context.view, self.cluster)
 
     @cached_property
     def _unfinished(self) -> list[Member]:
-        facts, known = self.context.facts, self._members if self.cluster.requests.cephx_keys else ()
+        facts, known = self.context.view, self._members if self.cluster.requests.cephx_keys else ()
         return [one for one in known if key_generations.is_unfinished(facts, one.record_name)]
 
     @cached_property
@@ -172,7 +172,7 @@ class Rotation:
             one
             for one in self._members
             if one.group in self._due_groups and one not in self._unfinished
-            for record in [key_generations.record(self.context.facts, one.record_name)]
+            for record in [key_generations.record(self.context.view, one.record_name)]
             if record.generation < self._generation
         ]
 
@@ -182,7 +182,7 @@ class Rotation:
 
         Empty in Kubernetes, where pods get their keys from Secrets.
         """
-        hosts = () if self.context.facts.platform.has_secrets else self.context.facts.hosts.values()
+        hosts = () if self.context.view.platform.has_secrets else self.context.view.hosts.values()
         return [one.name for one in hosts if not one.reachable and one.refusal in SILENT]
 
     @cached_property
@@ -208,7 +208,7 @@ class Rotation:
         return f"the mons accept no keys of the type {self._key_type}; remove keyType, or {remedy}"
 
     def _disturbances(self) -> Iterator[str]:
-        cluster, facts = self.cluster, self.context.facts
+        cluster, facts = self.cluster, self.context.view
         running = releases.running_versions(cluster)
         if not cluster.requests.are_known or not cluster.auth or cluster.unanswered or not running:
             yield "Ceph does not answer all questions"
@@ -238,7 +238,7 @@ class Rotation:
         If `batch` is empty, the step only records that all keys now have the generation number
         `generation`.
         """
-        mounted = self.context.facts.platform.has_secrets
+        mounted = self.context.view.platform.has_secrets
         hosts = [] if mounted else list(dict.fromkeys(host for one in batch for host in one.hosts))
         partial = self._silent_hosts and any(one.shared for one in batch)
         usual = generation == self._generation and not self._obstacle
@@ -253,6 +253,7 @@ class Rotation:
         subject = Subject(Noun.PART, "generation of keys")
         closing = Change(action=Action.SET, subject=subject, reason=reason)
         return KeyStep(
+            phase=Phase.KEYS,
             changes=tuple(_change(one, generation) for one in batch) or (closing,),
             fsid=self.context.fsid,
             mons=self.context.mons,

@@ -32,12 +32,12 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     """
     if not modules.is_wanted(context, NAME):
         return None, ()
-    seen = _current_state(context.facts.cluster)
+    seen = _current_state(context.view.cluster)
     if seen is None:
         return None, ()
     given = secrets.digest(context, PASSWORD)
-    own_users = seen.users and not given and as_found.is_adopted(context.facts)
-    is_unknown = unreadable_secrets.find(PASSWORD.name, context.facts)
+    own_users = seen.users and not given and as_found.is_adopted(context.view)
+    is_unknown = unreadable_secrets.find(PASSWORD.name, context.view)
     users = () if own_users or is_unknown else _admin_user_changes(seen, given)
     changes = (*_certificate_changes(context, seen), *users)
     if not changes or (ADMIN not in seen.users and is_unknown):  # the setup would invent a password
@@ -65,13 +65,13 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
 
 
 def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
     subject = Subject(Noun.PART, "dashboard certificate")
     if given := _given_certificate(context):
         if given != current.certificate_digest:
             name = certificates.of_dashboard(context.spec)
-            about = certificates.describe(name, context.facts)
+            about = certificates.describe(name, context.view)
             reason = (
                 f"that of {name}{about and f', a {about}'}; mgrs with another one restart in turns"
             )
@@ -84,11 +84,11 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
 def _needs_certificate(context: Context) -> bool:
     """No self-signed certificate stands in for one that only cannot be read."""
     name = certificates.of_dashboard(context.spec)
-    return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.facts)
+    return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.view)
 
 
 def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
-    return certificates.parts(certificates.of_dashboard(context.spec), context.facts)
+    return certificates.parts(certificates.of_dashboard(context.spec), context.view)
 
 
 def _given_certificate(context: Context) -> str:
@@ -99,13 +99,13 @@ def _given_certificate(context: Context) -> str:
 
 def refusals(context: Context) -> Iterator[Reason]:
     yield from certificate_refusals(context)
-    unreadable = unreadable_secrets.refusal(PASSWORD.name, "the dashboard's login", context.facts)
+    unreadable = unreadable_secrets.refusal(PASSWORD.name, "the dashboard's login", context.view)
     if unreadable and context.spec.dashboard.enabled:
         yield unreadable
 
 
 def certificate_refusals(context: Context) -> Iterator[Reason]:
-    asked, facts = context.spec.dashboard, context.facts
+    asked, facts = context.spec.dashboard, context.view
     if not (asked.enabled and asked.ssl):
         return
     name = certificates.of_dashboard(context.spec)
@@ -150,7 +150,7 @@ def _admin_user_changes(current: Seen, password_digest: str) -> Iterator[Change]
 
 def still_starting_reasons(context: Context) -> Iterator[Reason]:
     """Say that the dashboard is set up, but is still starting."""
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if (
         cluster is None
         or not _is_not_yet_served(context, cluster)
@@ -163,7 +163,7 @@ def still_starting_reasons(context: Context) -> Iterator[Reason]:
 
 def notices(context: Context) -> Iterator[Reason]:
     """Yield a notice if the dashboard is down because its mgr module has failed."""
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or not _is_not_yet_served(context, cluster):
         return
     fault = modules.health_error_text(cluster)

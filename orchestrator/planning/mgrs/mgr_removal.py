@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from orchestrator.model.facts import Daemon
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Remains
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
@@ -17,7 +18,7 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     - Ceph did not answer the query for its mgrs.
     - An unreachable host may have a mgr.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):
         return
     count = context.spec.mgr.count
@@ -29,7 +30,9 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
         too_many = f"{len(found)} exist, {count} wanted"
         removals = [(host, mgr, evictions.get(mgr.id) or too_many) for host, mgr in gone]
         data = Remains.DELETE  # it is only the mgr's key, which is deleted from Ceph too
-        step = daemon_removal.step(removals, data, context.fsid, context.mons, context.admin_host)
+        step = daemon_removal.step(
+            Phase.MGRS, removals, data, context.fsid, context.mons, context.admin_host
+        )
         yield replace(step, users=tuple(mgr.name for _, mgr in gone if mgr.name not in staying))
 
 
@@ -38,7 +41,7 @@ def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int
 
     The order is: the active mgr, other running mgrs, stopped mgrs, evicted mgrs.
     """
-    active = context.facts.cluster.mgr.active if context.facts.cluster else ""
+    active = context.view.cluster.mgr.active if context.view.cluster else ""
     return (
         mgr.id in mgrs.evicted_mgrs(context),
         mgr.id != active,

@@ -8,6 +8,7 @@ from orchestrator.model.daemons.resources import UNLIMITED, DaemonResources
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host, Mgr
 from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     Action,
     Change,
@@ -58,8 +59,8 @@ def steps(context: Context) -> Iterator[MgrStep]:
     found = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
     if together or found:
         yield _step(context, together, found)
-    if context.facts.upgrade and context.facts.cluster:  # so that the mgr fails over only once
-        active = context.facts.cluster.mgr.active
+    if context.view.upgrade and context.view.cluster:  # so that the mgr fails over only once
+        active = context.view.cluster.mgr.active
         work.sort(key=lambda item: item.target.id == active)
     for item in work if not _failed_restarts(context) else ():
         if item.alone:
@@ -82,9 +83,9 @@ def delayed_restarts(context: Context) -> Iterator[Reason]:
 def _failed_restarts(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     return tuple(
         (host, mgr)
-        for host, mgr in _existing_mgrs(context.facts)
+        for host, mgr in _existing_mgrs(context.view)
         if did_not_come_back(
-            mgr, _target(context, mgr.id, host.name).record, context.facts.turn(host, mgr)
+            mgr, _target(context, mgr.id, host.name).record, context.view.turn(host, mgr)
         )
     )
 
@@ -99,11 +100,13 @@ def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> 
     setup, changes = dashboard.plan_setup(context)
     if found or setup:
         step = _step(context, [], found)
-        yield replace(step, dashboard=setup, changes=(*step.changes, *changes))
+        yield replace(
+            step, phase=Phase.MGR_MODULES, dashboard=setup, changes=(*step.changes, *changes)
+        )
 
 
 def _has_active_mgr(context: Context) -> bool:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     return bool(cluster and cluster.mgr.available)
 
 
@@ -111,6 +114,7 @@ def _step(
     context: Context, work: Sequence[MgrChange], module_settings: tuple[ModuleSetting, ...]
 ) -> MgrStep:
     return MgrStep(
+        phase=Phase.MGRS,
         changes=(
             *merge_ceph_conf_changes([item.change for item in work]),
             *(modules.change(context, one) for one in module_settings),
@@ -144,7 +148,7 @@ def _existing_mgrs(facts: Facts) -> tuple[tuple[Host, Daemon], ...]:
 
 def existing(context: Context) -> tuple[tuple[Host, Daemon], ...]:
     """Return the existing mgrs on hosts that answered."""
-    return _existing_mgrs(context.facts)
+    return _existing_mgrs(context.view)
 
 
 def hosts_by_mgr_id(context: Context) -> dict[str, HostName]:
@@ -159,7 +163,7 @@ def ids_on_unreachable_hosts(context: Context) -> set[str]:
 
     They may be on hosts that did not answer. The result is empty if all hosts answered.
     """
-    facts = context.facts
+    facts = context.view
     return (
         _ids_known_to_ceph(facts) - _existing_ids(facts) if _has_unreachable_host(facts) else set()
     )
@@ -175,7 +179,7 @@ def _exists(mgr: Daemon) -> bool:
 
 
 def _new_mgrs(context: Context) -> Iterator[MgrChange]:
-    existing = _existing_mgrs(context.facts)
+    existing = _existing_mgrs(context.view)
     places = host_choice.choose(
         _missing_count(context),
         tuple(host for host in candidates(context) if supervisor.can_run(host, "ceph-mgr")),
@@ -183,9 +187,9 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
         per_host=_limit(context),
         rules=rules(context),
     )
-    letters = host_choice.next_daemon_ids(len(places), _ids_in_use(context.facts))
+    letters = host_choice.next_daemon_ids(len(places), _ids_in_use(context.view))
     leavers = [f"mgr.{name} leaves {place}" for name, (place, _) in evicted_mgrs(context).items()]
-    lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.facts))
+    lost = sorted(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(context.view))
     losses = [f"Ceph does not hear mgr.{name} any more" for name in lost]
     exist = ", ".join([f"{pluralize(len(existing), 'exists', 'exist')}", *leavers, *losses])
     for letter, host in zip(letters, places, strict=True):
@@ -201,11 +205,11 @@ def _new_mgrs(context: Context) -> Iterator[MgrChange]:
 
 
 def _missing_count(context: Context) -> int:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster and "mgr" in cluster.unanswered:
         return 0
-    staying = _existing_ids(context.facts) - set(evicted_mgrs(context))
-    return context.spec.mgr.count - len(staying) - len(_live_unreachable_mgrs(context.facts))
+    staying = _existing_ids(context.view) - set(evicted_mgrs(context))
+    return context.spec.mgr.count - len(staying) - len(_live_unreachable_mgrs(context.view))
 
 
 def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
@@ -214,7 +218,7 @@ def evicted_mgrs(context: Context) -> dict[str, tuple[HostName, str]]:
     They are removed after other mgrs have replaced them.
     """
     existing = (
-        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing_mgrs(context.facts)
+        (host, mgr, rules(context).eviction(host)) for host, mgr in _existing_mgrs(context.view)
     )
     return {mgr.id: (host.name, why) for host, mgr, why in existing if why and host.reachable}
 
@@ -283,22 +287,22 @@ def _limit(context: Context) -> int | None:
 
 
 def rules(context: Context) -> Rules:
-    return Rules(spec=context.spec, facts=context.facts, kind=DaemonType.MGR)
+    return Rules(spec=context.spec, facts=context.view, kind=DaemonType.MGR)
 
 
 def candidates(context: Context) -> tuple[Host, ...]:
-    return host_choice.eligible_hosts(context.facts, DaemonType.MGR)
+    return host_choice.eligible_hosts(context.view, DaemonType.MGR)
 
 
 def _repairs(context: Context) -> Iterator[MgrChange]:
-    for host, mgr in _existing_mgrs(context.facts):
-        turn = context.facts.turn(host, mgr)
+    for host, mgr in _existing_mgrs(context.view):
+        turn = context.view.turn(host, mgr)
         if host.skipped or turn.held:
             continue
         target = _target(context, mgr.id, host.name)
         # The removal of a mgr begins with its user, which must not come back then.
-        too_many = len(_existing_mgrs(context.facts)) > context.spec.mgr.count
-        seen = mgr if too_many else caps.with_lost_user(mgr, context.facts.cluster)
+        too_many = len(_existing_mgrs(context.view)) > context.spec.mgr.count
+        seen = mgr if too_many else caps.with_lost_user(mgr, context.view.cluster)
         need = needed_repair(
             host, seen, turn, record=target.record, fsid=context.fsid, mons=context.mons
         )
@@ -320,7 +324,7 @@ def _shortfall(context: Context) -> Iterator[Reason]:
     lacking = _missing_count(context) - len(places)
     if lacking <= _off_for_maintenance(context):
         return
-    hosts = tuple(context.facts.hosts.values())
+    hosts = tuple(context.view.hosts.values())
     if unlabelled := tuple(host_rules.missing_label_reasons(rules(context).placement, hosts)):
         yield from unlabelled
         return
@@ -338,7 +342,7 @@ def _shortfall(context: Context) -> Iterator[Reason]:
 
 def _off_for_maintenance(context: Context) -> int:
     """Return how many missing mgrs can be expected back with the hosts in maintenance."""
-    facts = context.facts
+    facts = context.view
     hosts = (facts.hosts.get(request.host) for request in retirement.maintenances(facts))
     off = sum(host is not None and not host.reachable for host in hosts)
     missing = len(ids_on_unreachable_hosts(context) - _live_unreachable_mgrs(facts))
@@ -348,11 +352,11 @@ def _off_for_maintenance(context: Context) -> int:
 def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
     staying = [
         host.name
-        for host, one in _existing_mgrs(context.facts)
+        for host, one in _existing_mgrs(context.view)
         if one.id not in evicted_mgrs(context)
     ]
     taken = {*places, *staying}
-    hosts = context.facts.hosts
+    hosts = context.view.hosts
     free = [host for host in hosts.values() if host.name not in taken]
     yield from host_rules.excluded_host_reasons(
         rules(context), free, [hosts[name] for name in places]

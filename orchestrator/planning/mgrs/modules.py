@@ -52,7 +52,7 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
 
     The modules in `restarted` need no restart here, because an earlier step handles that.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster and "mgr_modules" in cluster.unanswered:
         return
     known = cluster.mgr_modules if cluster else MgrModules()
@@ -68,12 +68,12 @@ def modules_to_change(context: Context, restarted: Collection[str] = ()) -> Iter
 
 def _dropped_modules(context: Context, known: MgrModules) -> Iterator[ModuleSetting]:
     """Yield the modules that we turned on or off, and that the manifest no longer names."""
-    record = earlier_values.record("mgr-modules", context.facts.cluster)
+    record = earlier_values.record("mgr-modules", context.view.cluster)
     states = dict.fromkeys(known.enabled, 1)
     dropped = earlier_values.dropped(record, desired_states(context.spec), states)
     for name in dropped.names:
         on = name in known.enabled
-        unusable = name in known.failed or _is_not_installed(context.facts, name)
+        unusable = name in known.failed or _is_not_installed(context.view, name)
         stays = name not in dropped.back or (name in OF_RESOURCES if on else unusable)
         yield ModuleSetting(name=name, enabled=on if stays else not on, released=True)
 
@@ -137,7 +137,7 @@ RESTARTING = "; all mgrs restart"
 
 def change(context: Context, module: ModuleSetting) -> Change:
     """Return the line of the plan for a module that is turned on, turned off or restarted."""
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     field = FIELDS.get(module.name, "spec.mgr.modules")
     subject = Subject(Noun.MGR_MODULE, module.name)
     if module.serves and cluster:
@@ -170,20 +170,20 @@ def notices(context: Context) -> Iterator[Reason]:
 
     Also report the module `rook` if it is on.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster and BUILT_IN_OF_ROOK in cluster.mgr_modules.enabled:
         yield ROOKS_MODULE
     always_on = cluster.mgr_modules.always_on if cluster else ()
     states = desired_states(context.spec)
     running = dict.fromkeys(cluster.mgr_modules.enabled if cluster else (), True) | states
-    yield from failed_modules.notices(context.facts, {*always_on, *filter(running.get, running)})
+    yield from failed_modules.notices(context.view, {*always_on, *filter(running.get, running)})
     yield from _port_clashes(context.spec)
     for name, on in sorted(states.items()):
         if name in always_on:
             if not on and name != module_options.BALANCER:
                 text = f"spec.mgr.modules has {name} off, but Ceph always runs it"
                 yield Reason(code="MgrModuleAlwaysOn", message=text)
-        elif on and _is_not_installed(context.facts, name):
+        elif on and _is_not_installed(context.view, name):
             text = f"the mgr has no module named {name}; its package may not be installed"
             yield Reason(code="UnknownMgrModule", message=text)
 
@@ -198,9 +198,7 @@ def _port_clashes(spec: CephClusterSpec) -> Iterator[Reason]:
 
 def is_wanted(context: Context, name: str) -> bool:
     """Return whether a mgr module is enabled in the manifest, is installed, and can load."""
-    unusable = _is_not_installed(context.facts, name) or name in failed_modules.errors(
-        context.facts
-    )
+    unusable = _is_not_installed(context.view, name) or name in failed_modules.errors(context.view)
     return desired_states(context.spec).get(name, False) and not unusable
 
 

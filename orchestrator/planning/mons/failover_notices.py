@@ -12,6 +12,7 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.daemons import drained_nodes
 from orchestrator.planning.mons import failover_rules, mon_places
 from orchestrator.planning.mons.mon_places import Mons
@@ -38,24 +39,24 @@ It includes the 10 seconds that SSH waits for a dead host.
 """
 
 
-def notices(spec: CephClusterSpec, facts: Facts, now: Mons) -> Iterator[Reason]:
+def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     """Report what will happen if a mon stays out of quorum until its failover timeout ends.
 
     `now` is the current plan for the mons.
     """
     staying = {mon.name for mon in now.placed}
-    left = {name: rest for name, rest in _seconds_left(spec, facts).items() if name in staying}
+    left = {name: rest for name, rest in _seconds_left(spec, view).items() if name in staying}
     if not left:
         return
     seconds = max(left.values())
-    then = mon_places.of_existing_cluster(spec, _later(facts, seconds))
+    then = mon_places.of_existing_cluster(spec, _later(view, seconds))
     names = ", ".join(f"mon.{name}" for name in left)
     start = f"{names} out of quorum; if that lasts for another {seconds} s"
     if any(mon.name in left for mon in then.removed):
         moves = ", then ".join(map(_describe, then.moves))
         yield Reason(code="MonFailoverPending", message=f"{start}, a run will {moves}")
     elif _lacks_a_host(then) and not _lacks_a_host(now):
-        drained = drained_nodes.names(facts, DaemonType.MON)
+        drained = drained_nodes.names(view, DaemonType.MON)
         remedy = f"uncordon {drained}" if drained else "add a host"
         text = f"{start}, a new mon is needed, but no other host may hold one; {remedy}"
         yield Reason(code="MonFailoverPending", message=text)
@@ -105,12 +106,13 @@ def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:
     }
 
 
-def _later(facts: Facts, seconds: float) -> Facts:
+def _later(view: View, seconds: float) -> View:
+    """Return the view as it will be if the outages of mons last this much longer."""
     longer = {
         name: replace(outage, seconds=outage.seconds + seconds)
-        for name, outage in facts.outages.items()
+        for name, outage in view.outages.items()
     }
-    return replace(facts, outages=longer)
+    return replace(view, outages=longer)
 
 
 def _lacks_a_host(mons: Mons) -> bool:

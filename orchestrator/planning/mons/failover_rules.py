@@ -9,6 +9,7 @@ from orchestrator.model.formats import durations
 from orchestrator.model.plan import PlacedMon
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.stored_requests.retirements import HostGoal
+from orchestrator.model.view import View
 from orchestrator.planning.mons import mon_members
 from orchestrator.planning.network import addresses
 
@@ -42,7 +43,7 @@ class Judge:
     """
 
     spec: CephClusterSpec
-    facts: Facts
+    view: View
     evicted: Callable[[Host], str]
 
     def faults(self, mons: Sequence[PlacedMon]) -> dict[str, str]:
@@ -56,18 +57,18 @@ class Judge:
         return self._placement_fault(mon) or self._address_fault(mon) or self._timeout_fault(mon)
 
     def _placement_fault(self, mon: PlacedMon) -> str:
-        silent = any(not host.reachable for host in self.facts.hosts.values())
+        silent = any(not host.reachable for host in self.view.hosts.values())
         if mon.host is not None:
-            return self.evicted(self.facts.hosts[mon.host])
-        at = next((one for one in self.facts.hosts.values() if one.address == mon.address), None)
+            return self.evicted(self.view.hosts[mon.host])
+        at = next((one for one in self.view.hosts.values() if one.address == mon.address), None)
         if at is not None:
             return self.evicted(at)
         if silent or not mon.address:
             return ""
-        for request in retirement.host_requests(self.facts):
+        for request in retirement.host_requests(self.view):
             if request.goal is HostGoal.DRAIN and mon.name in request.mons:
                 return f"{request.host} is drained"
-        if self.facts.platform.places_daemons:
+        if self.view.platform.places_daemons:
             return "its node is gone"
         return f"no host of the inventory has {mon.address}"
 
@@ -85,8 +86,8 @@ class Judge:
         return self._lost_address_fault(mon)
 
     def _lost_address_fault(self, mon: PlacedMon) -> str:
-        quorum = self.facts.cluster.quorum_names if self.facts.cluster else ()
-        host = self.facts.hosts.get(mon.host) if mon.host else None
+        quorum = self.view.cluster.quorum_names if self.view.cluster else ()
+        host = self.view.hosts.get(mon.host) if mon.host else None
         if host is None or mon.name in quorum or mon.address in addresses.host_ips(host):
             return ""
         return f"its host does not have the address {mon.address} any more"
@@ -97,12 +98,12 @@ class Judge:
         Otherwise return "". Also return "" if it is enough to start the mon. As in Rook, a
         failover timeout of 0 turns this check off.
         """
-        limit, outage = timeout(self.spec), retirement.unexpected_outages(self.facts).get(mon.name)
+        limit, outage = timeout(self.spec), retirement.unexpected_outages(self.view).get(mon.name)
         if not limit or outage is None or outage.seconds <= limit or self._is_any_in_maintenance():
             return ""
-        if mon_members.can_be_repaired(self.facts, mon) and not _start_failed(self.facts, mon):
+        if mon_members.can_be_repaired(self.view, mon) and not _start_failed(self.view, mon):
             return ""
-        if _has_host_failed_in_run(self.facts, mon):
+        if _has_host_failed_in_run(self.view, mon):
             return ""
         return f"out of quorum for {outage.seconds:.0f} s, longer than {limit:.0f} s"
 
@@ -112,7 +113,7 @@ class Judge:
         The quorum may depend on that mon. So the failover timeout is ignored for all mons
         meanwhile.
         """
-        return any(self.facts.turn(*placed).rest for placed in self.facts.daemons(DaemonType.MON))
+        return any(self.view.turn(*placed).rest for placed in self.view.daemons(DaemonType.MON))
 
     def _mons_sharing_a_host(
         self, mons: Sequence[PlacedMon], faults: Mapping[str, str]

@@ -9,8 +9,10 @@ from collections.abc import Iterator
 from orchestrator.model.disks import claim_templates
 from orchestrator.model.disks.volume_claims import VolumeClaim
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import ClaimStep, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import claim_orders, deleted_claims
 
@@ -19,17 +21,17 @@ def _claim_of(facts: Facts, mon: str) -> VolumeClaim | None:
     return next((claim for claim in facts.claims or () if claim.mon == mon), None)
 
 
-def without_store(spec: CephClusterSpec, facts: Facts) -> frozenset[str]:
+def without_store(spec: CephClusterSpec, view: View) -> frozenset[str]:
     """Return the names of the mons that can only start with a new store."""
-    mons = facts.daemons(DaemonType.MON) if facts.claims is not None else ()
-    return frozenset(mon.id for host, mon in mons if _lacks_store(spec, facts, host, mon))
+    mons = view.daemons(DaemonType.MON) if view.claims is not None else ()
+    return frozenset(mon.id for host, mon in mons if _lacks_store(spec, view, host, mon))
 
 
-def _lacks_store(spec: CephClusterSpec, facts: Facts, host: Host, mon: Daemon) -> bool:
+def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> bool:
     if mon.running:
-        return not facts.turn(host, mon).rest and bool(deleted_claims.lost_by(facts, mon))
+        return not view.turn(host, mon).rest and bool(deleted_claims.lost_by(view, mon))
     # Its Deployment is gone, so only the manifest says where the store belongs.
-    claim = _claim_of(facts, mon.id)
+    claim = _claim_of(view, mon.id)
     return claim.unbound if claim else claim_templates.for_mon(spec, host.labels) is not None
 
 
@@ -44,17 +46,17 @@ def steps(context: Context) -> Iterator[ClaimStep]:
     outdated = (
         claim
         for mon in context.mons
-        if mon.host and (claim := _claim_of(context.facts, mon.name))
+        if mon.host and (claim := _claim_of(context.view, mon.name))
         if claim_templates.is_outdated(
-            claim, claim_templates.for_mon(context.spec, context.facts.hosts[mon.host].labels)
+            claim, claim_templates.for_mon(context.spec, context.view.hosts[mon.host].labels)
         )
     )
     work = map(claim_orders.discarding, outdated)
-    yield from claim_orders.step(work, context.fsid, context.admin_host)
+    yield from claim_orders.step(Phase.MONS, work, context.fsid, context.admin_host)
 
 
 def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
-    facts = context.facts
+    facts = context.view
     claims = (_claim_of(facts, mon.name) for mon in context.mons)
     if unbound := [claim for claim in claims if claim and claim.unbound]:
         text = claim_orders.describe_unbound(unbound, facts.namespace)
@@ -71,8 +73,8 @@ def blocking_reasons(context: Context, *, forming: bool) -> Iterator[Reason]:
 
 
 def notices(context: Context) -> Iterator[Reason]:
-    members = {mon.name for mon in context.facts.cluster.mons} if context.facts.cluster else set()
-    for name in sorted(members & without_store(context.spec, context.facts)):
+    members = {mon.name for mon in context.view.cluster.mons} if context.view.cluster else set()
+    for name in sorted(members & without_store(context.spec, context.view)):
         text = (
             f"mon.{name} has no store on a PVC rook-ceph-mon-{name}. It gets a new store, and "
             "copies the data of the other mons"

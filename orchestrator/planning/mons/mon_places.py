@@ -13,6 +13,7 @@ from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.mons.endpoints import MSGR1_PORT, MSGR2_PORT, Ports
 from orchestrator.model.plan import PlacedMon, Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.identity.identity import Fresh, Known
 from orchestrator.planning.mons import (
@@ -74,34 +75,34 @@ class Mons:
         return self.wanted if self.forming else (*self.placed, *self.remade, *self.removed)
 
 
-def locate(spec: CephClusterSpec, facts: Facts, identity: Known | Fresh) -> Mons:
+def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
     """Find the hosts of existing mons, and choose hosts for new mons."""
     found = (
-        _mons_of_new_cluster(Places(spec=spec, facts=facts))
+        _mons_of_new_cluster(Places(spec=spec, facts=view))
         if isinstance(identity, Fresh)
-        else of_existing_cluster(spec, facts)
+        else of_existing_cluster(spec, view)
     )
     return replace(found, limits=resources.for_daemon_type(spec, DaemonType.MON))
 
 
-def of_existing_cluster(spec: CephClusterSpec, facts: Facts) -> Mons:
-    places, members = Places(spec=spec, facts=facts), mon_members.members(facts)
-    found = tuple(mon_spreading.with_zone(places.zones, facts, mon) for mon in members)
+def of_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
+    places, members = Places(spec=spec, facts=view), mon_members.members(view)
+    found = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
     return _mark_mons_without_data(
-        spec, facts, _plan_monmap_changes(places, found) if facts.cluster else Mons(placed=found)
+        spec, view, _plan_monmap_changes(places, found) if view.cluster else Mons(placed=found)
     )
 
 
-def _mark_mons_without_data(spec: CephClusterSpec, facts: Facts, mons: Mons) -> Mons:
+def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mons:
     """Mark mons that have lost their data, so that they are created again.
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
-    unclaimed = mon_claims.without_store(spec, facts)
+    unclaimed = mon_claims.without_store(spec, view)
     empty = tuple(
         mon
         for mon in mons.placed
-        if mon_members.lacks_data(facts, mon) or (mon.host and mon.name in unclaimed)
+        if mon_members.lacks_data(view, mon) or (mon.host and mon.name in unclaimed)
     )
     return replace(mons, placed=tuple(mon for mon in mons.placed if mon not in empty), remade=empty)
 
@@ -176,13 +177,13 @@ def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> I
 
 def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons:
     """Plan which mons to add, remove or change, so that the monmap matches the manifest."""
-    spec, facts = places.spec, places.facts
+    spec, facts = places.spec, View.of(places.facts)
     unread = tuple(mon.name for mon in members if not mon.address)
     if 2 * len(unread) > len(members):
         return Mons(blocked=(_unreadable_monmap_reason(unread),))
     if unread:
         return Mons(placed=members)  # a monmap that cannot be read is not changed
-    judge = failover_rules.Judge(spec=spec, facts=facts, evicted=places.evicted)
+    judge = failover_rules.Judge(spec=spec, view=facts, evicted=places.evicted)
     faults = judge.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
@@ -195,7 +196,7 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     reasons = tuple(one for one in found if isinstance(one, Reason))
     gone = {move.mon.name for move in moves if isinstance(move, Remove)}
     staying = tuple(mon for mon in members if mon.name not in gone)
-    gate = Gate(spec=spec, facts=facts)
+    gate = Gate(spec=spec, view=facts)
     spoken = tuple(
         _with_wanted_ports(spec, mon)
         if _may_change_ports(seats, mon)

@@ -12,6 +12,7 @@ from dataclasses import replace
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Action, Change, Remains
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.daemons import daemon_removal
@@ -32,8 +33,11 @@ def step(
         for host, daemon in facts.daemons(DaemonType.MON)
         if host.name == mon.host and daemon.id == mon.name and host.reachable
     ]
-    removal = daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
-    change = Change(action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason)
+    removal = daemon_removal.step(Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+    # The gate judges the new monmap, and after that the mon is of no use.
+    change = Change(
+        action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
+    )
     return replace(removal, changes=(change,), unmapped=(mon.name,))
 
 
@@ -55,7 +59,9 @@ def leftover_removal_steps(
     ]
     if found:
         gone = [(host, mon, "the monmap has no such mon here") for host, mon in found]
-        removal = daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+        removal = daemon_removal.step(
+            Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host
+        )
         yield replace(removal, unmapped=tuple(mon.id for _, mon in found if mon.id not in members))
 
 

@@ -9,15 +9,16 @@ One broken mon does not stop the rest of the plan, because the other mons still 
 
 from collections.abc import Iterator
 from dataclasses import replace
-from types import MappingProxyType
 
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Store
 from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     AbsentStep,
     Reason,
     Remains,
 )
+from orchestrator.model.view import View
 from orchestrator.planning.daemons import daemon_removal
 from orchestrator.planning.mons.mon_places import Mons
 
@@ -33,21 +34,21 @@ def is_starting(mon: Daemon) -> bool:
     return bool(mon.problem) and 0 <= mon.running_seconds < STARTING_SECONDS
 
 
-def without_damaged_mons(facts: Facts) -> Facts:
-    """Return the facts as they will be after damaged mon data is moved aside.
+def without_damaged_mons(view: View) -> View:
+    """Return the view as it will be after damaged mon data is moved aside.
 
     The other planning rules then see that these mons have no data, and create them again.
     """
-    if not any(_needs_recreation(facts, mon) for _, mon in facts.daemons(DaemonType.MON)):
-        return facts
+    if not any(_needs_recreation(view, mon) for _, mon in view.daemons(DaemonType.MON)):
+        return view
     hosts = {
         name: replace(
-            host, daemons=tuple(one for one in host.daemons if not _needs_recreation(facts, one))
+            host, daemons=tuple(one for one in host.daemons if not _needs_recreation(view, one))
         )
-        for name, host in facts.hosts.items()
+        for name, host in view.hosts.items()
     }
-    cluster = facts.cluster and replace(facts.cluster, quorum_names=_real_quorum(facts))
-    return replace(facts, hosts=MappingProxyType(hosts), cluster=cluster)
+    cluster = view.cluster and replace(view.cluster, quorum_names=_real_quorum(view))
+    return replace(view.with_hosts(hosts), cluster=cluster)
 
 
 def _needs_recreation(facts: Facts, mon: Daemon) -> bool:
@@ -87,7 +88,7 @@ def steps(
     ]
     if found:
         gone = [(host, mon, f"its data is put aside: {mon.problem}") for host, mon in found]
-        yield daemon_removal.step(gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+        yield daemon_removal.step(Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
 
 
 def store_problem_reasons(facts: Facts) -> Iterator[Reason]:

@@ -24,6 +24,7 @@ from orchestrator.model.plan import (
     Reason,
 )
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.daemons.admin_hosts import admin_host, reachable_hosts
 from orchestrator.planning.daemons.daemon_repair import (
     did_not_come_back,
@@ -56,23 +57,23 @@ class Beginning:
 
 
 def steps(
-    facts: Facts,
+    view: View,
     fsid: Fsid | None,
     mons: Mons,
     beginning: Beginning,
 ) -> Iterator[MonStep | AbsentStep]:
     if mons.forming:
-        yield from _new_cluster_steps(facts, fsid, mons, beginning)
+        yield from _new_cluster_steps(view, fsid, mons, beginning)
         return
-    heard = mon_messengers.with_present_ports(facts, mons.wanted)
+    heard = mon_messengers.with_present_ports(view, mons.wanted)
     late = mon_messengers.deferred_ceph_conf_changes(heard)
-    batches = _repairs(facts, fsid, mons)
+    batches = _repairs(view, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
-        *(_repair_step(facts, fsid, mons, batch) for batch in batches.first),
+        *(_repair_step(view, fsid, mons, batch) for batch in batches.first),
         *(
-            _steps_needing_quorum(facts, fsid, mons)
-            if facts.cluster
-            else _restarts_of_deadlocked(facts, fsid, mons)
+            _steps_needing_quorum(view, fsid, mons)
+            if view.cluster
+            else _restarts_of_deadlocked(view, fsid, mons)
         ),
     ]
     yield from (replace(step, mons=heard) for step in earlier) if late else earlier
@@ -81,7 +82,7 @@ def steps(
         if mons.kept_out is not None:
             return  # first all mons must be in quorum
         if left := [(change, mon) for change, mon in batch if mon.host not in written]:
-            yield _repair_step(facts, fsid, mons, left)
+            yield _repair_step(view, fsid, mons, left)
 
 
 def _targets(step: MonStep | AbsentStep) -> tuple[PlacedDaemon, ...]:
@@ -161,7 +162,7 @@ def _new_cluster_steps(
     )
 
 
-def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
+def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     """Return all repairs that existing mons need.
 
     Stopped mons start together. Running mons restart one by one. Changes that concern only
@@ -171,14 +172,14 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     alone: list[Batch] = []
     conf: Batch = []
     waiting: list[str] = []
-    lost = any(_has_failed_restart(facts, mons, mon) for mon in mons.placed)
-    for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(facts, mon)):
-        for host, daemon in _daemon(facts, mon):
-            turn, record = facts.turn(host, daemon), mon_record(mon, mons.limits)
+    lost = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
+    for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(view, mon)):
+        for host, daemon in _daemon(view, mon):
+            turn, record = view.turn(host, daemon), mon_record(mon, mons.limits)
             need = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons.wanted)
             if need is None or mon_stores.is_starting(daemon):
                 continue
-            if mon_claims.forbids_new_pod(facts, mon.name):
+            if mon_claims.forbids_new_pod(view, mon.name):
                 continue
             if need.restarts and not lost:
                 alone.append([(need.change, mon)])
@@ -193,7 +194,7 @@ def _repairs(facts: Facts, fsid: Fsid | None, mons: Mons) -> Batches:
     )
 
 
-def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
+def _is_upgraded_last(view: View, mon: PlacedMon) -> bool:
     """Return whether this mon must be upgraded after all other mons.
 
     This is true for the leader, if it runs from packages. Upgrading the leader changes
@@ -201,31 +202,31 @@ def _is_upgraded_last(facts: Facts, mon: PlacedMon) -> bool:
     new Ceph release. That mgr must not connect to a mon with the old release.
     """
     return any(
-        facts.turn(host, daemon).upgrade_to
-        for host, daemon in _daemon(facts, mon)
+        view.turn(host, daemon).upgrade_to
+        for host, daemon in _daemon(view, mon)
         if daemon.mon_state == "leader" and not supervisor.runs_image(host)
     )
 
 
-def _has_failed_restart(facts: Facts, mons: Mons, mon: PlacedMon) -> bool:
+def _has_failed_restart(view: View, mons: Mons, mon: PlacedMon) -> bool:
     """Return whether `mon` failed to come back after a restart.
 
     This is also checked on hosts where a task has failed in this run.
     """
-    host = facts.hosts.get(mon.host) if mon.host else None
+    host = view.hosts.get(mon.host) if mon.host else None
     return host is not None and any(
-        did_not_come_back(one, mon_record(mon, mons.limits), facts.turn(host, one))
+        did_not_come_back(one, mon_record(mon, mons.limits), view.turn(host, one))
         for one in host.daemons_of(DaemonType.MON)
         if one.id == mon.name
     )
 
 
-def postponed_restart_reasons(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
+def postponed_restart_reasons(view: View, fsid: Fsid | None, mons: Mons) -> Iterator[Reason]:
     """Say which mons do not restart, because another has not come back from the same restart."""
-    names = () if mons.forming else _repairs(facts, fsid, mons).waiting
-    if names and facts.cluster:
-        there = facts.cluster.quorum_names
-        outside = [f"mon.{one.name}" for one in facts.cluster.mons if one.name not in there]
+    names = () if mons.forming else _repairs(view, fsid, mons).waiting
+    if names and view.cluster:
+        there = view.cluster.quorum_names
+        outside = [f"mon.{one.name}" for one in view.cluster.mons if one.name not in there]
         text = (
             f"{', '.join(f'mon.{name}' for name in names)} cannot start again while "
             f"{', '.join(outside)} is out of quorum: bring it back, or let it be replaced"

@@ -3,24 +3,25 @@
 The plan first lists its edits. `reconcile` asks Ceph about them, and plans again with the answer.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
 
-from orchestrator.model.disks import pace
-from orchestrator.model.disks.forecast import Edit, Forecast
+from orchestrator.model.disks import edits
+from orchestrator.model.disks.forecast import Forecast
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import ConfigStep, MoveStep, Plan, Reason
-from orchestrator.planning.moves import edits
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.moves import step_edits
 from orchestrator.shared.wording import join_limited
 
-_NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 
-
-def add_to_plan(plan: Plan, facts: Facts) -> Plan:
+def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
+    """Return the plan with its edits. Once Ceph has answered, those that would do harm are out."""
+    facts = inputs.views.in_service
     if (cluster := facts.cluster) is None:
         return plan
     moving = cluster.move.osds if cluster.move else ()
-    found = edits.of_plan(plan, facts)
+    found = step_edits.of_steps(plan.steps, facts)
     found = [edit for edit in found if edit.get("osd") not in moving or edit.get("forced")]
     found.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their capacity
     plan, forecast = replace(plan, edits=tuple(found)), cluster.forecast
@@ -30,7 +31,8 @@ def add_to_plan(plan: Plan, facts: Facts) -> Plan:
     judged = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
     blocked = {key: reason for key in judged for reason in refusals(key, cluster)}
     return replace(
-        edits.dropped_from(plan, [edit for edit in found if edit["key"] in blocked], facts),
+        plan,
+        steps=step_edits.without(plan.steps, [edit for edit in found if edit["key"] in blocked]),
         forecast=forecast,
         blocked=(*plan.blocked, *blocked.values()),
         notices=(*plan.notices, *_notices(forecast)),
@@ -41,7 +43,8 @@ def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
     if not plan.edits or plan.forecast:
         return False
     first = plan.first
-    return all_steps or not first or isinstance(first, MoveStep) or any(edits.of_step(first, facts))
+    is_next = not first or isinstance(first, MoveStep) or bool(step_edits.of_steps([first], facts))
+    return all_steps or is_next
 
 
 def question(plan: Plan) -> dict[str, object]:
@@ -52,15 +55,6 @@ def question(plan: Plan) -> dict[str, object]:
     steps = (step for step in plan.steps if isinstance(step, ConfigStep))
     ratios = {f"{name}_ratio": one.full_ratios[name] for one in steps for name in one.full_ratios}
     return {"edits": list(plan.edits), "ratios": ratios}
-
-
-def with_answer(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> Facts:
-    """Take only the forecast from a later look, so that the plan and its edits stay the same."""
-    answer = later.forecast if later else None
-    answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
-    flags = pace.holding_flags(facts.cluster) if facts.cluster else ()
-    forecast = replace(answer, asked=tuple(asked), pace=facts.pace, flags=flags)
-    return replace(facts, cluster=facts.cluster and replace(facts.cluster, forecast=forecast))
 
 
 def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:

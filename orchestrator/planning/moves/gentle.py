@@ -1,17 +1,20 @@
 """Hands new disks and drains to the module ceph_move, if the manifest sets a pace."""
 
+from collections.abc import Collection
 from dataclasses import replace
-from itertools import takewhile
 
-from orchestrator.model.disks import pace
-from orchestrator.model.disks.forecast import Move
+from orchestrator.model.disks import edits, pace
+from orchestrator.model.disks.forecast import Edit, Move
 from orchestrator.model.disks.pace import Pace
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, Step
-from orchestrator.model.spec import CephCluster, CephClusterSpec
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, Layout, MoveStep, Plan, Reason, Step
+from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
-from orchestrator.planning.moves import edits
+from orchestrator.planning import proposals
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.moves import step_edits
 from orchestrator.shared.wording import pluralize
 
 UNFINISHED = Reason(
@@ -21,11 +24,15 @@ UNFINISHED = Reason(
 _LOOK_SECONDS = 30.0
 
 
-def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
+def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
+    """Return the plan in which new OSDs start empty, and the throttle moves the data."""
+    wanted, facts = inputs.objects.cluster, inputs.views.in_service
     cluster, asked = facts.cluster, pace.wanted(wanted.annotations)
-    if not (cluster and plan.admin_host and (cluster.move or (asked and edits.has_data(cluster)))):
+    if not (
+        cluster and plan.admin_host and (cluster.move or (asked and step_edits.has_data(cluster)))
+    ):
         return plan
-    found = edits.of_plan(plan, facts)
+    found = step_edits.of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
     drains = [edit for edit in found if edit["key"] == edits.OUT and edit["osd"] in serving]
     new = [edit for edit in found if edit["key"] == edits.NEW and asked]
@@ -33,25 +40,34 @@ def add_to_plan(wanted: CephCluster, plan: Plan, facts: Facts) -> Plan:
     if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
         text = f"backfill cannot be throttled: {why}. Or remove the annotations that set a pace"
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
-        return edits.dropped_from(plan, [*drains, *new], facts)
+        return _without(plan, [*drains, *new])
     grown = [edit for edit in found if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
-    plan = edits.dropped_from(plan, [*drains, *grown], facts)
+    plan = _without(plan, [*drains, *grown])
     if plan.forecast:
         plan = replace(plan, forecast=replace(plan.forecast, pace=facts.pace * speed.part_of_day))
     up = {osd.id for osd in cluster.osds if osd.up}
     back = [x for x in found if x.get("reweight") and "weight" not in x and x["osd"] in up]
     if asked and back and not (plan.forecast and plan.forecast.no_upmaps):
-        plan = edits.dropped_from(plan, back, facts)
-        return replace(plan, steps=(_hold(plan, speed, [x["osd"] for x in back]), *plan.steps))
+        plan = _without(plan, back)
+        hold = _hold(plan.layout, speed, [edit["osd"] for edit in back])
+        return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
     expects = bool(new or (asked and _awaits_pvcs(wanted.spec, facts)))
     if expects:
         plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
     is_new = any(edit["osd"] not in move.osds for edit in drains)
     is_due = move.due or (cluster.move and pace.stored(cluster) != speed)
     if not move.error and (is_new or (is_due and (move.osds or not expects))):
-        plan = replace(plan, steps=(*plan.steps, _advance(plan, move, speed, is_new=is_new)))
+        plan = _with_step(plan, _advance(plan.layout, move, speed, is_new=is_new))
     is_outdated = pace.stored(cluster) != speed and move.osds and not move.error
     return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
+
+
+def _without(plan: Plan, dropped: Collection[Edit]) -> Plan:
+    return replace(plan, steps=step_edits.without(plan.steps, dropped))
+
+
+def _with_step(plan: Plan, new: MoveStep) -> Plan:
+    return replace(plan, steps=proposals.in_order((*plan.steps, new)))
 
 
 def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
@@ -61,19 +77,25 @@ def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
 
 
 def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
-    """Add the step that makes new OSDs start empty, before the first step that creates one."""
+    """Let a step that makes new OSDs start empty prepare each step that creates one."""
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
         return plan
-    first = tuple(takewhile(lambda one: not makes_osds(one), plan.steps))
-    return replace(plan, steps=(*first, _hold(plan, speed, replaced), *plan.steps[len(first) :]))
+    hold = _hold(plan.layout, speed, replaced)
+    if not any(map(makes_osds, plan.steps)):
+        return _with_step(plan, hold)  # the OSDs on PVCs come in a later plan
+    steps = (
+        replace(own, prepared_by=(hold, *own.prepared_by)) if makes_osds(own) else own
+        for own in plan.steps
+    )
+    return replace(plan, steps=tuple(steps))
 
 
-def _hold(plan: Plan, speed: Pace, replaced: list[int]) -> MoveStep:
+def _hold(layout: Layout, speed: Pace, replaced: list[int]) -> MoveStep:
     why = f"OSDs that come in start empty, and then get {speed}"
     change = Change(action=Action.SET, subject=Subject(Noun.PART, "backfill throttle"), reason=why)
     return step(
-        plan, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
+        layout, change, action="hold", share=speed.share, hours=speed.hours, replaced=replaced
     )
 
 
@@ -81,7 +103,7 @@ def makes_osds(one: Step) -> bool:
     return any(change.action is Action.PREPARE for change in one.changes)
 
 
-def _advance(plan: Plan, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
+def _advance(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
     action, what, why = Action.UPDATE, "throttled backfill", f"{speed}; the balancer rests"
     if is_new:
         action, what = Action.START, "throttled drain"
@@ -90,15 +112,16 @@ def _advance(plan: Plan, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
     elif not (move.waiting_pgs or move.moving_pgs):
         action, what, why = Action.UNSET, "backfill throttle", "all PGs are in their places"
     change = Change(action=action, subject=Subject(Noun.PART, what), reason=why)
-    return step(plan, change, action="advance", share=speed.share, hours=speed.hours)
+    return step(layout, change, action="advance", share=speed.share, hours=speed.hours)
 
 
-def step(plan: Plan, change: Change, **given: object) -> MoveStep:
+def step(layout: Layout, change: Change, **given: object) -> MoveStep:
     return MoveStep(
+        phase=Phase.BACKFILL,
         changes=(change,),
-        fsid=plan.fsid,
-        mons=plan.mons,
-        admin_host=plan.admin_host or HostName(""),
+        fsid=layout.fsid,
+        mons=layout.mons,
+        admin_host=layout.admin_host or HostName(""),
         roles={"move": {f"move_{name}": value for name, value in given.items()}},
     )
 

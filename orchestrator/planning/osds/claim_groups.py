@@ -65,7 +65,7 @@ class Group:
 
 def find(context: Context) -> list[Group]:
     found: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
-    for one in context.facts.claims or ():
+    for one in context.view.claims or ():
         if one.device_set:
             found.setdefault((one.device_set, one.index), {})[one.role] = one
     groups = [_group(context, *key, claims) for key, claims in found.items()]
@@ -106,7 +106,7 @@ def _new_osd(
     not after the node, so that Ceph does not rebalance data when the OSD moves.
     """
     job = claim.job
-    host = context.facts.hosts.get(HostName(job.node)) if job else None
+    host = context.view.hosts.get(HostName(job.node)) if job else None
     if job is None or job.state is not JobState.DONE or host is None:
         return None
     if host.name in context.survey.conflicts:

@@ -6,6 +6,7 @@ from typing import Any
 from orchestrator.model.disks import key_stores
 from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ClaimStep, Reason
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
@@ -18,13 +19,13 @@ WEEKLY = "@weekly"
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
-    deployed = {one.osd_uuid for _, one in context.facts.daemons(DaemonType.OSD)}
+    deployed = {one.osd_uuid for _, one in context.view.daemons(DaemonType.OSD)}
     work = (
         one
         for group, osd in _encrypted(groups)
         for one in _work(context, group, osd, deployed=osd.uuid in deployed)
     )
-    yield from claim_orders.step(work, context.fsid, context.admin_host)
+    yield from claim_orders.step(Phase.OSDS, work, context.fsid, context.admin_host)
 
 
 def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
@@ -80,7 +81,7 @@ def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
         if rotation and rotation.failed_job:
             text = (
                 f"the last rotation of the key of osd.{osd.id} has failed. The stored key still "
-                f"works; see `kubectl -n {context.facts.namespace} logs job/{rotation.failed_job}`"
+                f"works; see `kubectl -n {context.view.namespace} logs job/{rotation.failed_job}`"
             )
             yield Reason(code="DiskKeyNotRotated", message=text)
         if osd.key_store["provider"] != key_stores.provider(context.spec):

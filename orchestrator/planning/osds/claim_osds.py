@@ -12,6 +12,7 @@ from orchestrator.model.deltas import Description
 from orchestrator.model.disks import claim_templates, key_stores
 from orchestrator.model.disks.volume_claims import DATA, ClaimedOsd
 from orchestrator.model.facts import Daemon, DaemonType, Host
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, OsdHost, OsdStep
 from orchestrator.model.subjects import Subject
 from orchestrator.planning.context import Context
@@ -95,9 +96,9 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
 
     An OSD is skipped if one of its claims was deleted, because a new pod could not start.
     """
-    hosts = context.facts.hosts.values()
+    hosts = context.view.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons_of(DaemonType.OSD), *host.stranded)}
-    found = {one.osd_uuid: (host, one) for host, one in context.facts.daemons(DaemonType.OSD)}
+    found = {one.osd_uuid: (host, one) for host, one in context.view.daemons(DaemonType.OSD)}
     for uuid, one in osds.items():
         whole = len(one.group.used) == len(one.osd.volumes) and not one.group.deleting
         if not whole or not one.osd.plain or claim_groups.is_purged(context, one.osd):
@@ -114,7 +115,7 @@ def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
 
 def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
     osd = wanted.osd
-    host = context.facts.hosts.get(context.admin_host if osd.portable else osd.node)
+    host = context.view.hosts.get(context.admin_host if osd.portable else osd.node)
     if host and _should_run(context, host, osd):
         change = Change(
             action=Action.ACTIVATE,
@@ -126,7 +127,7 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 
 
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
-    turn = context.facts.turn(host, daemon)
+    turn = context.view.turn(host, daemon)
     if turn.held or turn.rest or not _should_run(context, host, wanted.osd):
         return
     restarts = osd_trials.needs_restart(daemon, turn, wanted.record)
@@ -147,6 +148,7 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
 def step(context: Context, work: Sequence[Need]) -> OsdStep:
     names = dict.fromkeys(one.host.name for one in work)
     return OsdStep(
+        phase=Phase.OSDS,
         changes=tuple(one.change for one in work),
         fsid=context.fsid,
         mons=context.mons,

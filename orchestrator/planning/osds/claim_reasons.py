@@ -25,7 +25,7 @@ A Job waits, for example, if no volume is free.
 
 def blocking_reasons(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     needed = [group for group in groups if not group.surplus]
-    yield from _volume_reasons(context.facts.namespace, list(filter(_lacks_volume, needed)))
+    yield from _volume_reasons(context.view.namespace, list(filter(_lacks_volume, needed)))
     for group in (group for group in needed if not _lacks_volume(group)):
         if group.foreign and group.wanted:
             text = (
@@ -85,7 +85,7 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
             "but its Deployment is not changed; remove the OSD, or let Rook keep the cluster"
         )
         yield Reason(code="NotBuiltYet", message=text)
-    others = (one for _, one in context.facts.daemons(DaemonType.OSD) if one.osd_uuid != osd.uuid)
+    others = (one for _, one in context.view.daemons(DaemonType.OSD) if one.osd_uuid != osd.uuid)
     if any(one.id == str(osd.id) for one in others) and not claim_groups.is_purged(context, osd):
         text = (
             f"osd.{osd.id} on {group.names} cannot start: the Deployment rook-ceph-osd-{osd.id} "
@@ -95,14 +95,14 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
 
 
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
-    if context.facts.claims is None:
+    if context.view.claims is None:
         return
     yield from (Reason(code="ClaimUnused", message=one) for one in _unused(context, groups))
     yield from (Reason(code="ClaimDiffers", message=one) for one in _differences(context, groups))
 
 
 def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
-    delete = f"kubectl -n {context.facts.namespace} delete pvc"
+    delete = f"kubectl -n {context.view.namespace} delete pvc"
     for group in groups:
         command = f"`{delete} {group.names}`"
         if group.osd and claim_groups.is_purged(context, group.osd):
@@ -123,7 +123,7 @@ def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
                 f"{group.wanted.count}; {command} removes what gets no OSD"
             )
     mons = {mon.name for mon in context.mons}
-    for claim in context.facts.claims or ():
+    for claim in context.view.claims or ():
         if claim.mon and claim.mon not in mons:
             yield f"mon.{claim.mon} is gone; `{delete} {claim.name}` removes its store"
 
@@ -144,7 +144,7 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
         elif 0 < claim.capacity < claim.requested:
             size = wording.format_bytes(claim.requested)
             yield f"the volume of the PVC {claim.name} has not grown to {size} yet"
-    for host, mon in context.facts.daemons(DaemonType.MON):
+    for host, mon in context.view.daemons(DaemonType.MON):
         wants_claim = claim_templates.for_mon(context.spec, host.labels) is not None
         if mon.running and bool(mon.claim) != wants_claim:
             store = "on its PVC" if mon.claim else "in a folder of its node"

@@ -11,6 +11,7 @@ from typing import Any
 from orchestrator.model.disks import claim_templates, key_stores
 from orchestrator.model.disks.volume_claims import DATA, ClaimJob, JobState, Rotation, VolumeClaim
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ClaimStep
 from orchestrator.model.spec.kube import VolumeClaimTemplate
 from orchestrator.model.spec.storage import StorageClassDeviceSet
@@ -30,15 +31,17 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
 
     Enlarging is a separate step, because a storage class may refuse to enlarge a claim.
     """
-    if context.facts.claims is None:
+    if context.view.claims is None:
         return
     work = (
         *_mon_notes(context),
         *(one for group in groups for one in _group_work(context, group)),
         *(one for each in _device_sets(context) for one in _new_groups(context, each, groups)),
     )
-    yield from claim_orders.step(work, context.fsid, context.admin_host)
-    yield from claim_orders.step(_growth(context, groups), context.fsid, context.admin_host)
+    yield from claim_orders.step(Phase.OSDS, work, context.fsid, context.admin_host)
+    yield from claim_orders.step(
+        Phase.OSDS, _growth(context, groups), context.fsid, context.admin_host
+    )
 
 
 def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
@@ -47,7 +50,7 @@ def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
     The result is empty while the mons are being upgraded, because no OSD may have a newer
     Ceph version than the mons.
     """
-    upgrade = context.facts.upgrade
+    upgrade = context.view.upgrade
     ahead = upgrade and upgrade.current is DaemonType.MON
     return () if ahead else context.spec.storage.storage_class_device_sets
 
@@ -155,10 +158,10 @@ def _osd_notes(group: Group) -> Iterator[ClaimChanges]:
 
 
 def _mon_notes(context: Context) -> Iterator[ClaimChanges]:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     members = cluster.quorum_names if cluster else ()
-    used = {mon.claim for _, mon in context.facts.daemons(DaemonType.MON) if mon.id in members}
-    for claim in context.facts.claims or ():
+    used = {mon.claim for _, mon in context.view.daemons(DaemonType.MON) if mon.id in members}
+    for claim in context.view.claims or ():
         if claim.name in used and not claim.fsid and not claim.deleting:
             yield _note(claim, f"mon.{claim.mon}", {})
 
@@ -191,7 +194,7 @@ def claims_with_templates(
     for group in groups:
         templates = claim_templates.by_role(group.wanted) if group.wanted else {}
         yield from ((one, templates[one.role]) for one in group.used if one.role in templates)
-    claims = {one.name: one for one in context.facts.claims or ()}
-    for host, mon in context.facts.daemons(DaemonType.MON):
+    claims = {one.name: one for one in context.view.claims or ()}
+    for host, mon in context.view.daemons(DaemonType.MON):
         if mon.claim in claims and (template := claim_templates.for_mon(context.spec, host.labels)):
             yield claims[mon.claim], template

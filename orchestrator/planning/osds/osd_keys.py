@@ -23,7 +23,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     The value is True for an OSD that is down, even if its systemd unit is stopped now. systemd
     could start that unit again with the old key, just before we write the new key.
     """
-    cluster, known = context.facts.cluster, context.known_osds or {}
+    cluster, known = context.view.cluster, context.known_osds or {}
     if cluster is None:
         return {}
     keys = {one.entity: one.key_digest for one in cluster.auth}
@@ -31,7 +31,7 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
         OsdId(int(one.id)): one
         for one in host.daemons_of(DaemonType.OSD)
         if is_whole(one.id) and _has_outdated_key(one, keys.get(one.name, ""))
-        if not key_generations.is_unfinished(context.facts, f"osd/{one.name}")
+        if not key_generations.is_unfinished(context.view, f"osd/{one.name}")
     }
     return {osd: not known[osd].up for osd in found if osd in known}
 

@@ -10,6 +10,7 @@ directory can be recreated from the label.
 from collections.abc import Iterator
 
 from orchestrator.model.facts import Osd
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Remains
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons import daemon_removal
@@ -17,7 +18,7 @@ from orchestrator.planning.disks import osd_places
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
-    hosts = context.facts.hosts
+    hosts = context.view.hosts
     gone = [
         (hosts[moved.old], moved.daemon, f"its disk is {moved.new.path} on {moved.new.host} now")
         for moved in context.survey.moved
@@ -25,7 +26,7 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     ]
     if gone:
         yield daemon_removal.step(
-            gone, Remains.ASIDE, context.fsid, context.mons, context.admin_host
+            Phase.OSD_CLEANUP, gone, Remains.ASIDE, context.fsid, context.mons, context.admin_host
         )
 
 
@@ -39,14 +40,14 @@ def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
     """
     if not moved_osd.daemon.running:
         return _runs_on_new_host(context, moved_osd)
-    host = context.facts.hosts[moved_osd.old]
+    host = context.view.hosts[moved_osd.old]
     osd = _osd_map_entry(context, moved_osd)
     unread = any(device.error for device in host.devices)
     return osd is not None and osd.uuid == moved_osd.daemon.osd_uuid and not osd.up and not unread
 
 
 def _runs_on_new_host(context: Context, moved_osd: osd_places.Moved) -> bool:
-    daemons = context.facts.hosts[moved_osd.new.host].daemons
+    daemons = context.view.hosts[moved_osd.new.host].daemons
     return any(each.running and each.osd_uuid == moved_osd.daemon.osd_uuid for each in daemons)
 
 

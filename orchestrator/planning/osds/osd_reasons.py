@@ -121,7 +121,7 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
         placing.for_daemon_type(context.spec, DaemonType.OSD),
         placing.for_osd_preparation(context.spec),
     )
-    hosts = tuple(context.facts.hosts.values())
+    hosts = tuple(context.view.hosts.values())
     lacking = [reason for one in asked for reason in host_rules.missing_label_reasons(one, hosts)]
     yield from lacking[:1]
     found: dict[str, list[str]] = {}
@@ -133,9 +133,9 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
 
 def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
-    if retirement.host_refusal(context.facts, host.name):
+    if retirement.host_refusal(context.view, host.name):
         return
-    if host.platform.examines_disks_late and not host.devices and context.facts.cluster is None:
+    if host.platform.examines_disks_late and not host.devices and context.view.cluster is None:
         return  # a node's disks are scanned only once the mons answer
     selector = context.survey.selector(host)
     decisions = context.survey.decisions[host.name]

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping
 
 from orchestrator.model.facts import Daemon, DaemonType, Host, Osd
 from orchestrator.model.names import OsdId
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Reason, Remains
 from orchestrator.model.stored_requests.retirements import OsdGoal
 from orchestrator.planning.context import Context
@@ -28,7 +29,7 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
     This applies only in Kubernetes, with `spec.removeOSDsIfOutAndSafeToRemove` turned on.
     Otherwise the result is empty.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or not _is_removal_enabled(context):
         return {}
     safe = set(cluster.safe_to_destroy or ())
@@ -37,7 +38,7 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
 
 def _is_removal_enabled(context: Context) -> bool:
     wanted = context.spec.remove_osds_if_out_and_safe_to_remove
-    return wanted and context.facts.platform.deletes_like_rook
+    return wanted and context.view.platform.deletes_like_rook
 
 
 def _is_down_and_out(osd: Osd) -> bool:
@@ -80,7 +81,7 @@ def _leaving_and_down(context: Context) -> set[str]:
 
 
 def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> set[OsdId]:
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or not _is_removal_enabled(context):
         return set()
     if "osds" in cluster.unanswered:
@@ -96,13 +97,13 @@ def steps(context: Context) -> Iterator[AbsentStep]:
     """
     if gone := list(_osds_to_remove(context)):
         yield daemon_removal.step(
-            gone, Remains.KEEP, context.fsid, context.mons, context.admin_host
+            Phase.OSD_CLEANUP, gone, Remains.KEEP, context.fsid, context.mons, context.admin_host
         )
 
 
 def notices(context: Context) -> Iterator[Reason]:
     """Report OSDs that the cluster no longer needs, so that an admin can purge them."""
-    hosts = context.facts.hosts.values()
+    hosts = context.view.hosts.values()
     made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
     leaving = {one.id for one in context.survey.requests if not one.done}
     for osd in sorted(unneeded_osds(context).keys() - leaving):
@@ -116,7 +117,7 @@ def notices(context: Context) -> Iterator[Reason]:
 
 def _osds_to_remove(context: Context) -> Iterator[daemon_removal.Removal]:
     unneeded = unneeded_osds(context)
-    for host in context.facts.hosts.values():
+    for host in context.view.hosts.values():
         for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded):
             if _is_removable(context, host, daemon, unneeded):
                 away = ", and its node is unreachable" if daemon in host.stranded else ""
@@ -135,5 +136,5 @@ def _is_removable(
     known = next((osd for osd in unneeded.values() if str(osd.id) == daemon.id), None)
     same = known is not None and known.uuid == daemon.osd_uuid
     return (
-        same and daemon.made_seconds >= GRACE_SECONDS and not context.facts.turn(host, daemon).rest
+        same and daemon.made_seconds >= GRACE_SECONDS and not context.view.turn(host, daemon).rest
     )

@@ -51,14 +51,14 @@ def plan_round(
     """
     if not waiting:
         return Round()
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     answers = cluster.ok_to_stop if cluster else None
     how = stop_consent.restart_policy(context.spec, osds)
-    order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.facts.restarts.waiting)
+    order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
     restarts = _restarts(context, order, how.most)
     obstacle = (
-        next(lockboxes.lost_reasons(context.facts, waiting), None)
-        or trials.obstacle(waiting, context.facts.namespace)
+        next(lockboxes.lost_reasons(context.view, waiting), None)
+        or trials.obstacle(waiting, context.view.namespace)
         or _gate_reason(context, waiting)
     )
     if obstacle:
@@ -81,10 +81,10 @@ def plan_round(
 
 def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
     """Nobody knows whether an OSD on a silent host has restarted, so it is not counted."""
-    silent = {name for name, host in context.facts.hosts.items() if not host.reachable}
+    silent = {name for name, host in context.view.hosts.items() if not host.reachable}
     unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in silent}
-    begun = sorted({*context.facts.restarts.begun} - unseen | {*order})
-    seconds = context.facts.restarts.refused_seconds
+    begun = sorted({*context.view.restarts.begun} - unseen | {*order})
+    seconds = context.view.restarts.refused_seconds
     return Restarts(
         waiting=tuple(order), begun=tuple(begun), at_once=max_parallel, refused_seconds=seconds
     )
@@ -93,7 +93,7 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
     """A batch that the gate would delay is not worth a look, and no override helps it."""
     names = [f"osd.{osd}" for osd in waiting]
-    objection = gate.Gate(spec=context.spec, facts=context.facts).objection_to_all(names)
+    objection = gate.Gate(spec=context.spec, view=context.view).objection_to_all(names)
     return objection and gate.delay(names, objection)
 
 

@@ -94,24 +94,24 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     wanted: dict[OsdId, str] = {}
     proven: set[str] = set()
     lost: dict[OsdId, HostName] = {}
-    for host, daemon in context.facts.daemons(DaemonType.OSD):
+    for host, daemon in context.view.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
-        turn = context.facts.turn(host, daemon)
+        turn = context.view.turn(host, daemon)
         if osd is None or osd.uuid != daemon.osd_uuid or turn.rest:
             continue
-        if parts.died_before_upgrade(osd, context.facts) or drained_nodes.waits(host, daemon):
+        if parts.died_before_upgrade(osd, context.view) or drained_nodes.waits(host, daemon):
             continue  # it says nothing about its settings
         record = expected(host, daemon)
         wanted[osd.id] = startup_options_hash(record)
         tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
-        upgrade = context.facts.upgrade
+        upgrade = context.view.upgrade
         if turn.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
             tried = False  # it proves nothing about the new programs
         if tried and osd.up:
             proven.add(wanted[osd.id])
         elif not osd.up and (tried or did_not_come_back(daemon, record, turn)):
             lost[osd.id] = host.name
-    hosts = context.facts.hosts
+    hosts = context.view.hosts
     return Trials(
         wanted=wanted,
         proven=frozenset(proven),

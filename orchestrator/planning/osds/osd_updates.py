@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from orchestrator.model.disks import claim_templates, retirement
+from orchestrator.model.disks import claim_templates, edits, retirement
 from orchestrator.model.disks.decisions import Decision
 from orchestrator.model.facts import DaemonType, GrownOsd, Host, Osd
 from orchestrator.model.names import HostName, OsdId
@@ -72,7 +72,7 @@ class Updates:
     @property
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
         """An OSD that is being removed has a low weight on purpose."""
-        facts, allowed = self.context.facts, self.context.spec.storage.allow_osd_crush_weight_update
+        facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
         if not (facts.cluster and allowed) or retirement.are_requests_unknown(facts):
             return ()
         requests = (one for one in retirement.osd_requests(facts) if not one.done)
@@ -88,7 +88,8 @@ class Updates:
                 "storage.allowOsdCrushWeightUpdate allows"
             )
             subject = Subject(DaemonType.OSD, one.id).part("CRUSH weight")
-            yield Change(action=Action.SET, subject=subject, reason=reason)
+            edit = {"key": edits.OF_OSDS, "osd": one.id, "weight": self.weights[one.id]}
+            yield Change(action=Action.SET, subject=subject, reason=reason, moves=(edit,))
 
     @property
     def _class_changes(self) -> Iterator[Change]:
@@ -100,6 +101,7 @@ class Updates:
                 subject=Subject(DaemonType.OSD, one.osd).part("device class"),
                 host=one.host,
                 reason=reason,
+                moves=({"key": edits.OF_OSDS, "osd": one.osd, "device_class": one.wanted},),
             )
 
     @property
@@ -130,7 +132,7 @@ class Updates:
         OSDs for which the manifest sets no class are skipped.
         """
         for name, decisions in self.context.survey.decisions.items():
-            uuids = _uuids(self.context.facts.hosts[name])
+            uuids = _uuids(self.context.view.hosts[name])
             yield from _classes_on_host(decisions, self._osds_in_crush_map, uuids)
         for group in claim_groups.find(self.context):
             yield from _class_on_claim(group, self._osds_in_crush_map)

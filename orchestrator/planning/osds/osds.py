@@ -14,6 +14,7 @@ from orchestrator.model.deltas import Description
 from orchestrator.model.disks.decisions import Decision, WantedDevice
 from orchestrator.model.facts import (
     NO_RESTARTS,
+    Cluster,
     Daemon,
     DaemonType,
     Host,
@@ -22,6 +23,7 @@ from orchestrator.model.facts import (
     Restarts,
 )
 from orchestrator.model.names import HostName, OsdId
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ClaimStep, OsdClass, OsdHost, OsdStep, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
@@ -40,6 +42,7 @@ from orchestrator.planning.osds import (
     claim_reasons,
     claim_steps,
     osd_classes,
+    osd_edits,
     osd_growth,
     osd_keys,
     osd_reasons,
@@ -191,7 +194,12 @@ def _steps(
     if needs := [one for one in on_claims if one.restarts and one.wanted.osd.id in batch]:
         steps.append(claim_osds.step(context, needs))
     for step in steps:
-        yield replace(step, need_consent=restart_round.batch.consented, next=restart_round.next)
+        yield replace(
+            step,
+            phase=Phase.OSD_RESTARTS,
+            need_consent=restart_round.batch.consented,
+            next=restart_round.next,
+        )
 
 
 def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
@@ -210,13 +218,31 @@ def _restart_work(work: HostWork, batch: frozenset[OsdId]) -> OsdChanges:
 
 
 def _step(context: Context, works: Sequence[OsdChanges]) -> OsdStep:
+    hosts = tuple(_host(context, work) for work in works)
     return OsdStep(
-        changes=tuple(change for work in works for change in work.changes),
+        phase=Phase.OSDS,
+        changes=tuple(
+            change
+            for work, placed in zip(works, hosts, strict=True)
+            for change in _with_edits(work, placed, context.view.cluster)
+        ),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        hosts=tuple(_host(context, work) for work in works),
+        hosts=hosts,
     )
+
+
+def _with_edits(work: OsdChanges, placed: OsdHost, cluster: Cluster | None) -> Iterator[Change]:
+    """Yield the changes on one host, each with its edits of the CRUSH map."""
+    location = osd_edits.location(placed, work.host)
+    for change, _ in work.osds:
+        moves = tuple(osd_edits.of_activation(change, location))
+        yield replace(change, moves=moves) if moves else change
+    yield from work.cleaning
+    for change, device in work.devices:
+        moves = tuple(osd_edits.of_device(device, work.host, location, cluster)) if cluster else ()
+        yield replace(change, moves=moves)
 
 
 def _host(context: Context, work: OsdChanges) -> OsdHost:
@@ -286,7 +312,7 @@ def startup_network_options(spec: CephClusterSpec) -> str:
 
 
 def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
-    upgrade = context.facts.upgrade
+    upgrade = context.view.upgrade
     ahead = upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
     decisions = () if ahead else context.survey.decisions[host.name]  # no OSD newer than the mons
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
@@ -294,7 +320,7 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     blocked = {present[one.osd] for one in needs if one.blocked}
     restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
     daemons = host.daemons_of(DaemonType.OSD)
-    blocked |= {osd.osd_uuid for osd in daemons if context.facts.turn(host, osd).held}
+    blocked |= {osd.osd_uuid for osd in daemons if context.view.turn(host, osd).held}
     blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
     blocked |= context.survey.claimed  # a node also sees the volumes of its pods
     never = {label.uuid for label in _our_osd_labels(context, host)} - set(
@@ -373,7 +399,7 @@ def _needs(
             )
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        turn = context.facts.turn(host, daemon)
+        turn = context.view.turn(host, daemon)
         if turn.held or turn.rest or from_cephadm.is_left_stopped(host, daemon):
             continue
         expected = hashes.of(host, daemon)

@@ -4,24 +4,27 @@ Such a daemon gets a turn with a `renewal`. Each planner restarts it by its usua
 needs to know about containers.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from orchestrator.model.daemons.containers import Runtime
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, Change, OsdStep, Plan, Reason, Step
+from orchestrator.model.plan import Action, Change, OsdStep, Reason, Step
+from orchestrator.model.view import Turns, View
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.upgrades import releases
 from orchestrator.shared.wording import join_limited
 
 
-def with_turns(facts: Facts) -> Facts:
-    turns = {
-        (host.name, daemon.name): replace(facts.turn(host, daemon), renewal=why)
-        for host, daemon in _ours_near_containers(facts)
-        if (why := _renewal(host, daemon, facts))
+def turns(view: View) -> Turns:
+    """Return the turns of the daemons that must restart for their host's runtime or image."""
+    return {
+        (host.name, daemon.name): replace(view.turn(host, daemon), renewal=why)
+        for host, daemon in _ours_near_containers(view)
+        if (why := _renewal(host, daemon, view))
     }
-    return replace(facts, turns={**facts.turns, **turns}) if turns else facts
 
 
 def waiting_daemons(facts: Facts) -> list[str]:
@@ -42,42 +45,51 @@ def _move(host: Host, daemon: Daemon) -> str:
     return "it restarts from the packages" if daemon.unit else "it restarts as a container"
 
 
-def _renewal(host: Host, daemon: Daemon, facts: Facts) -> str:
-    why = _move(host, daemon) or ("" if facts.upgrade else daemon.outdated)
+def _renewal(host: Host, daemon: Daemon, view: View) -> str:
+    why = _move(host, daemon) or ("" if view.upgrade else daemon.outdated)
     keeps_version = releases.parse_version(daemon.version) in {
         None,
         releases.parse_version(host.ceph_version),
     }
-    is_known = facts.cluster is not None and "osds" not in facts.cluster.unanswered
+    is_known = view.cluster is not None and "osds" not in view.cluster.unanswered
     may_stop = (is_known and keeps_version) or not daemon.running
-    return why if may_stop or facts.turn(host, daemon).upgrade_to else ""
+    return why if may_stop or view.turn(host, daemon).upgrade_to else ""
 
 
-def add_to_plan(plan: Plan, facts: Facts) -> Plan:
-    """Tell each step which of its daemons are meant. `facts` are those of `with_turns`."""
-    placed = [(host, one) for host in facts.hosts.values() for one in host.daemons]
-    marked = {
-        (host.name, str(one.name)): one for host, one in placed if facts.turn(host, one).renewal
-    }
-    steps = (
-        replace(step, renewed=tuple(_renewed(step, marked))) if marked else step
-        for step in plan.steps
-    )
-    taken = {change.subject for change in plan.changes if change.takes_over}
+def propose(inputs: Inputs) -> Proposal:
+    """Announce the restarts that follow a take-over, and name the daemons that stay as they are."""
+    hosts, taken = inputs.views.in_service.hosts.values(), inputs.outlook.taken_over
     foreign = [
-        (host, one) for host, one in placed if one.running and not one.record and _move(host, one)
+        (host, daemon, why)
+        for host in hosts
+        for daemon in host.daemons
+        if daemon.running and not daemon.record and (why := _move(host, daemon))
     ]
-    later = (
-        Change(action=Action.RESTART, subject=one.subject, host=host.name, reason=_move(host, one))
-        for host, one in foreign
-        if one.subject in taken
+    later = tuple(
+        Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why)
+        for host, daemon, why in foreign
+        if daemon.subject in taken
     )
-    staying = [one.name for host, one in foreign if one.subject not in taken and host.runtime]
+    staying = [
+        daemon.name for host, daemon, _ in foreign if daemon.subject not in taken and host.runtime
+    ]
+    if not (staying and inputs.layout.admin_host):
+        return Proposal(later=later)
     text = f"no manifest has {join_limited(staying)}, so ceph_runtime does not apply there"
-    notices = [Reason(code="RuntimeNotFollowed", message=text)] * bool(staying and plan.admin_host)
-    return replace(
-        plan, steps=tuple(steps), later=(*plan.later, *later), notices=(*plan.notices, *notices)
-    )
+    return Proposal(later=later, notices=(Reason(code="RuntimeNotFollowed", message=text),))
+
+
+def mark_renewals(steps: Sequence[Step], view: View) -> Sequence[Step]:
+    """Return the steps, each with the names of its daemons that get another runtime or image."""
+    if not any(turn.renewal for turn in view.turns.values()):
+        return steps
+    marked = {
+        (host.name, str(daemon.name)): daemon
+        for host in view.hosts.values()
+        for daemon in host.daemons
+        if view.turn(host, daemon).renewal
+    }
+    return [replace(step, renewed=tuple(_renewed(step, marked))) for step in steps]
 
 
 def _renewed(step: Step, marked: Mapping[tuple[HostName, str], Daemon]) -> Iterator[str]:

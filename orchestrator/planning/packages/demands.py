@@ -10,6 +10,7 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.objects import Objects
 from orchestrator.model.stored_requests.retirements import HostGoal
+from orchestrator.model.view import View
 from orchestrator.planning.packages import needs
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.planning.upgrades.host_target import Tag, matching, versions
@@ -32,16 +33,16 @@ class Demand:
     due: bool = True
 
 
-def find_demands(wanted: Objects, facts: Facts) -> Iterator[Demand]:
-    hosts = _managed_hosts(facts)
+def find_demands(wanted: Objects, view: View) -> Iterator[Demand]:
+    hosts = _managed_hosts(view)
     if not hosts:
         return
-    needed = needs.programs(wanted, facts)
+    needed = needs.programs(wanted, view)
     asked = host_target.image_tag(wanted.cluster.spec)
-    usual = _cluster_version(asked, facts)
+    usual = _cluster_version(asked, view)
     for host in hosts:
         joining = Demand(host=host, programs=needed[host.name], tag=usual)
-        if joining.programs and (demand := _host_demand(joining, asked, facts)):
+        if joining.programs and (demand := _host_demand(joining, asked, view)):
             yield demand
 
 
@@ -106,22 +107,22 @@ def _cluster_version(asked: Tag, facts: Facts) -> Tag:
     return min(running, default=None) or max(installed, default=None) or asked
 
 
-def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
+def _host_demand(joining: Demand, asked: Tag, view: View) -> Demand | None:
     """Return the programs and the Ceph version to install on one host.
 
     Return None if the host needs nothing. `joining` is the Demand for a fresh installation on
     this host.
     """
-    host, usual, upgrade = joining.host, joining.tag, facts.upgrade
+    host, usual, upgrade = joining.host, joining.tag, view.upgrade
     installed = releases.parse_version(host.ceph_version)
     if unfinished := releases.parse_version(host.packages.unfinished):
         return replace(joining, tag=asked if _is_other_patch(asked, unfinished) else unfinished)
     if installed is None or (
-        (supervisor.has_only_client(host) or not matching(usual, [installed])) and is_new(facts)
+        (supervisor.has_only_client(host) or not matching(usual, [installed])) and is_new(view)
     ):
         return joining
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
-        due = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, facts)
+        due = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, view)
         return replace(joining, tag=target, upgrades=True, due=due)
     if (
         not upgrade
@@ -129,7 +130,7 @@ def _host_demand(joining: Demand, asked: Tag, facts: Facts) -> Demand | None:
         and not any(one.running and not one.image for one in host.daemons)
     ):
         return joining  # it has missed an upgrade
-    if not upgrade and facts.cluster and _may_be_cured(host, asked):
+    if not upgrade and view.cluster and _may_be_cured(host, asked):
         return replace(joining, tag=asked)
     return replace(joining, tag=installed) if needs.lacking(host, joining.programs) else None
 
@@ -148,23 +149,23 @@ def has_turn(host: Host, upgrade: Upgrade) -> bool:
     return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
 
 
-def _cannot_wait(demand: Demand, upgrade: Upgrade, facts: Facts) -> bool:
+def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     """Return whether the host needs the new packages early, to get a stuck upgrade going.
 
     There are two cases:
     - A mon is lost after all mons were upgraded. Its replacement needs the new Ceph release.
     - A daemon on the host is down, and the new patch version may fix it.
     """
-    cluster = facts.cluster
+    cluster = view.cluster
     lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
-    if lost and mons_are_upgraded(facts) and MON_PROGRAM in demand.programs:
+    if lost and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
     paused = not all(one.transient for one in upgrade.obstacles)
     return not paused and _may_be_cured(demand.host, releases.parse_version(upgrade.target) or ())
 
 
-def mons_are_upgraded(facts: Facts) -> bool:
-    parts = facts.upgrade.parts if facts.upgrade else ()
+def mons_are_upgraded(view: View) -> bool:
+    parts = view.upgrade.parts if view.upgrade else ()
     return any(part.type is DaemonType.MON and not part.left for part in parts)
 
 

@@ -13,12 +13,15 @@ from orchestrator.model.daemons.containers import Image, Runtime
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Action, Change, ImageStep, Plan, Reason
+from orchestrator.model.plan import Action, Change, ImageStep, Layout, Reason
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.packages import demands, needs
+from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
 from orchestrator.shared.wording import join_limited
 
@@ -47,16 +50,16 @@ class ImagePlan:
     afterwards: Mapping[HostName, Host] = field(default_factory=dict)
     blocked: tuple[Reason, ...] = ()
 
-    def predict_facts(self, facts: Facts) -> Facts:
-        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
 
-    def prepend_to(self, rest: Plan) -> Plan:
-        admin_host = rest.first.admin_host if rest.first else rest.admin_host
-        steps = [_step(orders, rest, admin_host) for orders in self.steps if orders and admin_host]
-        return replace(rest, steps=(*steps, *rest.steps), blocked=(*self.blocked, *rest.blocked))
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the steps that pull and use images, if the cluster may be changed at all."""
+    layout = inputs.layout_for_prerequisites
+    admin_host, work = layout.admin_host, inputs.images.steps
+    steps = tuple(_step(orders, layout, admin_host) for orders in work if orders and admin_host)
+    return Proposal(steps=steps, blocked=inputs.images.blocked, leads=True)
 
 
-def _step(orders: Sequence[Order], rest: Plan, admin_host: HostName) -> ImageStep:
+def _step(orders: Sequence[Order], layout: Layout, admin_host: HostName) -> ImageStep:
     return ImageStep(
         changes=tuple(
             Change(
@@ -76,8 +79,8 @@ def _step(orders: Sequence[Order], rest: Plan, admin_host: HostName) -> ImageSte
             }
             for one in orders
         },
-        fsid=rest.fsid,
-        mons=rest.mons,
+        fsid=layout.fsid,
+        mons=layout.mons,
         admin_host=admin_host,
     )
 
@@ -237,23 +240,23 @@ def _kept(hosts: Sequence[Host]) -> Iterator[Order]:
             yield Order(host, "used", Action.ENABLE, own.image.name, why, own.image.digest)
 
 
-def _may_use(host: Host, pinned: Image | None, facts: Facts) -> bool:
-    if facts.upgrade:
-        is_patch = {one.partition(".")[0] for one in facts.upgrade.sources} == {
-            facts.upgrade.target.partition(".")[0]
+def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
+    if view.upgrade:
+        is_patch = {one.partition(".")[0] for one in view.upgrade.sources} == {
+            view.upgrade.target.partition(".")[0]
         }
         may_cure = is_patch and not all(one.running for one in host.daemons)
-        paused = not all(one.transient for one in facts.upgrade.obstacles)
-        return demands.has_turn(host, facts.upgrade) or (may_cure and not paused)
+        paused = not all(one.transient for one in view.upgrade.obstacles)
+        return demands.has_turn(host, view.upgrade) or (may_cure and not paused)
     # Without a quorum, or before the daemons are ours, another version must wait.
     running = host_target.versions(
-        daemon.version or one.ceph_version for one in facts.hosts.values() for daemon in one.daemons
+        daemon.version or one.ceph_version for one in view.hosts.values() for daemon in one.daemons
     )
     return not (pinned and running) or releases.parse_version(pinned.version) in running
 
 
-def _has_packages(host: Host, programs: Sequence[str], facts: Facts) -> bool:
-    fitting = [facts.upgrade.target] if facts.upgrade else [one.version for one in host.daemons]
+def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
+    fitting = [view.upgrade.target] if view.upgrade else [one.version for one in host.daemons]
     fitting += [host.containers.image.version] if host.containers.image else []
     is_same = releases.parse_version(host.ceph_version) in host_target.versions(fitting)
     return is_same and not needs.lacking(host, programs)

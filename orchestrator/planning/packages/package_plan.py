@@ -9,12 +9,15 @@ from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, Facts, Host
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Action, Change, PackageStep, Plan, Reason
+from orchestrator.model.plan import Action, Change, PackageStep, Reason
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.hosts import cluster_hosts
 from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.packages import demands, images, needs, version_notices
 from orchestrator.planning.packages.demands import Demand
+from orchestrator.planning.proposals import Proposal
 from orchestrator.planning.upgrades import host_target, known_versions, releases, upgrade_refusals
 from orchestrator.planning.upgrades.host_target import Tag
 from orchestrator.planning.upgrades.releases import Version
@@ -41,45 +44,38 @@ class PackagePlan:
     notices: tuple[Reason, ...] = ()
     stops_upgrade: bool = False
 
-    def predict_facts(self, facts: Facts) -> Facts:
-        """Return the facts as they will be after the packages are installed.
+    def predict(self, view: View) -> View:
+        """Return the view as it will be after the packages are installed.
 
-        The rest of the plan uses these facts, so it can place daemons on hosts that lack Ceph now.
-        If `stops_upgrade` is true, all daemons are marked to keep their version.
+        So the planners can place daemons on hosts that lack Ceph now. If `stops_upgrade` is true,
+        all daemons keep their version.
         """
-        if self.stops_upgrade:
-            held = {name: Turn(held=True) for name, turn in facts.turns.items() if turn.upgrade_to}
-            facts = replace(facts, turns={**facts.turns, **held})
-        return facts.merged(self.afterwards, facts.cluster) if self.afterwards else facts
+        due = (name for name, turn in view.turns.items() if turn.upgrade_to and self.stops_upgrade)
+        return view.with_turns(dict.fromkeys(due, Turn(held=True))).expecting(self.afterwards)
 
-    def prepend_to(self, rest: Plan) -> Plan:
-        """Return the plan `rest`, with the installation of packages as its first step.
 
-        The step is added only if `rest` has an admin host. A plan without an admin host has been
-        refused as a whole.
-        """
-        admin_host = rest.first.admin_host if rest.first else rest.admin_host
-        if admin_host and self.orders:
-            step = PackageStep(
-                changes=self.changes,
-                hosts=self.orders,
-                fsid=rest.fsid,
-                mons=rest.mons,
-                admin_host=admin_host,
-            )
-            rest = replace(rest, steps=(step, *rest.steps))
-        # Where we cannot install, "install the package" would only hide the cause.
-        stuck = {why.host for why in self.blocked if why.host} | self.queries.keys()
-        others = (
-            why for why in rest.blocked if why.code != "MissingPackage" or why.host not in stuck
+def propose(inputs: Inputs) -> Proposal:
+    """Propose the step that installs packages, if the cluster may be changed at all."""
+    packages, layout = inputs.packages, inputs.layout_for_prerequisites
+    steps: tuple[PackageStep, ...] = ()
+    if layout.admin_host and packages.orders:
+        step = PackageStep(
+            changes=packages.changes,
+            hosts=packages.orders,
+            fsid=layout.fsid,
+            mons=layout.mons,
+            admin_host=layout.admin_host,
         )
-        return replace(
-            rest,
-            blocked=(*others, *self.blocked),
-            notices=(*rest.notices, *self.notices),
-            package_queries=self.queries,
-            upgrade=None if self.stops_upgrade else rest.upgrade,
-        )
+        steps = (step,)
+    # Where we cannot install, "install the package" would only hide the cause.
+    stuck = {why.host for why in packages.blocked if why.host} | packages.queries.keys()
+    return Proposal(
+        steps=steps,
+        blocked=packages.blocked,
+        notices=packages.notices,
+        explains=frozenset(("MissingPackage", host) for host in stuck),
+        package_queries=packages.queries,
+    )
 
 
 def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
@@ -138,24 +134,24 @@ def _ganesha_unavailable(demand: Demand) -> Reason:
     return Reason(code="PackageUnavailable", host=demand.host.name, message=text)
 
 
-def _old_hosts(facts: Facts) -> list[Host]:
+def _old_hosts(view: View) -> list[Host]:
     """Return the hosts that still lack the Ceph packages for the current upgrade."""
-    if facts.upgrade is None:
+    if view.upgrade is None:
         return []
-    target = releases.parse_version(facts.upgrade.target)
+    target = releases.parse_version(view.upgrade.target)
     return [
-        host for host in facts.hosts.values() if releases.parse_version(host.ceph_version) != target
+        host for host in view.hosts.values() if releases.parse_version(host.ceph_version) != target
     ]
 
 
-def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
+def _left_behind(view: View, found: Sequence[Demand]) -> Iterator[Reason]:
     """Report mon hosts that cannot get the new packages. These hosts prevent the upgrade.
 
     Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
     cannot be downgraded.
     """
-    served = {one.host.name for one in found} | {one.name for one in images.container_hosts(facts)}
-    for host in _old_hosts(facts):
+    served = {one.host.name for one in found} | {one.name for one in images.container_hosts(view)}
+    for host in _old_hosts(view):
         if host.daemons_of(DaemonType.MON) and host.name not in served:
             why = host.error or "end its maintenance"
             if host.reachable and not host_target.is_managed(host):
@@ -164,14 +160,14 @@ def _left_behind(facts: Facts, found: Sequence[Demand]) -> Iterator[Reason]:
             yield Reason(code="UpgradeRefused", host=host.name, message=text)
 
 
-def _too_old_for_a_mon(facts: Facts) -> dict[HostName, Host]:
+def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
     """Return changed host facts that keep new mons away from hosts with old Ceph packages.
 
     The result is empty until all mons are upgraded. After that, a mon with the old version
     could not join them. So we pretend that hosts with old packages lack the `ceph-mon`
     program. This applies only to hosts without a mon.
     """
-    hosts = _old_hosts(facts) if demands.mons_are_upgraded(facts) else ()
+    hosts = _old_hosts(view) if demands.mons_are_upgraded(view) else ()
     return {
         host.name: supervisor.without_program(host, demands.MON_PROGRAM)
         for host in hosts

@@ -5,14 +5,15 @@ from collections.abc import Iterator
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import host_target, releases
 from orchestrator.shared import wording
 
 
-def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    yield from _image_not_followed(spec, facts)
-    if facts.upgrade is None:
-        yield from _not_restarted(facts)
+def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
+    yield from _image_not_followed(spec, view)
+    if view.upgrade is None:
+        yield from _not_restarted(view)
 
 
 def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:

@@ -9,7 +9,8 @@ from collections.abc import Iterator
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, RequestState
-from orchestrator.model.plan import AbsentStep, Action, Plan, Reason, Remains, Step
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import AbsentStep, Action, Layout, Reason, Remains, Step
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import daemon_removal
@@ -88,18 +89,22 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:
             yield RetirementChange(Action.SET, subject, host, "the host is in maintenance", order)
 
 
-def drain_steps(plan: Plan, facts: Facts, cluster: Cluster) -> Iterator[Step]:
+def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step]:
     for request in retirement.host_requests(facts):
         host = facts.hosts.get(request.host)
         if request.goal is not HostGoal.DRAIN:
             continue
         if host and host.reachable and not host.platform.places_daemons:
-            yield from _mds_removal(plan, host, facts, cluster)
+            yield from _mds_removal(layout, host, facts, cluster)
         if not request.done and not _remaining_daemons(request, facts, cluster):
-            yield from work.steps(plan, [_completion(request, facts, cluster)])
+            yield from work.steps(
+                layout, [_completion(request, facts, cluster)], phase=Phase.DRAINED_HOSTS
+            )
 
 
-def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iterator[AbsentStep]:
+def _mds_removal(
+    layout: Layout, host: Host, facts: Facts, cluster: Cluster
+) -> Iterator[AbsentStep]:
     """Yield a step that removes one MDS from a drained host, if clients do not need it.
 
     The planner of the CephFilesystem then creates the MDS on another host.
@@ -112,9 +117,11 @@ def _mds_removal(plan: Plan, host: Host, facts: Facts, cluster: Cluster) -> Iter
         for one in facts.hosts.values()
         if supervisor.can_run(one, "ceph-mds") and not retirement.host_refusal(facts, one.name)
     ]
-    if mds and others and plan.admin_host:
+    if mds and others and layout.admin_host:
         gone = [(host, mds, "the host is drained")]
-        yield daemon_removal.step(gone, Remains.DELETE, plan.fsid, plan.mons, plan.admin_host)
+        yield daemon_removal.step(
+            Phase.DRAINED_HOSTS, gone, Remains.DELETE, layout.fsid, layout.mons, layout.admin_host
+        )
 
 
 def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:

@@ -2,23 +2,22 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from types import MappingProxyType
 
 from orchestrator.model.daemons import inventory_groups
 from orchestrator.model.daemons.turn import Rest, Turn
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Daemon, DaemonType, Facts, Host
 from orchestrator.model.stored_requests.retirements import HostGoal, OsdGoal
+from orchestrator.model.view import Turns, View
 from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
-def with_turns(facts: Facts) -> Facts:
-    """Let the daemons of a host in maintenance rest, until that host is back."""
-    turns = {
-        (host.name, daemon.name): Turn(held=facts.turn(host, daemon).held, rest=why)
-        for host, daemon, why in _resting(facts)
+def turns(view: View) -> Turns:
+    """Return the turns that let the daemons of a host in maintenance rest until it is back."""
+    return {
+        (host.name, daemon.name): Turn(held=view.turn(host, daemon).held, rest=why)
+        for host, daemon, why in _resting(view)
     }
-    return replace(facts, turns={**facts.turns, **turns}) if turns else facts
 
 
 def _resting(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
@@ -31,19 +30,19 @@ def _resting(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
             yield from ((host, daemon, Rest.MAINTENANCE) for daemon in host.daemons)
 
 
-def without_leavers(facts: Facts) -> Facts:
+def without_leavers(facts: Facts) -> View:
     """Leave out what only `retirement_plan` still deals with, as hosts of other clusters are.
 
     That is an OSD that has stopped for good, and a drained host that does not answer.
     """
-    return _without_lost_hosts(_without_stopped_osds(facts))
+    return _without_lost_hosts(_without_stopped_osds(View.of(facts)))
 
 
-def _without_stopped_osds(facts: Facts) -> Facts:
-    osds = [one for one in retiring_osd.find_all(facts) if one.request.goal is not OsdGoal.KEEP]
+def _without_stopped_osds(view: View) -> View:
+    osds = [one for one in retiring_osd.find_all(view) if one.request.goal is not OsdGoal.KEEP]
     if not osds:
-        return facts
-    hosts = dict(facts.hosts)
+        return view
+    hosts = dict(view.hosts)
     for owner, unit in (one.unit for one in osds if one.unit and not one.should_run):
         host = hosts[owner.name]
         hosts[host.name] = replace(
@@ -51,16 +50,16 @@ def _without_stopped_osds(facts: Facts) -> Facts:
             daemons=tuple(one for one in host.daemons if one is not unit),
             stranded=tuple(one for one in host.stranded if one is not unit),
         )
-    return replace(facts, hosts=MappingProxyType(hosts))
+    return view.with_hosts(hosts)
 
 
-def _without_lost_hosts(facts: Facts) -> Facts:
-    for request in retirement.host_requests(facts):
-        host = facts.hosts.get(request.host)
-        if host and request.goal is HostGoal.DRAIN and _is_lost(host, facts):
-            others = {name: one for name, one in facts.hosts.items() if one is not host}
-            facts = replace(facts, hosts=MappingProxyType(others))
-    return facts
+def _without_lost_hosts(view: View) -> View:
+    for request in retirement.host_requests(view):
+        host = view.hosts.get(request.host)
+        if host and request.goal is HostGoal.DRAIN and _is_lost(host, view):
+            others = {name: one for name, one in view.hosts.items() if one is not host}
+            view = view.with_hosts(others)
+    return view
 
 
 def _is_lost(host: Host, facts: Facts) -> bool:

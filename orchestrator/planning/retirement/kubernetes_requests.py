@@ -126,10 +126,10 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
 
 
 def _store(request: OsdRequest, why: str) -> RetirementChange:
-    order = store_order(request)
-    return RetirementChange(
-        Action.CREATE, request.name.part("request", f"to {request.goal}"), request.host, why, order
-    )
+    subject, order = request.name.part("request", f"to {request.goal}"), store_order(request)
+    drain = {"key": request.key, "osd": request.id, "reweight": 0}
+    moves = (drain,) if request.goal is OsdGoal.REPLACE else ()
+    return RetirementChange(Action.CREATE, subject, request.host, why, order, moves=moves)
 
 
 def _confirmation(daemon: Daemon) -> str:

@@ -4,11 +4,13 @@ The steps follow Ceph's procedure: mark out, wait for safe-to-destroy, stop, the
 A device is wiped only after its OSD has been destroyed or purged.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
+from orchestrator.model.disks import edits
+from orchestrator.model.disks.forecast import Edit
 from orchestrator.model.facts import Facts
-from orchestrator.model.plan import Action, Plan, Reason, RetirementStep, WipeStep
+from orchestrator.model.plan import Action, Layout, Reason, RetirementStep, WipeStep
 from orchestrator.model.stored_requests.retirements import OsdGoal, OsdRequest
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.daemons import deleted_claims
@@ -32,17 +34,19 @@ If a replacement disk is equal in size to the old disk, the OSD keeps its CRUSH 
 """
 
 
-def steps(plan: Plan, facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator[RetirementStep]:
-    reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
+def steps(
+    layout: Layout, facts: Facts, osds: Sequence[RetiringOsd], reused: Collection[int]
+) -> Iterator[RetirementStep]:
+    """Yield the next steps for these OSDs. `reused` has the ids that new disks get in this plan."""
     units = [item for one in osds for item in _unit_work(one, reused=one.request.id in reused)]
-    yield from work.steps(plan, (item for one in osds for item in out_or_in_work(one)))
-    yield from work.steps(plan, (_destruction(one) for one in osds if one.may_be_destroyed))
-    yield from work.steps(plan, (*units, *_units_of_purged_osds(facts, osds)))
+    yield from work.steps(layout, (item for one in osds for item in out_or_in_work(one)))
+    yield from work.steps(layout, (_destruction(one) for one in osds if one.may_be_destroyed))
+    yield from work.steps(layout, (*units, *_units_of_purged_osds(facts, osds)))
     found = [item for one in osds for item in _newly_found_disks(one)]
     wipes = [] if found else [item for one in osds for item in _wipe(one)]
-    yield from work.steps(plan, found)
-    yield from work.steps(plan, wipes, WipeStep)
-    yield from work.steps(plan, (item for one in osds for item in _completion(one)))
+    yield from work.steps(layout, found)
+    yield from work.steps(layout, wipes, WipeStep)
+    yield from work.steps(layout, (item for one in osds for item in _completion(one)))
 
 
 def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
@@ -56,13 +60,30 @@ def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
         text = "the request was taken back"
         order = _order(request, "restore", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} as before")
-        yield RetirementChange(Action.SET, subject, request.host, text, order)
+        moves = _return_edits(osd)
+        yield RetirementChange(Action.SET, subject, request.host, text, order, moves=moves)
     elif osd.must_go_out:
         text = f"its data moves to other OSDs (osd {request.goal})"
         order = _order(request, "out", osd.wanted_weight)
-        yield RetirementChange(
-            Action.SET, Subject(Noun.PART, f"{request.name} out"), request.host, text, order
-        )
+        subject = Subject(Noun.PART, f"{request.name} out")
+        group = edits.FORCED if request.force else {"key": edits.OUT}
+        edit = {**group, "osd": request.id, **_weight(osd.wanted_weight), "reweight": 0}
+        yield RetirementChange(Action.SET, subject, request.host, text, order, moves=(edit,))
+
+
+def _return_edits(osd: RetiringOsd) -> tuple[Edit, ...]:
+    """Return the edit that gives an OSD back the place that it had before the request."""
+    request = osd.request
+    is_out = any(known.uuid == request.uuid and not known.in_ for known in osd.cluster.osds)
+    changed = {
+        **_weight(osd.wanted_weight),
+        **({"reweight": 1} if request.was_in and is_out else {}),
+    }
+    return ({**edits.FORCED, "osd": request.id, **changed},) if changed else ()
+
+
+def _weight(weight: float | None) -> dict[str, float]:
+    return {} if weight is None else {"weight": weight}
 
 
 def _order(request: OsdRequest, action: RetirementAction, weight: float | None = None) -> InCeph:
@@ -196,9 +217,9 @@ def _completion(osd: RetiringOsd) -> Iterator[RetirementChange]:
     elif new and new.up:
         weight = _weight_of_new_disk(osd, new.uuid)
         text = "the new OSD is up" + (f"; its size asks for the weight {weight}" if weight else "")
-        yield RetirementChange(
-            Action.RELEASE, subject, request.host, text, _order(request, "finish", weight)
-        )
+        order = _order(request, "finish", weight)
+        moves = () if weight is None else ({**edits.FORCED, "osd": request.id, "weight": weight},)
+        yield RetirementChange(Action.RELEASE, subject, request.host, text, order, moves=moves)
 
 
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
@@ -253,9 +274,8 @@ def _hint(osd: RetiringOsd) -> str:
     return f" (it is down; if its data is needed, `orchestrator osd cancel {osd.old.id}` starts it)"
 
 
-def notices(plan: Plan, osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
+def notices(osds: Sequence[RetiringOsd], reused: Collection[int]) -> Iterator[Reason]:
     """Report OSDs that need an admin's action: they are drained, or need a new disk."""
-    reused = {osd for one in plan.devices if one.wanted for osd in one.wanted.osd_ids}
     for osd in osds:
         request = osd.request
         if osd.awaits_disk and request.id not in reused:

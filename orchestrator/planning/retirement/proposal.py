@@ -70,7 +70,7 @@ class Proposal:
             *(_work(Action.REMOVE, "forget", one) for one in self.forgotten),
             *(x for one in osds for x in osd_steps.out_or_in_work(one) if x.change in plan.changes),
         )
-        return next(work.steps(plan, works), None)
+        return next(work.steps(plan.layout, works), None)
 
     def is_carried_out(self, plan: Plan, facts: Facts) -> bool:
         """Return whether the orchestrator and Ceph have done all they can for this command."""

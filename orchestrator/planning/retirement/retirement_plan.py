@@ -1,14 +1,14 @@
-"""Extends the cluster's plan with steps that take OSDs and hosts out of service."""
+"""Plans the steps that take OSDs and hosts out of service."""
 
 import shlex
 from collections.abc import Iterator
-from dataclasses import replace
-from itertools import takewhile
 
 from orchestrator.model.disks import retirement
 from orchestrator.model.facts import Cluster, Facts
-from orchestrator.model.plan import MonStep, Plan, Reason
-from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.plan import Reason
+from orchestrator.planning.context import Context
+from orchestrator.planning.inputs import Inputs, needs_admin_host
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.retirement import (
     host_steps,
     kubernetes_requests,
@@ -25,41 +25,33 @@ For example, an OSD waits for a new disk. No event tells us when the disk arrive
 """
 
 
-def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with added steps that take OSDs and hosts out of service.
-
-    The steps that retire OSDs come early, after the plan's first mon steps. The reason is that
-    a new OSD can reuse an id only after the old OSD was destroyed.
-    """
+@needs_admin_host
+def propose(inputs: Inputs, context: Context) -> Proposal:
+    """Propose the steps that drain, remove and replace OSDs, and those for hosts."""
+    spec, layout, facts = context.spec, inputs.layout, inputs.views.usable
     cluster = facts.cluster
-    if cluster is None or plan.admin_host is None or "osds" in cluster.unanswered:
-        return plan
-    osds = retiring_osd.find_all(facts)
-    first = tuple(takewhile(lambda step: isinstance(step, MonStep), plan.steps))
-    asked = tuple(work.steps(plan, kubernetes_requests.work(spec, facts, cluster, osds)))
+    if cluster is None or "osds" in cluster.unanswered:
+        return NOTHING
+    osds, disks = retiring_osd.find_all(facts), inputs.outlook.devices
+    reused = {osd for disk in disks if disk.wanted for osd in disk.wanted.osd_ids}
+    new_requests = tuple(work.steps(layout, kubernetes_requests.work(spec, facts, cluster, osds)))
     notices = (
         *kubernetes_requests.notices(spec, facts, cluster, osds),
-        *osd_steps.notices(plan, osds),
+        *osd_steps.notices(osds, reused),
         *host_steps.notices(facts, cluster),
     )
-    away = {("HostUnreachable", one.host) for one in notices if one.code == "HostInMaintenance"}
-    awaited = any(one.code in AWAITED for one in notices)
-    return replace(
-        plan,
+    away = (notice.host for notice in notices if notice.code == "HostInMaintenance")
+    return Proposal(
         steps=(
-            *first,
-            *work.steps(plan, host_steps.flag_work(facts, cluster)),
-            *(asked or osd_steps.steps(plan, facts, osds)),
-            *plan.steps[len(first) :],
-            *host_steps.drain_steps(plan, facts, cluster),
+            *work.steps(layout, host_steps.flag_work(facts, cluster)),
+            *(new_requests or osd_steps.steps(layout, facts, osds, reused)),
+            *host_steps.drain_steps(layout, facts, cluster),
         ),
-        blocked=(
-            *_unknown_request_reasons(facts, cluster),
-            *osd_steps.blocked(osds),
-            *(one for one in plan.blocked if (one.code, one.host) not in away),
-        ),
-        notices=(*plan.notices, *notices),
-        again=min(plan.again or LOOK_SECONDS, LOOK_SECONDS) if awaited else plan.again,
+        blocked=(*_unknown_request_reasons(facts, cluster), *osd_steps.blocked(osds)),
+        leads=True,
+        explains=frozenset(("HostUnreachable", host) for host in away),
+        notices=notices,
+        again=LOOK_SECONDS if any(notice.code in AWAITED for notice in notices) else None,
     )
 
 

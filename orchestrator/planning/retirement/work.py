@@ -7,8 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, TypedDict
 
+from orchestrator.model.disks.forecast import Edit
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Action, Change, Plan, RetirementStep
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, Layout, RetirementStep
 from orchestrator.model.stored_requests.retirements import Request
 from orchestrator.model.subjects import Subject
 from orchestrator.shared.removal_arguments import RemovedId, ReplacedOsd, RetirementOrder, WipedOsd
@@ -44,6 +46,7 @@ class RetirementChange:
     in_ceph: InCeph = field(default_factory=InCeph)
     on_host: OnHost = field(default_factory=OnHost)
     ends: str = ""
+    moves: tuple[Edit, ...] = ()
 
     @property
     def change(self) -> Change:
@@ -53,6 +56,7 @@ class RetirementChange:
             host=self.host,
             reason=self.reason,
             ends=self.ends,
+            moves=self.moves,
         )
 
 
@@ -63,21 +67,21 @@ def store_order(request: Request) -> InCeph:
 
 
 def steps(
-    plan: Plan, works: Iterable[RetirementChange], kind: type[RetirementStep] = RetirementStep
+    layout: Layout,
+    works: Iterable[RetirementChange],
+    kind: type[RetirementStep] = RetirementStep,
+    phase: Phase = Phase.RETIREMENT,
 ) -> Iterator[RetirementStep]:
-    """Yield one step that does all of `works`.
-
-    There is no step if `works` is empty. `plan` provides the fsid, the mons and the admin
-    host.
-    """
+    """Yield one step that does all of `works`, unless that is empty."""
     listed = list(works)
     hosts = dict.fromkeys(one.host for one in listed if one.host and one.on_host)
-    if listed and plan.admin_host:
+    if listed and layout.admin_host:
         yield kind(
+            phase=phase,
             changes=tuple(one.change for one in listed),
-            fsid=plan.fsid,
-            mons=plan.mons,
-            admin_host=plan.admin_host,
+            fsid=layout.fsid,
+            mons=layout.mons,
+            admin_host=layout.admin_host,
             roles={"retirement": _lists(one.in_ceph for one in listed)},
             hosts={
                 host: _lists(one.on_host for one in listed if one.host == host) for host in hosts

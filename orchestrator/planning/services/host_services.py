@@ -1,7 +1,6 @@
 """Plans the helper services on hosts, such as the crash collector and log rotation.
 
-As in Rook, every host with a Ceph daemon gets these services. If possible, the step that
-creates OSDs also sets them up. This saves a new cluster one Ansible run.
+As in Rook, every host with a Ceph daemon gets these services.
 """
 
 from collections.abc import Iterator, Sequence
@@ -10,25 +9,24 @@ from dataclasses import asdict, replace
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.facts import Host, Service
 from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
-    AbsentStep,
     Action,
     Change,
     HostServices,
     HostStep,
-    MgrStep,
-    MonStep,
-    OsdStep,
     Reason,
-    Step,
     WantedService,
 )
 from orchestrator.model.spec import CephClusterSpec
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
 from orchestrator.planning.daemons.daemon_repair import missing_keyring
+from orchestrator.planning.inputs import Inputs, needs_admin_host
 from orchestrator.planning.options import records, resources
 from orchestrator.planning.options.records import describe
+from orchestrator.planning.outlook import Outlook
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.users import caps, csi_users
 from orchestrator.shared import quantities
 from orchestrator.shared.well_known import LOG_PERIODS
@@ -69,38 +67,31 @@ This does not block the plan, because Prometheus can read the same metrics from 
 ServiceChange = tuple[Change, WantedService]
 
 
-def add_to_steps(context: Context, steps: Sequence[Step]) -> tuple[Step, ...]:
-    """Add the setup of host services, such as the crash collector, to the planned steps.
-
-    If the last step creates OSDs, it also sets up the services. Otherwise the services get a
-    separate step.
-    """
-    found = list(_work_by_host(context, steps))
-    if not found:
-        return tuple(steps)
-    changes = tuple(change for _, work in found for change, _ in work)
-    services = tuple(
-        HostServices(host=host, services=tuple(one for _, one in work)) for host, work in found
-    )
-    last = steps[-1] if steps else None
-    if isinstance(last, OsdStep) and any(host.devices for host in last.hosts):
-        whole = replace(last, changes=(*last.changes, *changes), services=services)
-        return (*steps[:-1], whole)
-    own = HostStep(
-        changes=changes,
+@needs_admin_host
+def propose(inputs: Inputs, context: Context) -> Proposal:
+    """Propose the step that sets up and removes host services, such as the crash collector."""
+    work = list(_work_by_host(context, inputs.outlook))
+    if not work:
+        return NOTHING
+    step = HostStep(
+        phase=Phase.HOST_SERVICES,
+        changes=tuple(change for _, own in work for change, _ in own),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        services=services,
+        services=tuple(
+            HostServices(host=host, services=tuple(service for _, service in own))
+            for host, own in work
+        ),
     )
-    return (*steps, own)
+    return Proposal(steps=(step,))
 
 
 def _work_by_host(
-    context: Context, steps: Sequence[Step]
+    context: Context, outlook: Outlook
 ) -> Iterator[tuple[HostName, tuple[ServiceChange, ...]]]:
-    busy, off = _hosts_with_daemons(context, steps), context.spec.crash_collector.disable
-    for host in context.facts.hosts.values():
+    busy, off = _hosts_with_daemons(context, outlook), context.spec.crash_collector.disable
+    for host in context.view.hosts.values():
         if host.skipped:
             continue
         work = tuple(
@@ -108,7 +99,7 @@ def _work_by_host(
             for service in host.services
             if service.name in _ASKED  # planning/budgets.py plans the budgets
             if not (
-                context.facts.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
+                context.view.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
             )
             for here in [host.name in busy or service.name in NAMESPACED]
             for one in [_wanted_state(context, service, present=here)]
@@ -121,7 +112,7 @@ def _work_by_host(
 
 def _with_lost_users(context: Context, service: Service, desired: WantedService) -> Service:
     has_users = desired.present and desired.settings.get("users", True)
-    lost = caps.lost_users_of(service.name, context.facts.cluster) if has_users else ()
+    lost = caps.lost_users_of(service.name, context.view.cluster) if has_users else ()
     faults = (f"Ceph no longer has its user {user}, so it gets a new key" for user in lost)
     return replace(service, drifted=(*service.drifted, *faults)) if lost else service
 
@@ -138,7 +129,7 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     A change of the key type for new users must not replace the keys of existing users. So this
     setting is left out of the hash that detects configuration changes.
     """
-    spec, cluster = context.spec, context.facts.cluster
+    spec, cluster = context.spec, context.view.cluster
     one = service_from_spec(spec, CSI, present=present)
     if not one.settings.get("users"):
         return one
@@ -146,20 +137,12 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     return replace(one, settings=own, reason=csi_users.describe_difference(spec, cluster))
 
 
-def _hosts_with_daemons(context: Context, steps: Sequence[Step]) -> set[HostName]:
-    """Return the hosts that have daemons of this cluster now, or will have some after `steps`."""
-    hosts = context.facts.hosts.values()
+def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
+    """Return the hosts that have daemons of this cluster now, or will have some."""
+    hosts = context.view.hosts.values()
     known = (host for host in hosts if host.reachable or host.failed_in_run)
-    found = {host.name for host in known if any(_is_ours(host, context))}
-    for step in steps:
-        match step:
-            case MonStep() | MgrStep():
-                found |= {target.host for target in step.targets}
-            case OsdStep():
-                found |= {one.host for one in step.hosts}
-            case AbsentStep() | _:
-                pass
-    return found
+    present = {host.name for host in known if any(_is_ours(host, context))}
+    return present | {setup.host for setup in outlook.setups}
 
 
 def _is_ours(host: Host, context: Context) -> Iterator[bool]:

@@ -4,12 +4,13 @@ A new mgr may want other numbers of placement groups. They would split while OSD
 batch of OSDs would wait for that. A flag that an admin has set is not ours, and stays.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts
-from orchestrator.model.plan import Action, Change, ConfigStep, Plan, Reason, Step
+from orchestrator.model.plan import Action, Change, ConfigStep, Reason, Step
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import known_versions, releases, target, turns
 
 FLAG, _TARGET = "noautoscale", "mon_target_pg_per_osd"
@@ -27,37 +28,42 @@ def is_held(cluster: Cluster | None) -> bool:
     return cluster is not None and cluster.requests.autoscaler_hold is not None
 
 
-def hold_before_restarts(plan: Plan, facts: Facts) -> Plan:
-    """Put the hold before the first step that upgrades a mon, mgr or OSD.
+def with_hold(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
+    """Return the steps. The hold prepares each of them that upgrades a mon, mgr or OSD.
 
-    So an upgrade that is refused or paused sets nothing, and repairs that come first need not wait.
+    So an upgrade that is refused, paused or delayed sets nothing, and repairs need not wait.
     """
-    due = (number for number, step in enumerate(plan.steps) if _upgrades_core(step))
-    first = next(due, None)
-    if first is None or facts.cluster is None or not _lacks_flag(facts.cluster):
-        return plan
-    step = plan.steps[first]
-    hold = ConfigStep(
+    cluster = facts.cluster
+    return tuple(
+        replace(step, prepared_by=(_hold(step),))
+        if _upgrades_core(step) and cluster and _lacks_flag(cluster)
+        else step
+        for step in steps
+    )
+
+
+def _hold(step: Step) -> ConfigStep:
+    return ConfigStep(
+        phase=step.phase,
         changes=(HOLD,),
         fsid=step.fsid,
         mons=step.mons,
         admin_host=step.admin_host,
         autoscaler="held",
     )
-    return replace(plan, steps=(*plan.steps[:first], hold, *plan.steps[first:]))
 
 
-def release_changes(facts: Facts) -> Iterator[Change]:
+def release_changes(view: View) -> Iterator[Change]:
     """Without the versions of the daemons, or of the image, nobody knows of an open upgrade."""
-    is_target_known = not facts.platform.has_one_image or target.image_version(facts)
-    is_known = facts.cluster and facts.cluster.versions and is_target_known
-    if is_held(facts.cluster) and is_known and facts.upgrade is None:
+    is_target_known = not view.platform.has_one_image or target.image_version(view)
+    is_known = view.cluster and view.cluster.versions and is_target_known
+    if is_held(view.cluster) and is_known and view.upgrade is None:
         yield RELEASE
 
 
-def notices(facts: Facts) -> Iterator[Reason]:
+def notices(view: View) -> Iterator[Reason]:
     """Announce the splits that a higher default brings, while they can still be avoided."""
-    cluster, upgrade = facts.cluster, facts.upgrade
+    cluster, upgrade = view.cluster, view.upgrade
     if cluster is None or upgrade is None or any(x.name == _TARGET for x in cluster.config):
         return
     *before, after = (

@@ -11,6 +11,7 @@ from orchestrator.model.daemons import key_generations
 from orchestrator.model.facts import Cluster, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import health_checks, known_versions, releases
 from orchestrator.shared import wording
 
@@ -18,12 +19,12 @@ KEYS, TICKETS = "AUTH_INSECURE_SERVICE_KEY_TYPE", "AUTH_INSECURE_SERVICE_TICKETS
 SECURE = "aes256k"
 
 
-def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
+def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
     """Report Ceph's health errors about the old key type, and the steps that are left to end them.
 
     The notice already appears during an upgrade that will cause these errors.
     """
-    cluster, upgrade = facts.cluster, facts.upgrade
+    cluster, upgrade = view.cluster, view.upgrade
     if cluster is None:
         return
     target = releases.parse_version(upgrade.target) if upgrade else None
@@ -32,7 +33,7 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     steps = {}
     # Ceph updates the check only some seconds after the last rotation, so the keys decide.
     if KEYS in errors and (coming or not cluster.auth or _old_keys(cluster)):
-        steps[KEYS] = _rotation_step(spec, facts, _old_keys(cluster))
+        steps[KEYS] = _rotation_step(spec, view, _old_keys(cluster))
     if TICKETS in errors:
         steps[TICKETS] = f"run `ceph mon set auth_service_cipher {SECURE}`"
     if steps:

@@ -11,6 +11,7 @@ from orchestrator.model.daemons.upgrade import Obstacle
 from orchestrator.model.facts import Cluster, DaemonType, Facts
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.options import option_values
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.known_versions import OWN_SIGNATURES, STRICT_SIGNATURES
@@ -50,14 +51,14 @@ def obstacles(
         yield Obstacle(code="MultisiteSignatures", message=text, transient=False)
 
 
-def notices(facts: Facts) -> Iterator[Reason]:
+def notices(view: View) -> Iterator[Reason]:
     """Announce the option before the gateways have their turn, and remind of it afterwards."""
-    cluster, upgrade = facts.cluster, facts.upgrade
+    cluster, upgrade = view.cluster, view.upgrade
     if cluster is None:
         return
     if upgrade is None:
         running = releases.count_daemons_by_version(cluster, DaemonType.RGW)
-        if any(version in STRICT_SIGNATURES for version in running) and _is_in_use(facts, cluster):
+        if any(version in STRICT_SIGNATURES for version in running) and _is_in_use(view, cluster):
             text = f"{OPTION} turns off the fix for CVE-2026-54330; remove it when all sites of "
             yield Reason(
                 code="MultisiteSignatures",
@@ -66,7 +67,7 @@ def notices(facts: Facts) -> Iterator[Reason]:
     elif (
         _becomes_strict(cluster, releases.parse_version(upgrade.target))
         and cluster.gateways_with_peers is None
-        and not _is_in_use(facts, cluster)
+        and not _is_in_use(view, cluster)
     ):
         text = (
             f"RGWs of Ceph {upgrade.target} reject the requests of older zones; only if a zone "

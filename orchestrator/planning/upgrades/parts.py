@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from orchestrator.model.daemons import supervisor
 from orchestrator.model.daemons.upgrade import Duration, Part
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host, Osd
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import releases
 from orchestrator.planning.upgrades.releases import Version
 
@@ -28,18 +29,18 @@ def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     return [one.name for one in ours if one.running and not one.version]
 
 
-def died_before_upgrade(osd: Osd, facts: Facts) -> bool:
+def died_before_upgrade(osd: Osd, view: View) -> bool:
     """Return whether the OSD had already failed before the upgrade began.
 
     The OSD must be `out`, and must have gone `down` before the first mon was upgraded.
     Checking `out` alone is not enough: an OSD that crashes on the new version is `out` too.
     """
-    if osd.in_ or osd.down_since is None or not (facts.upgrade and facts.cluster):
+    if osd.in_ or osd.down_since is None or not (view.upgrade and view.cluster):
         return False
-    target = releases.parse_version(facts.upgrade.target)
+    target = releases.parse_version(view.upgrade.target)
     return any(
         releases.parse_version(one.version) == target and osd.down_since < ended - one.elapsed
-        for ended, one in _durations(facts.cluster, DaemonType.MON)
+        for ended, one in _durations(view.cluster, DaemonType.MON)
     )
 
 

@@ -14,6 +14,7 @@ from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.daemons.upgrade import ORDER, Part, Upgrade
 from orchestrator.model.facts import Cluster, Daemon, DaemonType, Facts, Host
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import multisite, obstacles, parts, releases, target
 from orchestrator.planning.upgrades.releases import Version
 
@@ -26,23 +27,23 @@ def mark_daemons_for_upgrade(
     annotations: Mapping[str, str] = MappingProxyType({}),
     lenient_zones: Collection[str] = (),
     passed: Collection[str] = (),
-) -> Facts:
-    """Return the facts with `upgrade` and `turns` filled in.
+) -> View:
+    """Return a view of the facts that has the upgrade, if one is due, and each daemon's turn.
 
-    Facts that need no upgrade are returned unchanged. `lenient_zones` are the zones whose
-    manifests accept the signatures of older gateways. Later types of daemons do not wait for
-    the daemons in `passed`.
+    `lenient_zones` are the zones whose manifests accept the signatures of older gateways. Later
+    types of daemons do not wait for the daemons in `passed`.
     """
+    view = View.of(facts)
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.platform.has_one_image:
-        return _with_turns(facts, _hold_for_unknown_image)
+        return _with_turns(view, _hold_for_unknown_image)
     if wanted is None:
-        return facts
+        return view
     if cluster is None:
-        return _with_turns(facts, lambda host, one: _hold_without_quorum(host, one, wanted))
+        return _with_turns(view, lambda host, one: _hold_without_quorum(host, one, wanted))
     found = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
     if not any(_is_unfinished(part, facts, wanted) for part in found):
-        return facts
+        return view
     if spec.skip_upgrade_checks:
         found = [replace(part, absent=0) for part in found]
     unfinished = [part for part in found if part.left or part.absent]
@@ -61,8 +62,8 @@ def mark_daemons_for_upgrade(
         ),
         osd_release=_osd_release(cluster, wanted),
     )
-    facts = _with_turns(facts, lambda host, daemon: _turn(host, daemon, upgrade, wanted))
-    return replace(facts, upgrade=upgrade)
+    view = _with_turns(view, lambda host, daemon: _turn(host, daemon, upgrade, wanted))
+    return replace(view, upgrade=upgrade)
 
 
 def is_image_ahead(facts: Facts) -> bool:
@@ -94,10 +95,11 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     return bool(part.waiting or (part.unseen and (older or silent or unknown)))
 
 
-def _with_turns(facts: Facts, decide: Callable[[Host, Daemon], Turn]) -> Facts:
-    placed = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
-    turns = {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
-    return replace(facts, turns=turns)
+def _with_turns(view: View, decide: Callable[[Host, Daemon], Turn]) -> View:
+    placed = ((host, daemon) for host in view.hosts.values() for daemon in host.daemons)
+    return view.with_turns(
+        {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
+    )
 
 
 def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Turn:

@@ -1,12 +1,12 @@
-"""Adds the state of an unfinished upgrade to the plan, and explains why it waits."""
+"""Reports the state of an unfinished upgrade, and explains why it waits."""
 
 from collections.abc import Iterator
-from dataclasses import replace
 
 from orchestrator.model.daemons.upgrade import Upgrade
 from orchestrator.model.facts import Facts
 from orchestrator.model.plan import Plan, Reason
-from orchestrator.model.spec import CephClusterSpec
+from orchestrator.planning.inputs import Inputs
+from orchestrator.planning.proposals import NOTHING, Proposal
 from orchestrator.planning.upgrades import (
     autoscaler,
     insecure_keys,
@@ -18,38 +18,41 @@ from orchestrator.planning.upgrades import (
 from orchestrator.shared import wording
 
 
-def add_to_plan(spec: CephClusterSpec, plan: Plan, facts: Facts) -> Plan:
-    """Return the plan with the upgrade's progress, its obstacles, and notices about versions."""
-    notices = (
-        *version_warnings.notices(spec, facts),
-        *autoscaler.notices(facts),
-        *multisite.notices(facts),
-        *insecure_keys.notices(spec, facts),
+def propose(inputs: Inputs) -> Proposal:
+    """Report the upgrade's progress and obstacles, and give notices about versions."""
+    if inputs.location.is_refused:
+        return NOTHING
+    spec, view = inputs.spec, inputs.views.usable
+    obstacles = view.upgrade.obstacles if view.upgrade else ()
+    return Proposal(
+        upgrade=None if inputs.packages.stops_upgrade else view.upgrade,
+        blocked=tuple(
+            Reason(code=obstacle.code, message=obstacle.message, transient=obstacle.transient)
+            for obstacle in obstacles
+        ),
+        leads=True,
+        notices=(
+            *version_warnings.notices(spec, view),
+            *autoscaler.notices(view),
+            *multisite.notices(view),
+            *insecure_keys.notices(spec, view),
+        ),
     )
-    plan = replace(plan, notices=(*plan.notices, *notices))
-    if facts.upgrade is None:
-        return plan
-    reasons = (
-        Reason(code=one.code, message=one.message, transient=one.transient)
-        for one in facts.upgrade.obstacles
-    )
-    return replace(plan, upgrade=facts.upgrade, blocked=(*reasons, *plan.blocked))
 
 
-def block_if_upgrade_unfinished(plan: Plan, facts: Facts) -> Plan:
-    """Add a blocking reason if the plan has no steps, but the upgrade is not finished.
+def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
+    """Say what the upgrade waits for, if it is not finished and the plan has nothing to do.
 
     Otherwise the plan would count as converged while daemons still run another version.
     """
     upgrade = plan.upgrade
     if upgrade is None or upgrade.obstacles or plan.steps or plan.asks:
-        return plan
+        return
     if plan.restarts and plan.restarts.waiting:
-        return plan  # it has Ceph's reason for each OSD
+        return  # it has Ceph's reason for each OSD
     causes = wording.join_limited(list(_causes(upgrade, facts)))
     text = f"the upgrade to Ceph {upgrade.target} waits for {causes}"
-    reason = Reason(code="UpgradeWaits", message=text, transient=True)
-    return replace(plan, blocked=(*plan.blocked, reason))
+    yield Reason(code="UpgradeWaits", message=text, transient=True)
 
 
 def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:

@@ -3,26 +3,27 @@
 from collections.abc import Iterator
 
 from orchestrator.model.daemons.upgrade import Upgrade
-from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.facts import DaemonType
 from orchestrator.model.plan import Reason
 from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
 from orchestrator.planning.upgrades import host_target, known_versions, releases
 from orchestrator.planning.upgrades.releases import Version, format_release, format_version
 
 
-def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    texts = [text for version in sorted(_versions(facts)) for text in _of_version(spec, version)]
-    if facts.upgrade:
-        texts += (*_of_jump(facts.upgrade), *_of_gateways(facts.upgrade))
+def notices(spec: CephClusterSpec, view: View) -> Iterator[Reason]:
+    texts = [text for version in sorted(_versions(view)) for text in _of_version(spec, version)]
+    if view.upgrade:
+        texts += (*_of_jump(view.upgrade), *_of_gateways(view.upgrade))
     return (Reason(code="VersionNotAdvised", message=text) for text in texts)
 
 
-def _versions(facts: Facts) -> set[Version]:
+def _versions(view: View) -> set[Version]:
     """Return the versions that the cluster runs once the plan is carried out."""
-    if facts.upgrade:
-        return host_target.versions([facts.upgrade.target])
-    running = set(releases.count_daemons_by_version(facts.cluster, "overall"))
-    return running or host_target.versions(host.ceph_version for host in facts.hosts.values())
+    if view.upgrade:
+        return host_target.versions([view.upgrade.target])
+    running = set(releases.count_daemons_by_version(view.cluster, "overall"))
+    return running or host_target.versions(host.ceph_version for host in view.hosts.values())
 
 
 def faults(version: Version) -> Iterator[tuple[str, str]]:

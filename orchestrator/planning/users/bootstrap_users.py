@@ -11,6 +11,7 @@ user and restore its old caps, which we saved in the cluster.
 from collections.abc import Iterator, Sequence
 
 from orchestrator.model.facts import Owned
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ConfigStep, OsdStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
@@ -25,17 +26,22 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
 
     Yield nothing if this plan creates OSDs. The new preparation removes these users anyway.
     """
-    cluster = context.facts.cluster
+    cluster = context.view.cluster
     if cluster is None or any(host.devices for step in osd_steps for host in step.hosts):
         return
     users = {one.entity for one in cluster.auth}
     if OSD_CLEANER not in users:
         return
-    yield removal(context, [_change(user, cluster.owned) for user in SHORT_LIVED if user in users])
+    yield removal(
+        Phase.OSD_CLEANUP,
+        context,
+        [_change(user, cluster.owned) for user in SHORT_LIVED if user in users],
+    )
 
 
-def removal(context: Context, changes: Sequence[Change]) -> ConfigStep:
+def removal(phase: Phase, context: Context, changes: Sequence[Change]) -> ConfigStep:
     return ConfigStep(
+        phase=phase,
         changes=tuple(changes),
         fsid=context.fsid,
         mons=context.mons,

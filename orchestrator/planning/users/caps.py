@@ -12,6 +12,7 @@ from orchestrator.model.derived import derived
 from orchestrator.model.facts import AuthEntity, Cluster, Daemon, DaemonType, Facts
 from orchestrator.model.plan import Action, Change, User
 from orchestrator.model.subjects import Noun, Subject
+from orchestrator.model.view import View
 from orchestrator.planning.handover import as_found
 from orchestrator.planning.users import csi_users
 
@@ -58,20 +59,20 @@ CAPS: Mapping[str, Mapping[str, str]] = {
 """The wanted caps, by user name or by daemon type. Rook sets the same caps."""
 
 
-def plan_repairs(facts: Facts, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
+def plan_repairs(view: View, *, crashes: bool = False) -> Iterator[tuple[Change, User]]:
     """Yield a repair for each Ceph user that we manage and that has wrong caps.
 
     Pass `crashes=True` if the crash collector will be installed. Then we also check
     `client.crash`.
     """
-    if facts.cluster is None:
+    if view.cluster is None:
         return
-    ours = {**_wanted_caps_by_user(facts), **({CRASH: CAPS[CRASH]} if crashes else {})}
-    for one in facts.cluster.auth:
+    ours = {**_wanted_caps_by_user(view), **({CRASH: CAPS[CRASH]} if crashes else {})}
+    for one in view.cluster.auth:
         wanted = ours.get(one.entity)
-        if wanted and not _has_acceptable_caps(one, wanted) and not as_found.keeps_caps(facts, one):
+        if wanted and not _has_acceptable_caps(one, wanted) and not as_found.keeps_caps(view, one):
             yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
-    yield from _lost_osd_users(facts, facts.cluster)
+    yield from _lost_osd_users(view, view.cluster)
 
 
 def is_lost(entity: str, cluster: Cluster | None) -> bool:
@@ -102,7 +103,7 @@ def _entities(cluster: Cluster | None) -> frozenset[str]:
     return frozenset(user.entity for user in cluster.auth) if cluster else frozenset()
 
 
-def _lost_osd_users(facts: Facts, cluster: Cluster) -> Iterator[tuple[Change, User]]:
+def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User]]:
     """Make the removed users of OSDs again. The next plan gives each OSD its changed key.
 
     An OSD that is down and out is left alone: an admin may be removing it by hand.
@@ -110,8 +111,8 @@ def _lost_osd_users(facts: Facts, cluster: Cluster) -> Iterator[tuple[Change, Us
     needed = {(str(osd.id), osd.uuid) for osd in cluster.osds if osd.up or osd.in_}
     names = dict.fromkeys(
         osd.name
-        for host, osd in facts.daemons(DaemonType.OSD)
-        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not facts.turn(host, osd).rest
+        for host, osd in view.daemons(DaemonType.OSD)
+        if (osd.id, osd.osd_uuid) in needed and osd.key_digest and not view.turn(host, osd).rest
     )
     for name in (name for name in names if is_lost(name, cluster)):
         reason = "it is gone from Ceph, so the OSD could not log in again; it gets a new key"

@@ -8,6 +8,7 @@ they stay, because another tool may use them.
 from collections.abc import Iterator
 
 from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ConfigStep
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.planning.context import Context
@@ -36,11 +37,11 @@ def steps(context: Context) -> Iterator[ConfigStep]:
 
     The step must run before the first mgr starts.
     """
-    cluster = context.facts.cluster
-    if cluster is None or not has_only_run_mons(context.facts):
+    cluster = context.view.cluster
+    if cluster is None or not has_only_run_mons(context.view):
         return
     if left := tuple(one.entity for one in cluster.auth if one.entity in BOOTSTRAP_USERS):
         reason = "an interrupted creation of the cluster has left it"
         users = (Subject(Noun.USER, user) for user in left)
         changes = [Change(action=Action.REMOVE, subject=user, reason=reason) for user in users]
-        yield bootstrap_users.removal(context, changes)
+        yield bootstrap_users.removal(Phase.SETTINGS, context, changes)

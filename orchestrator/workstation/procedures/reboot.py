@@ -13,6 +13,7 @@ from orchestrator.model.outcome import Outcome
 from orchestrator.model.stored_requests import StoredRequests
 from orchestrator.model.stored_requests.records import LastReboot
 from orchestrator.model.stored_requests.requests import RebootRequest
+from orchestrator.model.view import View
 from orchestrator.planning import locks, requested_restarts
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement import reboots, work
@@ -170,7 +171,7 @@ class Reboot:
     def _refusals(self, group: Group) -> Iterator[str]:
         facts = self._facts
         if not self._arguments.force:
-            gate = Gate(spec=self._station.cluster.spec, facts=facts, own_hosts=group)
+            gate = Gate(spec=self._station.cluster.spec, view=View.of(facts), own_hosts=group)
             placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
             yield from (requested_restarts.refusal(gate, [one]) for one in placed)
 
@@ -190,7 +191,7 @@ class Reboot:
         plan = self._station.plan()[0]
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
-        step = next(work.steps(plan, works), None)
+        step = next(work.steps(plan.layout, works), None)
         return self._station.request(step) if step else None
 
     def _store(self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()) -> None:

@@ -12,7 +12,7 @@ from orchestrator.model.plan import Plan, Reason
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate
 from orchestrator.planning.retirement.proposal import RefusedError
-from orchestrator.reconcile import planner
+from orchestrator.reconcile import planner, views
 from orchestrator.reconcile.converge import Patience
 from orchestrator.reconcile.one_round import Result
 from orchestrator.stores import BusyError
@@ -29,8 +29,8 @@ def admitted(station: Workstation, facts: Facts, names: Collection[str]) -> list
     """
     cluster = station.cluster
     objects = Objects(cluster=cluster, children=station.world.children(cluster))
-    facts = planner.with_turns(objects, facts)
-    queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, facts=facts)
+    facts = views.with_turns(objects, facts)
+    queue, gate = requested_restarts.in_order(names, facts), Gate(spec=cluster.spec, view=facts)
     if why := requested_restarts.refusal(gate, queue):
         raise RefusedError(why)
     if (osd := gate.doubtful_osd(queue[0][1].name)) is not None:

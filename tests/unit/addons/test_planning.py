@@ -13,9 +13,10 @@ from orchestrator.model.daemons.packages import Offers, Order, Packages
 from orchestrator.model.facts import DaemonType, FoundAddon, HeldPort, System
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import propose_with
 
 ADDRESS = "192.0.2.100"
 
@@ -39,7 +40,9 @@ def with_gateways(seen, letters):
 
 
 def plan(objects, seen):
-    return planning.add_to_plan(Plan(admin_host="store-a", fsid=facts.OURS), objects, seen)
+    return propose_with(
+        planning.propose, objects, seen, Layout(admin_host="store-a", fsid=facts.OURS)
+    )
 
 
 def converged(objects):

@@ -12,6 +12,7 @@ from orchestrator.model.deltas import Delta
 from orchestrator.model.facts import DaemonType, Restarts
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.outcome import Outcome
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ObjectStep, OsdStep, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.reconcile.one_round import Result
@@ -29,7 +30,9 @@ POOL, OTHER = (change(Action.CREATE, Noun.POOL, name) for name in ("images", "ot
 
 
 def step(*changes):
-    return ObjectStep(changes=changes, roles={}, fsid=None, mons=(), admin_host="store-a")
+    return ObjectStep(
+        phase=Phase.RESOURCES, changes=changes, roles={}, fsid=None, mons=(), admin_host="store-a"
+    )
 
 
 def run(*changes, ok=True):
@@ -173,7 +176,9 @@ def test_a_setting_is_ticked_off_with_its_value():
 )
 def test_an_osd_is_done_although_its_step_failed_on_another_host(code, host, expected):
     update = change(Action.UPDATE, DaemonType.OSD, 0, host="store-a")
-    ran = OsdStep(changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a")
+    ran = OsdStep(
+        phase=Phase.OSDS, changes=(update,), hosts=(), fsid=None, mons=(), admin_host="store-a"
+    )
     lines = Checklist(lambda: 0)
     lines.begin(Plan(steps=(ran,), restarts=Restarts(waiting=(0,))), ran)
 

@@ -3,12 +3,13 @@
 from orchestrator.console.differences import dry_run_documents, dry_run_text
 from orchestrator.model.names import HostName
 from orchestrator.model.outcome import Difference, Failure, Outcome
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import ConfigStep, MgrStep
 from tests.fakes import facts
 
 BASE = {"changes": (), "fsid": facts.OURS, "mons": (), "admin_host": HostName("store-a")}
-CONFIG = ConfigStep(settings=(), **BASE)
-MGR = MgrStep(targets=(), modules=(), **BASE)
+CONFIG = ConfigStep(phase=Phase.SETTINGS, settings=(), **BASE)
+MGR = MgrStep(phase=Phase.MGRS, targets=(), modules=(), **BASE)
 CHANGED = Difference(
     host=HostName("store-a"),
     task="Keep the settings",

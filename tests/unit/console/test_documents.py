@@ -7,11 +7,13 @@ import yaml
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console import documents
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, ConfigSetting, ConfigStep, Plan, Reason
 from orchestrator.reconcile.one_round import Result
 from tests.fakes.facts import MONS, OURS
 
 STEP = ConfigStep(
+    phase=Phase.SETTINGS,
     changes=(Change(action=Action.SET, subject="config mon/x", reason="1 instead of 2"),),
     settings=(ConfigSetting(section="mon", name="x", value="1"),),
     fsid=OURS,

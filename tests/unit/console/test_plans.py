@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from orchestrator.console.plans import plan_text, reason_text
 from orchestrator.model.names import ClusterKey
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, MgrStep, MonStep, Plan, Reason
 from tests.fakes.facts import MONS, OURS
 
@@ -18,6 +19,7 @@ MON = MonStep(
     **BASE,
 )
 MGR = MgrStep(
+    phase=Phase.MGRS,
     changes=(Change(action=Action.ENABLE, subject="mgr module x", reason="as asked"),),
     modules=(),
     **BASE,

@@ -10,6 +10,7 @@ from rich.console import Console
 from orchestrator.ansible.results.events import Progress
 from orchestrator.console import progress
 from orchestrator.console.terminal import Terminal
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, OsdStep, Plan
 from tests.fakes.facts import MONS, OURS
 
@@ -21,7 +22,9 @@ def step(count):
         Change(action=Action.PREPARE, subject=f"osd {n}", host=f"store-{n}", reason="r")
         for n in range(count)
     )
-    return OsdStep(changes=changes, hosts=(), fsid=OURS, mons=MONS, admin_host="store-a")
+    return OsdStep(
+        phase=Phase.OSDS, changes=changes, hosts=(), fsid=OURS, mons=MONS, admin_host="store-a"
+    )
 
 
 def event(kind, **values):

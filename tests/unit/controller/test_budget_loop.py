@@ -141,7 +141,8 @@ def test_the_noout_of_a_drained_node_comes_back(scene, flags, reasons):
     notes = {"draining": "store-a", "noout": "true"}
     seen = with_budgets(scene.seen, **MADE, record=scene.record, notes=notes)
     spec = fake.spec(disruptionManagement={"managePodBudgets": True})
-    assert [change.reason for change in budgets.plan(spec, seen).changes] == reasons
+    steps = budgets.plan(spec, seen).steps
+    assert [change.reason for step in steps for change in step.changes] == reasons
 
 
 def test_the_budgets_follow_while_a_deletion_is_blocked_and_not_otherwise(scene):

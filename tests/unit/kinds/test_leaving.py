@@ -7,15 +7,18 @@ import pytest
 from orchestrator.kinds import leaving
 from orchestrator.model.names import HostName
 from orchestrator.model.objects import Objects
-from orchestrator.model.plan import Plan, Reason
+from orchestrator.model.plan import Layout
+from orchestrator.reconcile import planner
+from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import deletion_plan, plan_for, propose_with
 from tests.unit.kinds.filesystems.test_filesystem_planning import served
 from tests.unit.kinds.filesystems.test_group_planning import FILES, group
 from tests.unit.kinds.pools.test_pool_planning import IMAGES, room
 
 OURS = replace(IMAGES, owner="CephBlockPool=images")
 MADE = {"CephFilesystemSubVolumeGroup/files/team-a": "5e-0"}
-KNOWN = Plan(admin_host=HostName("store-a"))
+KNOWN = Layout(admin_host=HostName("store-a"))
 
 
 def wanted(*children):
@@ -37,8 +40,8 @@ def test_only_what_was_made_here_is_told_to_be_deletable():
 
 def test_an_object_of_the_manifest_gets_no_notice():
     found = served(made=MADE, pools=())
-    assert leaving.add_not_in_manifest_notices(Plan(), wanted(group()), found).notices == ()
-    (notice,) = leaving.add_not_in_manifest_notices(Plan(), wanted(), found).notices
+    assert propose_with(leaving.report_unlisted, wanted(group()), found, KNOWN).notices == ()
+    (notice,) = propose_with(leaving.report_unlisted, wanted(), found, KNOWN).notices
     assert notice.code == "NotInManifest"
 
 
@@ -46,29 +49,28 @@ def test_in_kubernetes_users_delete_objects_themselves():
     found = room(OURS)
     pods = {name: replace(host, pods=True) for name, host in found.hosts.items()}
     assert (
-        leaving.add_not_in_manifest_notices(Plan(), wanted(), replace(found, hosts=pods)).notices
+        propose_with(leaving.report_unlisted, wanted(), replace(found, hosts=pods), KNOWN).notices
         == ()
     )
 
 
-def test_without_a_host_for_commands_the_plan_of_the_cluster_says_why():
-    quorum = Reason(code="NoQuorum", message="no quorum")
-    (pool,) = leaving.created_resources(room(OURS))
-    plan = leaving.plan_deletion([pool], wanted(), room(OURS), Plan(blocked=(quorum,)))
-    assert (plan.steps, plan.blocked) == ((), (quorum,))
+def test_without_a_quorum_nothing_is_deleted_and_the_plan_says_why():
+    deletion = planner.Memory(mode=planner.ObjectDeletion(leaving.created_resources(room(OURS))))
+    plan = plan_for(facts.spec(), replace(facts.healthy(), cluster=None), memory=deletion)
+    assert (plan.steps, [reason.code for reason in plan.blocked]) == ((), ["NoQuorum"])
 
 
 @pytest.mark.parametrize("size", [0, 3 * 1024**3])
 def test_the_plan_says_how_much_data_is_lost(size):
     found = room(replace(OURS, stored=size))
-    plan = leaving.plan_deletion(leaving.created_resources(found), wanted(), found, KNOWN)
+    plan = deletion_plan(leaving.created_resources(found), wanted(), found, KNOWN)
     (change,) = plan.changes
     assert change.reason == ("3.0 GiB of data are lost" if size else "it has no data")
 
 
 def test_a_group_is_deleted_alone():
     found = served(made=MADE, pools=())
-    plan = leaving.plan_deletion([group()], wanted(FILES, group()), found, KNOWN)
+    plan = deletion_plan([group()], wanted(FILES, group()), found, KNOWN)
     assert [one.subject for one in plan.changes] == ["group team-a of filesystem files"]
 
 
@@ -82,5 +84,5 @@ def test_what_needs_others_goes_first():
 
 def test_several_that_have_left_are_one_notice_with_one_command():
     found = room(OURS, replace(OURS, id=2, name="more", owner="CephBlockPool=more"))
-    (notice,) = leaving.add_not_in_manifest_notices(Plan(), wanted(), found).notices
+    (notice,) = propose_with(leaving.report_unlisted, wanted(), found, KNOWN).notices
     assert "`orchestrator delete CephBlockPool/images CephBlockPool/more`" in notice.message

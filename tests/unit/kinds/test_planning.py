@@ -6,27 +6,26 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.kinds import all_resources, filesystems, pools, table
-from orchestrator.model.facts import Facts
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     Action,
     Change,
-    HostStep,
+    Layout,
     ObjectPlan,
-    OsdHost,
-    OsdStep,
-    Plan,
     Reason,
 )
+from orchestrator.model.view import View
+from orchestrator.planning.outlook import Outlook
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
+from tests.fakes.plans import propose_with
 from tests.unit.kinds.filesystems.test_filesystem_planning import room
 
-FACTS = Facts(hosts={})
+FACTS = View(hosts={})
 ADMIN = HostName("store-a")
-BEFORE = HostStep(changes=(), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
-PLAN = Plan(steps=(BEFORE,), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
+LAYOUT = Layout(fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN)
 WAITS = Reason(code="Waits", message="for a pool")
 
 
@@ -49,16 +48,15 @@ def kind(role, subject):
     return replace(pools.BLOCK_POOL, name=subject, plan=plan)
 
 
-def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeypatch):
+def test_all_objects_that_need_work_share_one_playbook(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("clients", "B")])
     objects = Objects(
         cluster=cluster(),
         children=(*wanted("a", kind="A").children, *wanted("b", kind="B").children),
     )
-    found = all_resources.plan(objects, FACTS, PLAN)
+    found = propose_with(all_resources.propose, objects, FACTS, LAYOUT)
 
-    assert found.steps[0] is BEFORE
-    (step,) = found.steps[1:]
+    (step,) = found.steps
     assert (step.fsid, step.mons, step.admin_host) == (facts.OURS, facts.MONS, ADMIN)
     assert [one.subject for one in step.changes] == ["A", "B"]
     assert list(step.roles) == ["pools", "clients"]
@@ -68,7 +66,9 @@ def test_all_objects_that_need_work_share_one_run_after_the_clusters_own(monkeyp
 def test_kinds_that_use_the_same_role_share_its_lists(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "A"), kind("pools", "B")])
     both = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = all_resources.plan(Objects(cluster=cluster(), children=both), FACTS, PLAN)
+    found = propose_with(
+        all_resources.propose, Objects(cluster=cluster(), children=both), FACTS, LAYOUT
+    )
     assert found.steps[-1].roles == {"pools": {"pools_wanted": ["a", "b", "a", "b"]}}
 
 
@@ -80,14 +80,18 @@ def test_a_host_gets_the_variables_of_all_kinds_that_have_work_there(monkeypatch
 
     monkeypatch.setattr(all_resources, "CHILDREN", [planned("A"), planned("B")])
     children = (*wanted("a", kind="A").children, *wanted("b", kind="B").children)
-    found = all_resources.plan(Objects(cluster=cluster(), children=children), FACTS, PLAN)
+    found = propose_with(
+        all_resources.propose, Objects(cluster=cluster(), children=children), FACTS, LAYOUT
+    )
     assert found.steps[-1].hosts == {ADMIN: {"A": 1, "B": 1}}
 
 
 def test_nothing_is_made_while_nobody_knows_where_to_ask_ceph(monkeypatch):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "CephBlockPool")])
-    found = all_resources.plan(wanted("a"), FACTS, replace(PLAN, admin_host=None))
-    assert found.steps == (BEFORE,)
+    found = propose_with(
+        all_resources.propose, wanted("a"), FACTS, replace(LAYOUT, admin_host=None)
+    )
+    assert found.steps == ()
 
 
 @pytest.mark.parametrize("what", ["name", "crd"])
@@ -96,25 +100,14 @@ def test_no_kind_stands_in_the_table_twice(what):
     assert len(names) == len(set(names))
 
 
-def osd_step(**work):
-    host = OsdHost(host=ADMIN, crush_location="", record="", **work)
-    return OsdStep(changes=(), fsid=facts.OURS, mons=facts.MONS, admin_host=ADMIN, hosts=(host,))
-
-
-NEW, RESTART = osd_step(devices=("/dev/sdb",)), osd_step(restarts=(0,))
-
-
-@pytest.mark.parametrize(
-    ("steps", "place"),
-    [((BEFORE, RESTART, RESTART), 1), ((NEW, RESTART, BEFORE), 1), ((RESTART, NEW, BEFORE), 3)],
-)
-def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, steps, place):
+@pytest.mark.parametrize("restarts_osds", [False, True])
+def test_a_pool_waits_for_new_osds_but_not_for_restarts(monkeypatch, restarts_osds):
     monkeypatch.setattr(all_resources, "CHILDREN", [kind("pools", "Pool")])
-    found = list(
-        all_resources.plan(wanted("a", kind="Pool"), FACTS, replace(PLAN, steps=steps)).steps
-    )
-    assert found.pop(place).roles == {"pools": {"pools_wanted": ["a"]}}
-    assert tuple(found) == steps
+    objects, outlook = wanted("a", kind="Pool"), Outlook(restarts_osds=restarts_osds)
+    (step,) = propose_with(all_resources.propose, objects, FACTS, LAYOUT, outlook).steps
+    assert step.roles == {"pools": {"pools_wanted": ["a"]}}
+    assert step.phase > Phase.OSDS
+    assert (step.phase < Phase.OSD_RESTARTS) == restarts_osds
 
 
 @pytest.mark.parametrize(("pg_num", "told"), [(64, []), (128, ["each OSD would have 257"])])
@@ -126,6 +119,8 @@ def test_placement_groups_of_all_kinds_count_together(pg_num, told):
         Child(key=ObjectKey(one.name, "rook-ceph", "a"), spec=one.spec.model_validate(spec))
         for one, spec in ((pools.BLOCK_POOL, large), (filesystems.FILESYSTEM, files))
     )
-    plan = all_resources.plan(Objects(cluster=cluster(), children=children), room(), PLAN)
+    plan = propose_with(
+        all_resources.propose, Objects(cluster=cluster(), children=children), room(), LAYOUT
+    )
     assert plan.blocked == ()
     assert re.findall(r"each OSD would have \d+", str(plan.notices)) == told

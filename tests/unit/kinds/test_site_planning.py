@@ -11,15 +11,15 @@ from orchestrator.model.facts import AuthEntity, Pool, Setting
 from orchestrator.model.manifest.checks import rule
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout
 from tests.applications import sites as guide
 from tests.fakes import facts as fake
 from tests.fakes.clusters import cluster
-from tests.fakes.plans import plan_for
+from tests.fakes.plans import deletion_plan, plan_for, propose_with
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST, room
 
 KINDS = {kind.name: kind for kind in CHILDREN}
-CLUSTER_PLAN = Plan(admin_host=HostName("store-a"))
+LAYOUT = Layout(admin_host=HostName("store-a"))
 KEYS = {"world-keys": {"access-key": "sha256:1", "secret-key": "sha256:2"}}
 PARIS = {"realm": "world", "zonegroup": "europe", "zone": "paris"}
 ZONE_POOLS = tuple(
@@ -47,7 +47,7 @@ def seen(*pools: Pool, made=(), secrets=(), **more):
 
 
 def planned(documents, facts):
-    return all_resources.plan(objects(documents), facts, CLUSTER_PLAN)
+    return propose_with(all_resources.propose, objects(documents), facts, LAYOUT)
 
 
 def recorded(documents, **given):
@@ -214,7 +214,7 @@ def test_an_ordinary_store_neither_takes_nor_deletes_a_zone_of_its_name():
 def test_what_left_the_manifest_is_deleted_from_its_records_and_in_order():
     facts = seen(*ZONE_POOLS, made=recorded(guide.first_site()))
     created = leaving.created_resources(facts)
-    (step,) = leaving.plan_deletion(created, objects([]), facts, CLUSTER_PLAN).steps
+    (step,) = deletion_plan(created, objects([]), facts, LAYOUT).steps
     assert step.roles == {
         "object_stores": {
             "object_stores_removed": [{"name": "paris-s3", "pools": [], "gateways": [], **PARIS}]
@@ -233,7 +233,7 @@ def test_what_left_the_manifest_is_deleted_from_its_records_and_in_order():
 def test_a_zone_is_needed_by_its_store():
     facts = seen(*ZONE_POOLS, made=recorded(guide.first_site()))
     zone = [one for one in leaving.created_resources(facts) if one.key.kind == sites.ZONE]
-    (reason,) = leaving.plan_deletion(zone, objects([]), facts, CLUSTER_PLAN).blocked
+    (reason,) = deletion_plan(zone, objects([]), facts, LAYOUT).blocked
     assert "is needed by CephObjectStore/paris-s3" in reason.message
 
 
@@ -243,7 +243,7 @@ def test_the_plan_of_a_deletion_names_the_buckets_that_are_given_up():
     facts = seen(*ZONE_POOLS, made=recorded(documents))
     zone, store = objects(documents).children[2:4]
     zone = replace(zone, annotations={"ceph-orchestrator/lose-buckets": "logs, acme/tmp"})
-    (step,) = leaving.plan_deletion([zone, store], objects([]), facts, CLUSTER_PLAN).steps
+    (step,) = deletion_plan([zone, store], objects([]), facts, LAYOUT).steps
     assert step.roles["zones"]["zones_removed"][0]["lose_buckets"] == ["logs", "acme/tmp"]
     assert step.changes[0].reason == "its data belongs to the zone paris"
     assert step.changes[1].reason.endswith("each object, except in the buckets logs, acme/tmp")

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from orchestrator.model.facts import Conf
 from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import MgrStep, PlacedDaemon
 from orchestrator.planning import facts_after_steps
 from orchestrator.planning.daemons import daemon_repair
@@ -12,6 +13,7 @@ from tests.fakes.plans import plan_for
 
 STALE = Conf(present=True, fsid=facts.OURS, mon_host="192.0.2.1")
 STEP = MgrStep(
+    phase=Phase.MGRS,
     changes=(),
     fsid=facts.OURS,
     mons=facts.MONS,
@@ -24,7 +26,7 @@ STEP = MgrStep(
 def lacking(context):
     return [
         str(host.name)
-        for host in context.facts.hosts.values()
+        for host in context.view.hosts.values()
         if daemon_repair.parse_mon_host(host.conf.mon_host)
         != daemon_repair.parse_mon_host(facts.MON_HOST)
     ]

@@ -7,13 +7,14 @@ import pytest
 from orchestrator.model.daemons.turn import Turn
 from orchestrator.model.facts import DaemonType, StopAnswer, Taint
 from orchestrator.model.objects import Objects
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import Action, Change, KeyStep, Plan
 from orchestrator.planning import requested_restarts
 from orchestrator.planning.gate import Gate, admit
 from orchestrator.planning.retirement import host_requests
 from orchestrator.reconcile import planner
 from tests.fakes import clusters, facts
-from tests.fakes.plans import plan_for
+from tests.fakes.plans import inputs_for, plan_for
 from tests.fakes.retirement import (
     SPEC,
     asked,
@@ -44,7 +45,7 @@ def with_mons(found, members, quorum):
 
 
 def code(found, name, **given):
-    objection = Gate(spec=given.pop("spec", facts.spec()), facts=found, **given).objection(name)
+    objection = Gate(spec=given.pop("spec", facts.spec()), view=found, **given).objection(name)
     return objection and objection.code
 
 
@@ -119,7 +120,7 @@ def test_a_reboot_is_not_held_up_by_its_own_maintenance():
 
 
 def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
-    gate = Gate(spec=facts.spec(), facts=in_maintenance(cluster()))
+    gate = Gate(spec=facts.spec(), view=in_maintenance(cluster()))
     assert gate.objection_to_monmap((), ["a"]).code == "HostInMaintenance"
     assert gate.objection_to_monmap(["d"], ["a"]) is None
 
@@ -136,7 +137,7 @@ def test_no_mon_leaves_if_the_quorum_would_then_need_one_in_maintenance():
 )
 def test_a_requested_restart_passes_the_gate_too(found, why, name, mode):
     queue = requested_restarts.in_order({name}, found)
-    assert requested_restarts.refusal(Gate(spec=facts.spec(), facts=found), queue)
+    assert requested_restarts.refusal(Gate(spec=facts.spec(), view=found), queue)
     seen = in_ceph(found, intents={**found.cluster.intents, f"restart/{name}": {}})
     wanted = Objects(cluster=clusters.cluster(**SPEC), children=())
     planned = planner.plan(wanted, seen, planner.Memory(mode=mode))
@@ -152,13 +153,13 @@ def drained(found):
 
 
 def test_no_osd_restarts_until_a_drain_has_ended():
-    gate = Gate(spec=facts.spec(), facts=drained(cluster()))
+    gate = Gate(spec=facts.spec(), view=drained(cluster()))
     assert gate.objection("osd.0").code == "NodeCordoned"
     assert gate.objection_to_all(["osd.0", "osd.2"]).host == "store-c"
 
 
 def test_an_osd_that_has_failed_may_get_its_old_settings_during_a_maintenance():
-    gate = Gate(spec=facts.spec(), facts=with_osd(in_maintenance(cluster(), "store-b"), up=False))
+    gate = Gate(spec=facts.spec(), view=with_osd(in_maintenance(cluster(), "store-b"), up=False))
     assert gate.objection_to_all(["osd.0"]).code == "HostInMaintenance"
     assert gate.objection_to_all(["osd.0", "osd.2"]) is None
 
@@ -202,8 +203,16 @@ def test_no_restart_upgrades_a_daemon_before_its_turn():
 )
 def test_while_copies_are_missing_a_look_counts_them_before_a_rotation(answers, asks, is_admitted):
     change = Change(action=Action.ROTATE, subject="osd.0", reason="", stops="osd.0")
-    step = KeyStep(changes=(change,), fsid=None, mons=(), admin_host="store-a", roles={}, hosts={})
+    step = KeyStep(
+        phase=Phase.KEYS,
+        changes=(change,),
+        fsid=None,
+        mons=(),
+        admin_host="store-a",
+        roles={},
+        hosts={},
+    )
     seen = in_ceph(with_osd(cluster(), up=False), ok_to_stop=answers)
-    planned = admit(Plan(steps=(step,)), facts.spec(), seen)
+    planned = admit(Plan(steps=(step,)), inputs_for(seen))
     assert (planned.asks, bool(planned.steps)) == (asks, is_admitted)
     assert [reason.code for reason in planned.blocked] == ["RestartWaits"] * (not is_admitted)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     Action,
     Change,
@@ -30,9 +31,9 @@ def change(subject):
 
 
 MONS = MonStep(**BASE, changes=(change("mon.a"),), targets=(), new_cluster=True)
-MGRS = MgrStep(**BASE, changes=(change("mgr.a"),), targets=(), modules=())
-OSDS = OsdStep(**BASE, changes=(change("osd"),), hosts=())
-CONFIG = ConfigStep(**BASE, changes=(change("config"),))
+MGRS = MgrStep(phase=Phase.MGRS, **BASE, changes=(change("mgr.a"),), targets=(), modules=())
+OSDS = OsdStep(phase=Phase.OSDS, **BASE, changes=(change("osd"),), hosts=())
+CONFIG = ConfigStep(phase=Phase.SETTINGS, **BASE, changes=(change("config"),))
 HOSTS = facts.empty("store-a", "store-b")
 
 

@@ -6,14 +6,12 @@ from types import MappingProxyType
 import pytest
 
 from orchestrator import planning
-from orchestrator.kinds import all_resources as beside
 from orchestrator.kinds.pools.spec import BlockPoolSpec
 from orchestrator.model.facts import DaemonType, Facts
 from orchestrator.model.names import ObjectKey
-from orchestrator.model.objects import Child, Objects
+from orchestrator.model.objects import Child
 from orchestrator.model.plan import ConfigStep, CreationStep, MgrStep, MonStep, OsdStep
 from tests.fakes import facts
-from tests.fakes.clusters import cluster
 from tests.fakes.plans import plan_for
 
 SPEC = facts.spec(mgr={"count": 2})
@@ -89,8 +87,7 @@ def test_without_a_quorum_no_object_is_taken_for_missing(active):
         key=ObjectKey("CephBlockPool", "rook-ceph", "images"),
         spec=BlockPoolSpec.model_validate({"replicated": {"size": 3}}),
     )
-    objects = Objects(cluster=cluster(), children=(pool,))
-    assert beside.plan(objects, replace(seen, cluster=None), plan).steps == plan.steps
+    assert plan_for(SPEC, replace(seen, cluster=None), children=(pool,)).steps == plan.steps
 
 
 def test_running_mons_without_a_quorum_are_awaited():

@@ -2,6 +2,7 @@
 
 import pytest
 
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Action, Change, ConfigStep, MonStep, Plan
 from orchestrator.planning import skipped_steps
 from tests.fakes import facts
@@ -10,7 +11,7 @@ from tests.fakes import facts
 def step(kind, *subjects, **more):
     changes = tuple(Change(action=Action.SET, subject=name, reason="as asked") for name in subjects)
     base = {"changes": changes, "fsid": facts.OURS, "mons": facts.MONS, "admin_host": "store-a"}
-    return kind(**base, **more)
+    return kind(phase=Phase.SETTINGS, **base, **more)
 
 
 MON = step(MonStep, "mon.d", targets=(), new_cluster=False)

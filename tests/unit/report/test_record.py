@@ -7,6 +7,7 @@ import pytest
 
 from orchestrator.model.facts import Cluster, DaemonType, Facts, Mgr, MonMember, Osd
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import OsdStep, Plan, Reason
 from orchestrator.reconcile.one_round import Result
 from orchestrator.report.record import (
@@ -22,6 +23,7 @@ from tests.fakes import reports
 
 BLOCKED = Reason(code="NoHosts", message="check -i")
 STEP = OsdStep(
+    phase=Phase.OSDS,
     changes=(reports.change("osd on /dev/sdb"),),
     hosts=(),
     fsid=fakes.OURS,

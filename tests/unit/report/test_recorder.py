@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 
 from orchestrator.ansible.results.events import Progress
 from orchestrator.model.facts import Facts
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import MgrStep, Plan
 from orchestrator.reconcile.one_round import Result
 from orchestrator.report.record import Ending, RunRecord
@@ -14,6 +15,7 @@ from tests.fakes.clusters import cluster
 
 NOW = datetime(2030, 1, 2, 3, 4, 5, 678901, tzinfo=UTC)
 STEP = MgrStep(
+    phase=Phase.MGRS,
     changes=(reports.change("mgr.a"),),
     targets=(),
     modules=(),

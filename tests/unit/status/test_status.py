@@ -8,6 +8,7 @@ import pytest
 
 from orchestrator import status
 from orchestrator.model.outcome import Failure, Outcome
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, ConfigStep, MgrStep, OsdHost, OsdStep, Plan, Reason
 from tests.fakes import facts
 from tests.fakes.clusters import cluster
@@ -93,13 +94,16 @@ def test_asking_an_image_has_rooks_message():
 
 
 def test_a_thousand_osds_make_no_long_message():
-    step = OsdStep(hosts=(restarting("node-1", *range(1000)),), **BASE)
+    step = OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", *range(1000)),), **BASE)
     assert len(summary(None, status.running_step_condition(step))["message"]) <= 2000
 
 
 def test_interrupted_restarts_are_not_called_progress():
     left = summary(
-        None, status.running_step_condition(OsdStep(hosts=(restarting("node-1", 0),), **BASE))
+        None,
+        status.running_step_condition(
+            OsdStep(phase=Phase.OSDS, hosts=(restarting("node-1", 0),), **BASE)
+        ),
     )
     assert status.mark_no_active_run(left, NOW)["message"].startswith("no run is active; ")
 
@@ -108,12 +112,16 @@ def test_interrupted_restarts_are_not_called_progress():
     ("step", "message"),
     [
         (MON, "Configuring Ceph Mons"),
-        (ConfigStep(settings=(), **BASE), "Configuring the Ceph cluster"),
-        (MgrStep(targets=(), modules=(), **BASE), "Configuring Ceph Mgr(s)"),
-        (AbsentStep(**BASE), "Removing Ceph daemons"),
-        (OsdStep(hosts=(), **BASE), "Configuring Ceph OSDs"),
+        (ConfigStep(phase=Phase.SETTINGS, settings=(), **BASE), "Configuring the Ceph cluster"),
+        (MgrStep(phase=Phase.MGRS, targets=(), modules=(), **BASE), "Configuring Ceph Mgr(s)"),
+        (AbsentStep(phase=Phase.MONS, **BASE), "Removing Ceph daemons"),
+        (OsdStep(phase=Phase.OSDS, hosts=(), **BASE), "Configuring Ceph OSDs"),
         (
-            OsdStep(hosts=(restarting("node-1", 0), restarting("node-2", 3, 4)), **BASE),
+            OsdStep(
+                phase=Phase.OSDS,
+                hosts=(restarting("node-1", 0), restarting("node-2", 3, 4)),
+                **BASE,
+            ),
             (
                 'Processing OSD 0 on node "node-1", Processing OSD 3 on node "node-2", '
                 'Processing OSD 4 on node "node-2"'
@@ -216,7 +224,7 @@ def test_a_transition_is_another_status_or_another_message():
     same = summary(None, status.running_step_condition(MON), first, NOW + timedelta(minutes=1))
     other = summary(
         None,
-        status.running_step_condition(OsdStep(hosts=(), **BASE)),
+        status.running_step_condition(OsdStep(phase=Phase.OSDS, hosts=(), **BASE)),
         same,
         NOW + timedelta(minutes=2),
     )

@@ -7,6 +7,7 @@ from orchestrator.ansible.arguments import host_variables
 from orchestrator.model.daemons.resources import DaemonResources
 from orchestrator.model.disks.decisions import Mode, WantedDevice
 from orchestrator.model.facts import DaemonType
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     AbsentStep,
     MgrStep,
@@ -25,9 +26,9 @@ AMOUNTS = DaemonResources(memory_limit=7, memory_request=5, cpu_limit=1500)
 
 def osds(**values):
     host = OsdHost(host="store-d", crush_location="", record="r", **values)
-    return host_variables.variables_by_host(OsdStep(hosts=(host,), **BASE), facts.healthy())[
-        "store-d"
-    ]
+    return host_variables.variables_by_host(
+        OsdStep(phase=Phase.OSDS, hosts=(host,), **BASE), facts.healthy()
+    )["store-d"]
 
 
 def test_device_options_are_plain_values_for_yaml():
@@ -69,7 +70,9 @@ def test_device_options_are_plain_values_for_yaml():
 def test_the_keys_leave_a_host_with_its_last_mon_and_its_data(name, data, expected):
     mon = RemovedDaemon(type=DaemonType.MON, id=name, host="store-c", data=data)
 
-    found = host_variables.variables_by_host(AbsentStep(daemons=(mon,), **BASE), facts.healthy())
+    found = host_variables.variables_by_host(
+        AbsentStep(phase=Phase.MONS, daemons=(mon,), **BASE), facts.healthy()
+    )
 
     assert found["store-c"].get("mon_keys_removed", False) is expected
 
@@ -78,7 +81,7 @@ def test_only_limits_are_given_to_the_supervisor():
     target = PlacedDaemon(id="a", host="store-d", record="r", resources=AMOUNTS)
 
     found = host_variables.variables_by_host(
-        MgrStep(targets=(target,), modules=(), **BASE), facts.healthy()
+        MgrStep(phase=Phase.MGRS, targets=(target,), modules=(), **BASE), facts.healthy()
     )
 
     limits = {"memory_limit": 7, "cpu_limit": 1500}
@@ -104,7 +107,9 @@ def test_a_type_whose_role_takes_nothing_away_goes_with_its_whole_description(mo
     monkeypatch.setattr(host_variables, "REMOVING", frozenset({DaemonType.MON}))
     gone = RemovedDaemon(type=DaemonType.MGR, id="b", host="store-b", data=Remains.DELETE)
 
-    found = host_variables.variables_by_host(AbsentStep(daemons=(gone,), **BASE), facts.healthy())
+    found = host_variables.variables_by_host(
+        AbsentStep(phase=Phase.MONS, daemons=(gone,), **BASE), facts.healthy()
+    )
 
     assert found == {
         "store-b": {

@@ -2,6 +2,7 @@
 
 from orchestrator.ansible.arguments import settings
 from orchestrator.model.names import OsdId
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     ConfigOption,
     ConfigSetting,
@@ -20,11 +21,11 @@ PLAIN = ConfigSetting(section="osd", name="x", value="1")
 
 
 def test_a_step_without_settings_gives_no_more_variables():
-    assert settings.config_variables(ConfigStep(**BASE)) == {
+    assert settings.config_variables(ConfigStep(phase=Phase.SETTINGS, **BASE)) == {
         "config_settings": [],
         "config_removed_users": [],
     }
-    assert settings.mgr_variables(MgrStep(**BASE, targets=(), modules=())) == {
+    assert settings.mgr_variables(MgrStep(phase=Phase.MGRS, **BASE, targets=(), modules=())) == {
         "mgr_modules": [],
         "mgr_active_timeout": 0,
     }
@@ -35,7 +36,9 @@ def test_secrets_go_where_nothing_is_shown():
         section="osd", name="y", value="sha256:1", secret=SecretKey(name="n", key="k")
     )
     told = ConfigSetting(section="client", name="smtp_password", value="hunter2")
-    found = settings.config_variables(ConfigStep(**BASE, settings=(PLAIN, named, told)))
+    found = settings.config_variables(
+        ConfigStep(phase=Phase.SETTINGS, **BASE, settings=(PLAIN, named, told))
+    )
 
     assert found["config_settings"] == [{"section": "osd", "name": "x", "value": "1"}]
     assert found["config_secret_settings"] == [
@@ -47,6 +50,7 @@ def test_secrets_go_where_nothing_is_shown():
 def test_everything_else_of_a_config_step():
     option = ConfigOption(section="osd", name="z")
     step = ConfigStep(
+        phase=Phase.SETTINGS,
         **BASE,
         removed=(option,),
         released=(option,),
@@ -99,6 +103,7 @@ def test_settings_that_we_do_not_own_come_first_in_a_new_cluster():
 
 def test_modules_and_the_dashboard():
     step = MgrStep(
+        phase=Phase.MGRS,
         **BASE,
         targets=(),
         modules=(ModuleSetting(name="dashboard", enabled=True, serves=Service(port=8443)),),

@@ -6,6 +6,7 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.model.disks.decisions import WantedDevice
 from orchestrator.model.facts import DaemonType, FactsQuery, Restarts
 from orchestrator.model.names import HostName
+from orchestrator.model.phases import Phase
 from orchestrator.model.plan import (
     AbsentStep,
     ConfigSetting,
@@ -107,6 +108,7 @@ def test_a_mon_step(new_cluster):
 
 def test_a_mgr_step_groups_by_host():
     step = MgrStep(
+        phase=Phase.MGRS,
         targets=tuple(
             PlacedDaemon(id=name, host=HostName("store-d"), record=f"r{name}") for name in "ab"
         ),
@@ -132,7 +134,9 @@ def test_a_mgr_step_groups_by_host():
 
 
 def test_a_step_with_only_modules_runs_on_the_admin_host():
-    step = MgrStep(targets=(), modules=(ModuleSetting(name="alerts", enabled=False),), **BASE)
+    step = MgrStep(
+        phase=Phase.MGRS, targets=(), modules=(ModuleSetting(name="alerts", enabled=False),), **BASE
+    )
 
     _, targets, hosts, extra = for_step(step)
 
@@ -142,7 +146,9 @@ def test_a_step_with_only_modules_runs_on_the_admin_host():
 
 
 def test_a_config_step_runs_on_the_admin_host():
-    playbook, targets, hosts, extra = for_step(ConfigStep(settings=(SETTING,), **BASE))
+    playbook, targets, hosts, extra = for_step(
+        ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **BASE)
+    )
 
     assert (playbook, targets) == ("config.yml", ("store-a",))
     assert hosts == {"store-a": {}, "store-b": {}, "store-c": {}}
@@ -157,6 +163,7 @@ def test_a_config_step_runs_on_the_admin_host():
 
 def test_an_osd_step_names_devices_without_empty_fields():
     step = OsdStep(
+        phase=Phase.OSDS,
         hosts=(
             OsdHost(
                 host=HostName("store-d"),
@@ -183,7 +190,7 @@ def test_an_osd_step_names_devices_without_empty_fields():
 
 
 def test_a_mon_host_that_does_not_answer_is_not_in_the_limit():
-    step = ConfigStep(settings=(SETTING,), **BASE)
+    step = ConfigStep(phase=Phase.SETTINGS, settings=(SETTING,), **BASE)
 
     _, _, hosts, _ = for_step(step, facts.changed(HOSTS, facts.silent("store-b")))
 
@@ -193,7 +200,9 @@ def test_a_mon_host_that_does_not_answer_is_not_in_the_limit():
 def test_a_mon_without_a_known_host_keeps_its_address():
     mons = (*facts.MONS[:2], PlacedMon(name="c", host=None, address="192.0.2.3"))
 
-    _, _, _, extra = for_step(ConfigStep(settings=(), **{**BASE, "mons": mons}))
+    _, _, _, extra = for_step(
+        ConfigStep(phase=Phase.SETTINGS, settings=(), **{**BASE, "mons": mons})
+    )
 
     assert extra["ceph_mons"][2] == {
         "name": "c",
@@ -204,7 +213,9 @@ def test_a_mon_without_a_known_host_keeps_its_address():
 
 
 def test_after_a_step_for_objects_only_the_leading_mon_reports():
-    step = ObjectStep(roles={"pools": {"pools_wanted": []}}, hosts={}, **BASE)
+    step = ObjectStep(
+        phase=Phase.RESOURCES, roles={"pools": {"pools_wanted": []}}, hosts={}, **BASE
+    )
     assert set(for_step(step)[2]) == {"store-a", "store-b", "store-c"}  # nobody leads
     led = facts.with_daemon(HOSTS, "store-b", DaemonType.MON, mon_state="leader")
 
@@ -232,6 +243,7 @@ def removed(kind, name, host, data=Remains.KEEP):
 
 def test_an_absent_step_groups_by_host_and_kind():
     step = AbsentStep(
+        phase=Phase.MONS,
         daemons=(
             removed(DaemonType.MGR, "b", "store-b", Remains.DELETE),
             removed(DaemonType.OSD, "1", "store-b"),
@@ -257,7 +269,7 @@ def test_an_absent_step_groups_by_host_and_kind():
 
 
 def test_a_mon_of_no_known_host_leaves_the_map_on_the_admin_host():
-    found = for_step(AbsentStep(unmapped=("d",), **BASE))
+    found = for_step(AbsentStep(phase=Phase.MONS, unmapped=("d",), **BASE))
 
     assert (found[1], found[3]["mon_unmapped"]) == (("store-a",), ["d"])
 
@@ -271,8 +283,8 @@ def creation():
     disks = OsdHost(host="store-c", crush_location="root=default host=store-c", record="z")
     parts = (
         MonStep(targets=tuple(placed), new_cluster=True, **BASE),
-        MgrStep(targets=(placed[1],), modules=(), **BASE),
-        OsdStep(hosts=(disks,), **BASE),
+        MgrStep(phase=Phase.MGRS, targets=(placed[1],), modules=(), **BASE),
+        OsdStep(phase=Phase.OSDS, hosts=(disks,), **BASE),
     )
     return CreationStep(parts=parts, **BASE)
 
@@ -306,6 +318,7 @@ def test_restarts_and_whom_to_ask_about_next_are_named_only_when_there_are_any()
         OsdHost(host="store-b", crush_location="", record="r"),
     )
     step = OsdStep(
+        phase=Phase.OSDS,
         hosts=hosts,
         changes=(),
         fsid=facts.OURS,
@@ -331,7 +344,9 @@ def test_services_are_for_their_hosts_and_come_with_any_step():
     gone = WantedService(name="crash", present=False, settings={"as_found": True})
     services = (HostServices(host=HostName("store-d"), services=(wanted, gone)),)
 
-    playbook, targets, hosts, extra = for_step(HostStep(services=services, **BASE))
+    playbook, targets, hosts, extra = for_step(
+        HostStep(phase=Phase.HOST_SERVICES, services=services, **BASE)
+    )
 
     assert (playbook, targets, extra["service_hosts"]) == ("hosts.yml", ("store-a",), ["store-d"])
     assert hosts["store-d"] == {

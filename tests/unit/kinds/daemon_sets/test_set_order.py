@@ -14,10 +14,11 @@ from orchestrator.model.disks import retirement
 from orchestrator.model.facts import AuthEntity, DaemonType, Filesystem, HeldPort
 from orchestrator.model.names import ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout
 from orchestrator.model.stored_requests.retirements import HostGoal, HostRequest
 from orchestrator.planning.keys import members
 from tests.fakes import clusters, facts
+from tests.fakes.plans import propose_with
 from tests.unit.kinds.nfs.test_nfs_planning import fresh, with_host, with_view
 
 POOL = {"replicated": {"size": 3}}
@@ -50,7 +51,7 @@ def planned(kind, seen, **fields):
     model = next(row.spec for row in CHILDREN if row.name == name)
     child = Child(key=ObjectKey(name, "rook-ceph", "s"), spec=model.model_validate(spec | fields))
     wanted = Objects(cluster=clusters.cluster(), children=(child,))
-    return all_resources.plan(wanted, seen, Plan(admin_host="store-a"))
+    return propose_with(all_resources.propose, wanted, seen, Layout(admin_host="store-a"))
 
 
 def running(kind, *states, pods=False):
@@ -189,8 +190,11 @@ def test_the_status_names_a_stuck_daemon_while_its_repair_waits_for_a_run():
 
 
 def test_a_daemon_whose_resource_left_the_manifest_is_named_too():
-    plan = all_resources.plan(
-        Objects(cluster=clusters.cluster(), children=()), running("rgw", STUCK), Plan()
+    plan = propose_with(
+        all_resources.propose,
+        Objects(cluster=clusters.cluster(), children=()),
+        running("rgw", STUCK),
+        Layout(),
     )
     assert "rgw.s.a runs and does not serve" in status.end_of_pass_condition(plan, None).lacking
 

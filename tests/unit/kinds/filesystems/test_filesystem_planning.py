@@ -73,7 +73,7 @@ def room(*mds, hosts="abc", without="", **view):
 
 def mds(on, name, **values):
     spec = read(SPEC)
-    own = Daemons(name="files", spec=spec, cluster=cluster().spec, facts=facts.healthy())
+    own = Daemons(name="files", spec=spec, cluster=cluster().spec, view=facts.healthy())
     record = own._entry(name)["record"]
     return on, facts.daemon(DaemonType.MDS, name, **{"record": record, **values})
 

@@ -9,7 +9,8 @@ from orchestrator.kinds.mirroring import health
 from orchestrator.kinds.pools import mirroring
 from orchestrator.model.applications.mirroring import Copies, DirectoryCopy, ImageGroup, Mirrored
 from orchestrator.model.names import HostName
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout
+from tests.fakes.plans import propose_with
 from tests.unit.kinds.mirroring.test_pool_mirroring import FINE, ON, known, objects, pool
 
 EARLY, LATE, NOW = (f"2026-01-01T{time}:00Z" for time in ("10:00", "11:55", "12:00"))
@@ -64,7 +65,9 @@ def test_a_pool_without_peer_and_images_is_not_listed():
 )
 def test_a_stuck_pool_is_a_note_that_blocks_nothing(there, code):
     facts = facts_with(replace(SENT, there=there))
-    plan = all_resources.plan(objects(pool(ON)), facts, Plan(admin_host=HostName("store-a")))
+    plan = propose_with(
+        all_resources.propose, objects(pool(ON)), facts, Layout(admin_host=HostName("store-a"))
+    )
     assert (code in [note.code for note in plan.notices], plan.blocked) == (True, ())
 
 

@@ -16,7 +16,7 @@ from orchestrator.model.applications.mirroring import Mirrored
 from orchestrator.model.facts import AuthEntity, Pool, UserSecret
 from orchestrator.model.names import HostName, ObjectKey
 from orchestrator.model.objects import Child, Objects
-from orchestrator.model.plan import Plan
+from orchestrator.model.plan import Layout
 from tests.fakes.clusters import cluster
 from tests.unit.kinds.pools.test_pool_planning import room
 
@@ -84,7 +84,7 @@ def entries(plan):
 def test_a_new_pool_its_namespace_and_their_mirroring_are_one_run_in_this_order():
     found = room(intents={}, made={})
     plans = every_kind.plan_each_kind(objects(pool(ON), namespace({})), found)
-    step = every_kind.merge_into_step(plans, Plan(admin_host=HostName("store-a")))
+    step = every_kind.merge_into_step(plans, Layout(admin_host=HostName("store-a")))
 
     assert list(step.roles) == ["pools", "rados_namespaces", "mirroring"]
     assert [one["name"] for one in entries(step)] == ["pool/images", "pool/images/team"]

@@ -2,10 +2,10 @@
 
 import pytest
 
-from orchestrator.kinds import leaving
 from tests.applications import sites as guide
+from tests.fakes.plans import deletion_plan
 from tests.unit.kinds.object_stores.test_object_store_planning import POOLS, SMALLEST
-from tests.unit.kinds.test_site_planning import CLUSTER_PLAN, objects, planned, seen
+from tests.unit.kinds.test_site_planning import LAYOUT, objects, planned, seen
 
 STORE = {"kind": "CephObjectStore", "metadata": {"name": "objects"}, "spec": SMALLEST}
 KEY, NUMBER = "CephObjectStoreAccount/objects/sales", "RGW00000000000000001"
@@ -47,5 +47,5 @@ def test_what_could_not_work_is_refused(index, change, words):
 def test_an_account_is_needed_by_its_user():
     made = {KEY: f"hash/{NUMBER}/root-sales-{META}", "CephObjectStoreUser/objects/bob": f"x-{META}"}
     wanted = objects(guide.account("objects"))
-    plan = leaving.plan_deletion(wanted.children[:1], wanted, seen(*POOLS, made=made), CLUSTER_PLAN)
+    plan = deletion_plan(wanted.children[:1], wanted, seen(*POOLS, made=made), LAYOUT)
     assert "is needed by CephObjectStoreUser/objects/bob" in plan.blocked[0].message

@@ -34,7 +34,7 @@ def gateways(gateway=None, **hosts):
         store="s",
         spec=ObjectStoreSpec.model_validate_json(json.dumps(spec)),
         cluster=facts.spec(),
-        facts=replace(seen, hosts=facts.hosts(*changed)),
+        view=replace(seen, hosts=facts.hosts(*changed)),
     )
 
 

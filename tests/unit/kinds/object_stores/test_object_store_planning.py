@@ -63,7 +63,7 @@ def gateway(name, spec=SMALLEST, store="objects", **values):
         store=store,
         spec=ObjectStoreSpec.model_validate(spec),
         cluster=cluster().spec,
-        facts=Facts(hosts={}),
+        view=Facts(hosts={}),
     )
     record = wanted.record(name)
     return facts.daemon(

@@ -63,7 +63,7 @@ def pods(*pools, daemons=(), config=(), users=()):
 
 def served(spec=SMALLEST, seconds=60.0):
     """Return the facts of the gateway daemon as it runs after a reconcile pass."""
-    record = PodGateways(child=child(spec), facts=pods()).entry(ID)["record"]
+    record = PodGateways(child=child(spec), view=pods()).entry(ID)["record"]
     return facts.daemon(DaemonType.RGW, ID, record=record, running_seconds=seconds)
 
 

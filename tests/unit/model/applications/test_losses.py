@@ -8,18 +8,18 @@ from orchestrator.ansible.arguments import variables
 from orchestrator.kinds import all_resources, states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.model.applications import losses
-from orchestrator.model.plan import Action, Change, ObjectPlan, Plan
+from orchestrator.model.plan import Action, Change, Layout, ObjectPlan, Plan
 from orchestrator.status import condition_times
 from tests.fakes import pools
+from tests.fakes.plans import propose_with
 
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 WANTED = pools.described("CephBlockPool", {})
-CLUSTER_PLAN = Plan(admin_host=next(iter(pools.stored().hosts)))
+NOTHING_TO_DO = Plan()
+LAYOUT = Layout(admin_host=next(iter(pools.stored().hosts)))
 CREATION = Change(action=Action.CREATE, subject="pool images", reason="3 replicas")
 LOSS = replace(losses.mark(CREATION).loss, owner="CephBlockPool/images")
-STEP = all_resources.merge_into_step(
-    [ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], CLUSTER_PLAN
-)
+STEP = all_resources.merge_into_step([ObjectPlan(changes=(replace(CREATION, loss=LOSS),))], LAYOUT)
 BEFORE = "pool images is gone from Ceph. It is made again, new and empty: what it held is lost"
 AFTER = (
     "pool images was gone from Ceph at 2026-01-01T11:00:00Z, so it is new and empty: what it held "
@@ -33,7 +33,7 @@ def after_the_run():
     return pools.stored(pools.IMAGES, intents={name: records[name] | stamp for name in records})
 
 
-def cluster_status(facts, plan=CLUSTER_PLAN, previous=None):
+def cluster_status(facts, plan=NOTHING_TO_DO, previous=None):
     condition = status.end_of_pass_condition(plan, None)
     return status.build_status(WANTED.cluster, facts, condition, previous or {}, NOON)
 
@@ -48,11 +48,11 @@ def test_the_status_tells_before_the_run_and_only_once_after_a_failed_run():
 
 
 def test_the_plan_tells_after_the_run_while_the_manifest_has_the_resource():
-    plan = all_resources.plan(WANTED, after_the_run(), CLUSTER_PLAN)
+    plan = propose_with(all_resources.propose, WANTED, after_the_run(), LAYOUT)
     assert plan.converged
     assert [(notice.code, notice.message) for notice in plan.notices] == [("NewAndEmpty", AFTER)]
-    assert not all_resources.plan(
-        replace(WANTED, children=()), after_the_run(), CLUSTER_PLAN
+    assert not propose_with(
+        all_resources.propose, replace(WANTED, children=()), after_the_run(), LAYOUT
     ).notices
 
 

@@ -6,8 +6,7 @@ import pytest
 
 from orchestrator.model.adoption import HostAdoption
 from orchestrator.model.facts import Setting, Unfinished
-from orchestrator.planning import operations
-from orchestrator.planning.handover import release
+from orchestrator.reconcile import planner
 from tests.fakes import facts
 from tests.fakes.foreign import ADMIN, MGRS, adopted, on_hosts, running_with, untouched, with_line
 from tests.fakes.plans import plan_for
@@ -26,7 +25,9 @@ def stored(value):
 
 
 def released(seen):
-    return release.plan(plan(seen), seen, operations.unfinished(facts.spec(), seen))
+    return plan_for(
+        facts.spec(mgr={"count": 2}), seen, memory=planner.Memory(mode=planner.Release())
+    )
 
 
 def test_hosts_with_daemons_are_recorded_first_and_only_once():

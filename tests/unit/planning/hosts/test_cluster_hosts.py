@@ -123,7 +123,7 @@ def test_localhost_with_a_mon_of_an_unknown_cluster_prevents_a_new_one():
 def test_a_deletion_looks_at_a_workstation_that_may_have_been_a_host():
     found = inventory(workstation(hostname="localhost"), store("store-a"))
 
-    assert cluster_hosts.drop_unrelated_hosts(found, deleting=True) == found
+    assert cluster_hosts.drop_unrelated_hosts(found, deleting=True).hosts == found.hosts
     assert list(cluster_hosts.drop_unrelated_hosts(found).hosts) == ["store-a"]
 
 

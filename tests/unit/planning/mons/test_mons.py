@@ -150,7 +150,7 @@ def test_no_mon_is_restarted_while_another_did_not_come_back_from_it():
     seen = replace(seen, cluster=replace(view, mons=(*view.mons, *more)))
     places = Mons(placed=facts.MONS)
 
-    assert not Gate(spec=facts.spec(), facts=seen).objection("mon.b")
+    assert not Gate(spec=facts.spec(), view=seen).objection("mon.b")
     found = [lines(one) for one in mons.steps(seen, facts.OURS, places, mons.Beginning())]
     assert found == [["start mon.a on store-a: ceph-mon@a is failed"]]
     assert [one.code for one in mons.postponed_restart_reasons(seen, facts.OURS, places)] == [

@@ -5,14 +5,15 @@ from dataclasses import replace
 import pytest
 
 from orchestrator.console import documents, forecasts
-from orchestrator.model.disks import pace
+from orchestrator.model.disks import edits, pace
 from orchestrator.model.disks.forecast import Forecast, Move, OsdFill, PoolForecast
 from orchestrator.model.facts import Setting
 from orchestrator.model.objects import Objects
 from orchestrator.model.plan import MoveStep
-from orchestrator.planning.moves import consequences, edits
+from orchestrator.planning.moves import consequences
 from orchestrator.planning.retirement import osd_requests
 from orchestrator.reconcile import planner
+from orchestrator.reconcile.forecast_answers import with_forecast
 from orchestrator.shared.stored import MOVE_INTENT, MOVE_REQUEST
 from tests.fakes import clusters, facts
 from tests.fakes.retirement import SPEC, asked, cluster, in_ceph, with_host, with_osd
@@ -35,7 +36,7 @@ def plan(found, annotations=None, memory=None, **answer):
     memory = memory or planner.Memory()
     questions = planner.plan(wanted, found, memory).edits
     told = facts.view(forecast=Forecast(**answer))
-    return planner.plan(wanted, consequences.with_answer(found, questions, told), memory)
+    return planner.plan(wanted, with_forecast(found, questions, told), memory)
 
 
 def lines(planned):
@@ -87,7 +88,7 @@ def test_force_only_warns():
 
 def test_a_pool_keeps_its_size_if_the_copies_have_no_room():
     found, spec = pools.room(pools.IMAGES), {"replicated": {"size": 4}}
-    (edit,) = edits.of_pools(pools.planned(spec, found).roles, found)
+    (edit,) = (edit for change in pools.planned(spec, found).changes for edit in change.moves)
     assert edit == {"key": "pool images", "pool": "images", "copies": 4}
     planned = pools.planned(spec, in_ceph(found, forecast=Forecast(harms={edit["key"]: "few"})))
     assert (planned.changes, codes(planned.blocked)) == ((), {"DataHasNoRoom": False})

@@ -8,7 +8,7 @@ from orchestrator.model.facts import Service
 from orchestrator.model.plan import HostStep, OsdStep
 from orchestrator.planning.services import host_services
 from tests.fakes import facts
-from tests.fakes.plans import plan_for
+from tests.fakes.plans import plan_for, steps_in
 
 CRASH = Service(name="crash", installed=True, active="active", enabled=True)
 ROTATE = Service(name="logrotate", installed=True, active="inactive")
@@ -29,7 +29,7 @@ def room(*services):
 
 
 def lines(found, **spec):
-    steps = host_services.add_to_steps(facts.context(found, **spec), ())
+    steps = steps_in(host_services.propose, facts.context(found, **spec))
     return [
         f"{one.action} {one.subject} on {one.host}: {one.reason}"
         for step in steps
@@ -129,7 +129,7 @@ BEFORE = ("ceph-crash.service", KEYRING)
 def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it():
     ours = ready(facts.spec(), "crash", stays=BEFORE)
     idle = facts.changed(room(), facts.host("store-d", services=(ours,)))
-    (step,) = host_services.add_to_steps(facts.context(idle), ())
+    (step,) = steps_in(host_services.propose, facts.context(idle))
 
     (change,) = step.changes
     assert change.reason == (
@@ -138,8 +138,8 @@ def test_a_collector_that_was_there_before_stays_unless_the_manifest_forbids_it(
     )
     assert step.services[0].services[0].settings == {"as_found": True}
 
-    (step,) = host_services.add_to_steps(
-        facts.context(room(ours), crashCollector={"disable": True}), ()
+    (step,) = steps_in(
+        host_services.propose, facts.context(room(ours), crashCollector={"disable": True})
     )
 
     assert step.changes[0].reason == (

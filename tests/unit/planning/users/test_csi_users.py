@@ -10,7 +10,7 @@ from orchestrator.planning.services import host_services
 from orchestrator.planning.users import caps, csi_users
 from tests.fakes import facts
 from tests.fakes.foreign import MGRS
-from tests.fakes.plans import plan_for
+from tests.fakes.plans import plan_for, steps_in
 
 ASKED = {"security": {"cephx": {"csi": {"keyType": "aes"}}}}
 NEWEST = ("aes256k",)
@@ -39,7 +39,7 @@ def seen(auth=(), ciphers=NEWEST, **view):
 
 
 def work(found, **spec):
-    steps = host_services.add_to_steps(facts.context(found, **spec), ())
+    steps = steps_in(host_services.propose, facts.context(found, **spec))
     return [(change.reason, one.settings) for step in steps for change, one in _each(step)]
 
 

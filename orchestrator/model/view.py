@@ -1,0 +1,51 @@
+"""The view: the facts as the planners need them, beside what is decided or under way.
+
+Facts are what was seen, and no planner changes them. A view may leave out hosts, and show a host
+as it will be after an earlier step. `reconcile/views.py` builds the views of a plan.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, fields, replace
+from types import MappingProxyType
+
+from orchestrator.model.daemons.turn import USUAL, Rest, Turn
+from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.facts import Daemon, Facts, Host
+from orchestrator.model.names import DaemonName, HostName
+
+Turns = Mapping[tuple[HostName, DaemonName], Turn]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class View(Facts):
+    """A rule that needs no decision takes `Facts`, and so works with a view too.
+
+    - `upgrade`: the upgrade that is due or under way
+    - `turns`: what an upgrade, a conversion or a maintenance asks of each daemon
+    """
+
+    upgrade: Upgrade | None = None
+    turns: Turns = field(default_factory=dict)
+
+    @staticmethod
+    def of(facts: Facts) -> "View":
+        """Return a view in which nothing is decided yet, or `facts` if it is a view already."""
+        if isinstance(facts, View):
+            return facts
+        return View(**{part.name: getattr(facts, part.name) for part in fields(Facts)})
+
+    def turn(self, host: Host, daemon: Daemon) -> Turn:
+        turn = self.turns.get((host.name, daemon.name), USUAL)
+        return Turn(held=turn.held, rest=Rest.LABEL) if daemon.left_alone else turn
+
+    def with_turns(self, turns: Turns) -> "View":
+        """Return the view in which these daemons have these turns."""
+        return replace(self, turns={**self.turns, **turns}) if turns else self
+
+    def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":
+        """Return the view that has only these hosts."""
+        return replace(self, hosts=MappingProxyType(hosts))
+
+    def expecting(self, hosts: Mapping[HostName, Host]) -> "View":
+        """Return the view with some hosts as they will be after an earlier step."""
+        return self.with_hosts({**self.hosts, **hosts}) if hosts else self

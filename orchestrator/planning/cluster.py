@@ -1,0 +1,210 @@
+"""The planners of the CephCluster's own daemons and settings. The rooms below have the rules."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.model.daemons import supervisor
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.plan import Reason
+from orchestrator.planning import budgets, takeover
+from orchestrator.planning.config import config, moved_options, osd_faults
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import deleted_claims, mon_release, readiness
+from orchestrator.planning.inputs import Inputs, needs_admin_host
+from orchestrator.planning.location import unreachable_host_reasons
+from orchestrator.planning.mgrs import dashboard, mgr_removal, mgrs
+from orchestrator.planning.mons import failover_notices, mon_claims, mon_stores, mons
+from orchestrator.planning.options import full_ratios, mutes, resources
+from orchestrator.planning.osds import (
+    lockboxes,
+    osd_memory,
+    osd_moves,
+    osd_removal,
+    osd_updates,
+    osds,
+    passphrases,
+)
+from orchestrator.planning.proposals import NOTHING, Proposal
+from orchestrator.planning.recovery import census
+from orchestrator.planning.services import host_services, read_affinity
+from orchestrator.planning.upgrades import autoscaler
+from orchestrator.planning.users import (
+    bootstrap_users,
+    csi_users,
+    leftover_keys,
+    unfinished_creation,
+)
+
+FIRST_QUORUM = Reason(
+    code="NoQuorum",
+    message="the mons have no quorum yet; everything else is planned once they have one",
+)
+
+
+def propose_mons(inputs: Inputs) -> Proposal:
+    """Propose the steps that create, repair and remove mons. They need no quorum."""
+    context, places = inputs.location.context, inputs.location.mons
+    if context is None or places is None:
+        return NOTHING
+    spec, view, fsid = context.spec, context.view, context.fsid
+    with_damage = inputs.views.in_service
+    steps = (
+        *mon_claims.steps(context),
+        *mon_stores.steps(with_damage, fsid, places, context.admin_host),
+        *mons.steps(view, fsid, places, _beginning(context)),
+    )
+    proposal = Proposal(
+        steps=autoscaler.with_hold(steps, view),
+        blocked=(
+            *budgets.drained_node_reasons(spec, view),
+            *mon_claims.blocking_reasons(context, forming=places.forming),
+            *deleted_claims.lost_osd_reasons(view),
+            *places.blocked,
+            *mons.postponed_restart_reasons(view, fsid, places),
+            *mon_stores.store_problem_reasons(with_damage),
+            *unreachable_host_reasons(view),
+            *_unanswered_query_reasons(view),
+        ),
+        notices=(
+            *places.notices,
+            *mon_claims.notices(context),
+            *failover_notices.notices(spec, view, places),
+        ),
+    )
+    return proposal if inputs.layout.admin_host else _without_quorum(proposal, view)
+
+
+def _beginning(context: Context) -> mons.Beginning:
+    spec, unknown = context.spec, mon_release.unknown_options(context)
+    return mons.Beginning(
+        settings=(
+            *config.for_new_cluster(spec, context.mons, context.mgrs, unknown),
+            *osd_faults.workaround_settings(context),
+        ),
+        muting=mutes.plan_mutes(spec, None, csi_users.warnings_to_mute(spec, context.view)),
+        full_ratios=full_ratios.ratios_from_spec(spec),
+    )
+
+
+def _without_quorum(proposal: Proposal, facts: Facts) -> Proposal:
+    """Return the mons' proposal with the reason why nothing else is planned."""
+    if hopeless := census.hopeless_reason(facts):
+        return replace(proposal, steps=(), blocked=(hopeless, *unreachable_host_reasons(facts)))
+    if proposal.steps:
+        return replace(proposal, notices=(*proposal.notices, FIRST_QUORUM))
+    return replace(proposal, blocked=(*proposal.blocked, _no_quorum(facts)))
+
+
+def require_admin_host(inputs: Inputs, otherwise: Reason = FIRST_QUORUM) -> Proposal:
+    """Say why a command with one special task cannot change the cluster, if that is so."""
+    if inputs.layout.admin_host:
+        return NOTHING
+    blocked = (*inputs.location.findings.blocked, *propose_mons(inputs).blocked)
+    return Proposal(blocked=blocked or (otherwise,), vetoes=True)
+
+
+@needs_admin_host
+def propose_settings(_inputs: Inputs, context: Context) -> Proposal:
+    """Propose the steps that set options, mutes, caps, and the classes and weights of OSDs."""
+    return Proposal(
+        steps=(
+            *config.steps(context),
+            *moved_options.steps(context),
+            *unfinished_creation.steps(context),
+        ),
+        blocked=tuple(config.blocking_reasons(context)),
+    )
+
+
+@needs_admin_host
+def report_notices(inputs: Inputs, context: Context) -> Proposal:
+    """Give the notices about the cluster as it is, which need no step."""
+    spec, view = context.spec, inputs.views.in_service
+    return Proposal(
+        notices=(
+            *full_ratios.notices(view.cluster),
+            *mgrs.notices(context),
+            *leftover_keys.notices(view),
+            *passphrases.notices(view),
+            *lockboxes.lost_reasons(view),
+            *config.notices(context),
+            *resources.notices(spec),
+            *host_services.notices(spec, tuple(view.hosts.values())),
+            *csi_users.notices(spec, view),
+            *read_affinity.notices(spec, view.hosts.values()),
+        ),
+    )
+
+
+@needs_admin_host
+def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
+    """Propose the steps for mgrs, their modules and the dashboard."""
+    return Proposal(
+        steps=(
+            *autoscaler.with_hold(mgrs.steps(context), context.view),
+            *mgr_removal.mgr_steps(context),
+            *mgrs.module_and_dashboard_steps(context, inputs.outlook.restarted_modules),
+        ),
+        blocked=(
+            *mgrs.delayed_restarts(context),
+            *dashboard.refusals(context),
+            *dashboard.still_starting_reasons(context),
+        ),
+    )
+
+
+@needs_admin_host
+def report_daemons(inputs: Inputs, context: Context) -> Proposal:
+    """Name the daemons that do not serve yet, that are taken over, or whose class stays wrong."""
+    return Proposal(
+        blocked=tuple(readiness.starting_daemon_reasons(context)),
+        notices=(
+            *takeover.notices(context, inputs.views.in_service),
+            *osd_updates.Updates(context=context).notices,
+        ),
+    )
+
+
+@needs_admin_host
+def propose_osds(_inputs: Inputs, context: Context) -> Proposal:
+    """Propose the steps that create, start, restart and remove OSDs."""
+    disks, devices = osds.plan_osds(context), context.survey.devices
+    return Proposal(
+        steps=(
+            *disks.claims,
+            *autoscaler.with_hold(disks.steps, context.view),
+            *osd_moves.steps(context),
+            *osd_removal.steps(context),
+            *bootstrap_users.steps(context, disks.steps),
+        ),
+        later=disks.later,
+        blocked=disks.blocked,
+        notices=(*disks.notices, *osd_memory.notices(context.spec, context.view, devices)),
+        devices=devices,
+        restarts=disks.restarts,
+        asks=disks.asks,
+    )
+
+
+def _unanswered_query_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report queries that Ceph did not answer.
+
+    Steps that need the answers are not planned.
+    """
+    if facts.cluster and facts.cluster.unanswered:
+        sections = ", ".join(facts.cluster.unanswered)
+        why = "; ".join(facts.cluster.errors) or "no reason was given"
+        text = f"Ceph did not answer these questions: {sections} ({why})"
+        yield Reason(code="CephUnanswered", message=text, transient=True)
+
+
+def _no_quorum(facts: Facts) -> Reason:
+    states = ", ".join(
+        f"mon.{mon.id} on {host.name} is {mon.mon_state or supervisor.state_of(host, mon)}"
+        for host, mon in facts.daemons(DaemonType.MON)
+    )
+    text = f"the mons have no quorum ({states}); nothing else is done until they have one"
+    running = sum(mon.running for _, mon in facts.daemons(DaemonType.MON))
+    if 2 * running <= len(census.count(facts)):
+        text += ". If the missing mons are gone for good, run `orchestrator recover`"
+    return Reason(code="NoQuorum", message=text, transient=True)

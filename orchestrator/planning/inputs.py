@@ -1,0 +1,108 @@
+"""All that a planner gets. It has no steps: no planner sees those of another."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from functools import wraps
+from typing import TYPE_CHECKING
+
+from orchestrator.model.objects import Objects
+from orchestrator.model.plan import Layout
+from orchestrator.model.spec import CephClusterSpec
+from orchestrator.model.view import View
+from orchestrator.planning import facts_after_steps
+from orchestrator.planning.context import Context
+from orchestrator.planning.outlook import Outlook
+from orchestrator.planning.proposals import NOTHING, Proposal
+
+if TYPE_CHECKING:
+    from orchestrator.planning.mons.mon_places import Mons
+    from orchestrator.planning.packages.images import ImagePlan
+    from orchestrator.planning.packages.package_plan import PackagePlan
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Views:
+    """The same facts and decisions, each time with fewer hosts or daemons.
+
+    - `inventory`: all hosts, because the gate must count whatever is there
+    - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
+    - `in_service`: also without the OSDs and hosts that have left for good. Most planners use it.
+    """
+
+    inventory: View
+    usable: View
+    in_service: View
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Location:
+    """The result of the search for the cluster.
+
+    - `findings`: what the user must know of it, such as why the cluster must not be changed
+    - `is_refused`: the manifest cannot be applied at all
+    - `context`, `mons`: None unless it is known where the mons are, or will be
+    """
+
+    layout: Layout = field(default_factory=Layout)
+    findings: Proposal = NOTHING
+    is_refused: bool = False
+    context: Context | None = None
+    mons: "Mons | None" = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Inputs:
+    """The manifests, the views, and what earlier planners will have done.
+
+    - `packages`, `images`: these are decided first, because the views show the hosts with them
+    - `expected`: `location.context` as it will be after the steps for mons and mgrs so far
+    """
+
+    objects: Objects
+    views: Views
+    location: Location
+    packages: "PackagePlan"
+    images: "ImagePlan"
+    expected: Context | None = None
+    outlook: Outlook = field(default_factory=Outlook)
+
+    @property
+    def spec(self) -> CephClusterSpec:
+        return self.objects.cluster.spec
+
+    @property
+    def layout(self) -> Layout:
+        return self.location.layout
+
+    @property
+    def layout_for_prerequisites(self) -> Layout:
+        """The layout for what must precede any step, even the repair of mons without a quorum."""
+        context = self.location.context
+        is_repair = context and self.outlook.has_steps and not self.layout.admin_host
+        return context.layout if context and is_repair else self.layout
+
+    def after(self, proposal: Proposal) -> "Inputs":
+        """Return the inputs for the next planner."""
+        if not (proposal.steps or proposal.later or proposal.devices):
+            return self
+        expected = self.expected and facts_after_steps.predict_context(
+            self.expected, proposal.steps
+        )
+        return replace(self, expected=expected, outlook=self.outlook.after(proposal))
+
+
+Planner = Callable[[Inputs], Proposal]
+
+
+def needs_admin_host(propose: Callable[[Inputs, Context], Proposal]) -> Planner:
+    """Make a planner that proposes nothing while the cluster must not be changed.
+
+    Without a quorum, Ceph does not answer. Existing pools, for example, would seem to be missing.
+    """
+
+    @wraps(propose)
+    def planner(inputs: Inputs) -> Proposal:
+        context = inputs.expected
+        return propose(inputs, context) if context and inputs.layout.admin_host else NOTHING
+
+    return planner

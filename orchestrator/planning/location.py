@@ -1,0 +1,191 @@
+"""Finds the cluster before any step is planned: its fsid, its mons and its admin host."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from orchestrator.model import consent
+from orchestrator.model.facts import DaemonType, Facts
+from orchestrator.model.names import Fsid, HostName
+from orchestrator.model.plan import Layout, Reason
+from orchestrator.model.spec import CephCluster, CephClusterSpec
+from orchestrator.planning import firewall, unbuilt
+from orchestrator.planning.context import Context
+from orchestrator.planning.daemons import deleted_claims
+from orchestrator.planning.deletion import cluster_parts
+from orchestrator.planning.disks.survey import Survey
+from orchestrator.planning.hosts import cluster_hosts, host_names
+from orchestrator.planning.identity import data_dir, foreign_hosts, mon_folders, other_clusters
+from orchestrator.planning.identity.identity import Fresh, Unknown, fsid_conflict, identify
+from orchestrator.planning.inputs import Inputs, Location, Views
+from orchestrator.planning.mgrs import mgrs
+from orchestrator.planning.mons import mon_places, mon_stores, mons
+from orchestrator.planning.network import osd_networks
+from orchestrator.planning.options import mgr_ports
+from orchestrator.planning.placement import host_choice
+from orchestrator.planning.proposals import ANY_CODE, Proposal
+from orchestrator.planning.recovery import census
+from orchestrator.planning.upgrades import upgrade_refusals
+
+NO_MON_HOST = Reason(
+    code="NoMonHost",
+    message="the cluster exists and none of its mons is on a reachable host of the inventory; "
+    "add the hosts of its mons, or bring them back",
+)
+
+
+def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Location:
+    """Return where the cluster is or will be, or why it must not be changed.
+
+    `excluded` names the hosts that belong to another cluster or another tool. No plan changes
+    them, and they may be unreachable.
+    """
+    facts = views.inventory
+    notices = tuple(deleted_claims.notices(facts))
+    if refused := tuple(_refusal_reasons(cluster.spec, facts, deleting=False)):
+        return Location(findings=Proposal(blocked=refused, notices=notices), is_refused=True)
+    doubled = cluster_hosts.duplicate_machine_reasons(facts)
+    if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
+        return Location(findings=Proposal(blocked=doubled), is_refused=True)
+    others = {reason.host for reason in excluded}
+    location = _locate_mons(cluster, views, others)
+    findings = Proposal(
+        blocked=(*excluded, *(why for why in location.findings.blocked if why.host not in others)),
+        leads=bool(excluded),
+        explains=frozenset((ANY_CODE, host) for host in others),
+        notices=(
+            *notices,
+            *doubled,
+            *cluster_hosts.notices(facts),
+            *census.unfinished_notices(facts),
+        ),
+    )
+    return replace(location, findings=findings)
+
+
+def locate_for_deletion(spec: CephClusterSpec, views: Views) -> Location:
+    """Return the fsid of a cluster that is deleted. A deletion needs neither mons nor a quorum."""
+    if refused := tuple(_refusal_reasons(spec, views.inventory, deleting=True)):
+        notices = tuple(deleted_claims.notices(views.inventory))
+        return Location(findings=Proposal(blocked=refused, notices=notices), is_refused=True)
+    if conflict := fsid_conflict(views.usable):
+        return Location(findings=Proposal(blocked=(conflict,)), is_refused=True)
+    return Location(layout=Layout(fsid=cluster_parts.fsid_of(views.usable)))
+
+
+def propose(inputs: Inputs) -> Proposal:
+    """Report what the search for the cluster has found."""
+    return inputs.location.findings
+
+
+def _locate_mons(
+    cluster: CephCluster, views: Views, excluded: Collection[HostName | None]
+) -> Location:
+    spec, view = host_names.resolve_in_spec(cluster.spec, views.usable), views.in_service
+    tolerated_fsids = consent.tolerated_fsids(cluster.annotations)
+    candidates = host_choice.eligible_hosts(view, DaemonType.MON)
+    contacts = [host for host in candidates if host.name not in excluded]
+    identity = identify(view, contacts, tolerated_fsids)
+    if isinstance(identity, Unknown):
+        unread = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
+        is_all_seen = unread and all(host.reachable for host in contacts)
+        hopeless = is_all_seen and census.hopeless_reason(view)
+        return Location(findings=Proposal(blocked=(hopeless,) if hopeless else identity.reasons))
+    repaired = mon_stores.without_damaged_mons(view)
+    places = mon_places.locate(spec, repaired, identity)
+    if blocked := _mon_refusals(view, places, tolerated_fsids):
+        return _blocked(blocked, view, identity.fsid)
+    context = Context(
+        spec=spec,
+        view=repaired,
+        fsid=identity.fsid,
+        mons=places.wanted,
+        admin_host=mons.admin_host(repaired, places.contacts),
+        names_to_lose=consent.names_to_lose(cluster.annotations),
+    )
+    mgr_hosts = mgr_ports.mgrs_on_host_network(spec, repaired, mgrs.hosts_by_mgr_id(context))
+    context = replace(context, mgrs=mgr_hosts)
+    if places.forming and (blocked := tuple(firewall.creation_refusals(context))):
+        return _blocked(blocked, view, identity.fsid)
+    has_quorum = places.forming or view.cluster is not None
+    layout = context.layout if has_quorum else replace(context.layout, admin_host=None)
+    return Location(layout=layout, context=context, mons=places)
+
+
+def _mon_refusals(
+    facts: Facts, places: mon_places.Mons, tolerated_fsids: Collection[Fsid]
+) -> tuple[Reason, ...]:
+    """Say why no mon can be created or reached."""
+    begun = places.wanted if places.forming else ()
+    busy = (
+        *mon_folders.leftover_data_reasons(facts, begun, tolerated_fsids),
+        *other_clusters.port_conflict_reasons(facts, begun),
+    )
+    if busy or (places.blocked and not places.contacts):
+        return busy or places.blocked
+    return () if mons.reachable_hosts(facts, places.contacts) else (NO_MON_HOST,)
+
+
+def _blocked(reasons: Sequence[Reason], facts: Facts, fsid: Fsid | None) -> Location:
+    findings = Proposal(blocked=(*reasons, *unreachable_host_reasons(facts)))
+    return Location(layout=Layout(fsid=fsid), findings=findings)
+
+
+def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
+    if spec.cleanup_policy.confirmation and not deleting:
+        state = "the cluster is waiting to be deleted"
+        if not facts.identity and all(x.reachable and not x.daemons for x in facts.hosts.values()):
+            state = "no cluster runs, and none is made until you remove that field"
+        text = f"spec.cleanupPolicy.confirmation is set: {state}"
+        yield Reason(code="CleanupConfirmed", message=text)
+    if spec.external.enable:
+        text = "spec.external.enable asks for a connection to a cluster made elsewhere; that works "
+        yield Reason(code="ExternalCluster", message=f"{text}only in Kubernetes")
+    if not facts.hosts:
+        yield Reason(code="NoHosts", message="there is no host, or no node")
+    if not deleting:
+        yield from census.second_quorum_reasons(facts)
+        yield from census.blank_quorum_reasons(facts)
+        yield from unbuilt.blocking_reasons(spec, facts)
+        yield from data_dir.blocking_reasons(spec, facts)
+        yield from osd_networks.blocking_reasons(spec, facts)
+        yield from upgrade_refusals.blocking_reasons(spec, facts)
+
+
+def unreachable_host_reasons(facts: Facts) -> Iterator[Reason]:
+    """Report each host that did not answer.
+
+    Nothing can be done on such a host.
+    """
+    for host in facts.hosts.values():
+        if not host.reachable:
+            text = f"nothing is done on this host: {host.error or 'unreachable'}"
+            yield Reason(code=host.refusal, host=host.name, message=text)
+
+
+def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, ...]]:
+    """Decide for each disk whether it becomes an OSD, and report the skipped hosts.
+
+    This works even if a problem prevents the planning of any steps.
+    """
+    usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
+    known = frozenset(reason.host for reason in excluded)
+    candidates = host_choice.eligible_hosts(usable, DaemonType.MON)
+    identity = identify(usable, [host for host in candidates if host.name not in known])
+    stored = facts.identity.fsid if facts.identity else None
+    fsid = stored if isinstance(identity, Unknown) else identity.fsid
+    others = (reason for reason in unreachable_host_reasons(usable) if reason.host not in known)
+    excluded = (*excluded, *cluster_hosts.duplicate_machine_reasons(facts))
+    meant = host_names.resolve_in_spec(spec, usable)
+    return Survey(spec=meant, facts=usable, fsid=fsid), (*excluded, *others)
+
+
+def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
+    """Return the hosts for the mons of a new cluster.
+
+    The result is empty if the cluster cannot be created now.
+    """
+    if any(_refusal_reasons(spec, facts, deleting=False)):
+        return ()
+    usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
+    found = mon_places.locate(host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None))
+    return tuple(dict.fromkeys(mon.host for mon in found.missing if mon.host))

@@ -1,0 +1,46 @@
+"""Lists the edits of steps, which make data move, and takes the work for some of them out."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+
+from orchestrator.model.disks.forecast import Edit
+from orchestrator.model.facts import Cluster, DaemonType, Facts
+from orchestrator.model.plan import Action, ConfigStep, OsdStep, RetirementStep, Step
+from orchestrator.model.subjects import Subject
+
+
+def has_data(cluster: Cluster) -> bool:
+    return any(pool.stored and pool.name != ".mgr" for pool in cluster.pools or ())
+
+
+def of_steps(steps: Iterable[Step], facts: Facts) -> list[Edit]:
+    """Return the edits of these steps. In a cluster without data, they move nothing."""
+    has_any = facts.cluster is not None and has_data(facts.cluster)
+    return [edit for step in steps for edit in step.moves] if has_any else []
+
+
+def without(steps: Iterable[Step], dropped: Collection[Edit]) -> tuple[Step, ...]:
+    """Return the steps without the work for these edits. A step with nothing left goes."""
+    pairs = ((step, _without(step, dropped) if dropped else step) for step in steps)
+    return tuple(new for old, new in pairs if new is old or new.changes)
+
+
+def _without(step: Step, dropped: Collection[Edit]) -> Step:
+    gone = [change for change in step.changes if any(edit in dropped for edit in change.moves)]
+    if not gone:
+        return step
+    if isinstance(step, OsdStep):
+        changes = tuple(change for change in step.changes if change.action is not Action.PREPARE)
+        hosts = tuple(replace(host, devices=()) for host in step.hosts)
+        return replace(step, changes=changes, hosts=hosts)
+    if isinstance(step, ConfigStep):
+        osds = {edit["osd"] for change in gone for edit in change.moves}
+        names = {Subject(DaemonType.OSD, osd) for osd in osds}
+        classes = step.device_classes.items()
+        return replace(
+            step,
+            changes=tuple(change for change in step.changes if change.subject.of not in names),
+            weights={osd: weight for osd, weight in step.weights.items() if osd not in osds},
+            device_classes={osd: name for osd, name in classes if osd not in osds},
+        )
+    return step.without(gone) if isinstance(step, RetirementStep) else step

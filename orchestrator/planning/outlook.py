@@ -1,0 +1,66 @@
+"""What the steps of earlier planners will have done. No planner learns more of the others."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.facts import DaemonType
+from orchestrator.model.names import HostName
+from orchestrator.model.plan import Change, ConfigStep, MgrStep, MonStep, OsdStep, Step
+from orchestrator.model.subjects import Subject
+from orchestrator.planning import new_daemons
+from orchestrator.planning.proposals import Proposal
+
+
+@dataclass(frozen=True, slots=True)
+class Setup:
+    """A step sets up mons, mgrs or OSDs on a host. It opens `web_ports` for a mgr."""
+
+    host: HostName
+    type: DaemonType
+    web_ports: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outlook:
+    """The effects of all steps that were proposed so far.
+
+    - `new_daemons`: the changes that create a daemon on a host, now or in a later plan
+    - `taken_over`: what somebody else has set up, and becomes ours
+    - `devices`: the decision about each disk
+    """
+
+    has_steps: bool = False
+    changed_hosts: frozenset[HostName | None] = frozenset()
+    setups: tuple[Setup, ...] = ()
+    new_daemons: tuple[Change, ...] = ()
+    taken_over: frozenset[Subject] = frozenset()
+    restarted_modules: frozenset[str] = frozenset()
+    restarts_osds: bool = False
+    devices: tuple[Decision, ...] = ()
+
+    def after(self, proposal: Proposal) -> "Outlook":
+        steps = proposal.steps
+        changes = [change for step in steps for change in step.changes]
+        modules = (name for step in steps if isinstance(step, ConfigStep) for name in step.restarts)
+        restarts_osds = any(isinstance(step, OsdStep) and step.stops for step in steps)
+        return Outlook(
+            has_steps=self.has_steps or bool(steps),
+            changed_hosts=self.changed_hosts | {change.host for change in changes},
+            setups=(*self.setups, *_setups(steps)),
+            new_daemons=(*self.new_daemons, *new_daemons.among((*changes, *proposal.later))),
+            taken_over=self.taken_over | {line.subject for line in changes if line.takes_over},
+            restarted_modules=self.restarted_modules.union(modules),
+            restarts_osds=self.restarts_osds or restarts_osds,
+            devices=(*self.devices, *proposal.devices),
+        )
+
+
+def _setups(steps: Sequence[Step]) -> Iterator[Setup]:
+    for step in steps:
+        if isinstance(step, MonStep):
+            yield from (Setup(mon.host, DaemonType.MON) for mon in step.targets)
+        elif isinstance(step, MgrStep):
+            yield from (Setup(mgr.host, DaemonType.MGR, mgr.closed_ports) for mgr in step.targets)
+        elif isinstance(step, OsdStep):
+            yield from (Setup(work.host, DaemonType.OSD) for work in step.hosts)

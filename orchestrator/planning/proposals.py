@@ -1,0 +1,80 @@
+"""What a planner returns, and how the proposals of all planners become one plan."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from orchestrator.model.daemons.packages import Order
+from orchestrator.model.daemons.upgrade import Upgrade
+from orchestrator.model.disks.decisions import Decision
+from orchestrator.model.facts import Restarts
+from orchestrator.model.names import HostName, ObjectKey
+from orchestrator.model.plan import Change, Layout, ObjectPlan, Plan, Reason, Step
+
+ANY_CODE = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Proposal:
+    """One planner's part of the plan. `Plan` describes the fields that both have.
+
+    - `leads`: its reasons in `blocked` are the causes of others, so they stand first
+    - `explains`: a code and a host for each reason of other planners that would only mislead
+    - `vetoes`: no step of any planner may run
+    """
+
+    steps: tuple[Step, ...] = ()
+    later: tuple[Change, ...] = ()
+    blocked: tuple[Reason, ...] = ()
+    notices: tuple[Reason, ...] = ()
+    leads: bool = False
+    explains: frozenset[tuple[str, HostName | None]] = frozenset()
+    vetoes: bool = False
+    again: float | None = None
+    asks: bool = False
+    restarts: Restarts | None = None
+    upgrade: Upgrade | None = None
+    devices: tuple[Decision, ...] = ()
+    package_queries: Mapping[HostName, Order] = field(default_factory=dict)
+    resources: Mapping[ObjectKey, ObjectPlan] = field(default_factory=dict)
+
+
+NOTHING = Proposal()
+
+
+def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
+    """Return the plan that has all proposals, with the steps in the order of their phases."""
+    plan = Plan(
+        fsid=layout.fsid,
+        blocked=tuple(dict.fromkeys(_blocking_reasons(proposals))),
+        upgrade=next((part.upgrade for part in proposals if part.upgrade), None),
+    )
+    if any(part.vetoes for part in proposals):
+        return plan
+    steps = (step for part in proposals for step in part.steps)
+    queries = (query for part in reversed(proposals) for query in part.package_queries.items())
+    return replace(
+        plan,
+        mons=layout.mons,
+        admin_host=layout.admin_host,
+        steps=in_order(steps),
+        later=tuple(change for part in proposals for change in part.later),
+        notices=tuple(notice for part in proposals for notice in part.notices),
+        again=min((part.again for part in proposals if part.again), default=None),
+        asks=any(part.asks for part in proposals),
+        restarts=next((part.restarts for part in proposals if part.restarts), None),
+        devices=tuple(device for part in proposals for device in part.devices),
+        package_queries=dict(queries),  # a host answers one query, and the first planner's wins
+        resources={key: own for part in proposals for key, own in part.resources.items()},
+    )
+
+
+def in_order(steps: Iterable[Step]) -> tuple[Step, ...]:
+    return tuple(sorted(steps, key=lambda step: step.phase))
+
+
+def _blocking_reasons(proposals: Sequence[Proposal]) -> Iterator[Reason]:
+    for part in sorted(proposals, key=lambda part: not part.leads):
+        explained = {key for other in proposals if other is not part for key in other.explains}
+        for reason in part.blocked:
+            if explained.isdisjoint({(reason.code, reason.host), (ANY_CODE, reason.host)}):
+                yield reason

@@ -1,0 +1,135 @@
+"""Builds what the planners get, once for each plan: the views, and where the cluster is."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from orchestrator.addons import planning as addons
+from orchestrator.kinds import upgrading
+from orchestrator.model import consent
+from orchestrator.model.facts import Facts, Host
+from orchestrator.model.objects import Objects
+from orchestrator.model.outcome import Failure
+from orchestrator.model.plan import CephadmStep, ImageStep, PackageStep, Reason, Step
+from orchestrator.model.view import View
+from orchestrator.planning import location
+from orchestrator.planning.handover import from_cephadm
+from orchestrator.planning.hosts import cluster_hosts, shared_conf
+from orchestrator.planning.identity import foreign_hosts
+from orchestrator.planning.inputs import Inputs, Location, Views
+from orchestrator.planning.moves import gentle
+from orchestrator.planning.packages import conversions, images
+from orchestrator.planning.packages.package_plan import PackagePlan, plan_packages
+from orchestrator.planning.retirement import in_service
+from orchestrator.reconcile.memory import Adoption, Memory, Release, Resources, Validation
+
+
+def as_remembered(objects: Objects, facts: Facts, memory: Memory) -> View:
+    """Return a view in which the hosts that failed in this run are unreachable."""
+    view = View.of(facts)
+    if objects.cluster.deleting and view.identity is None:
+        view = replace(view, identity=memory.wiped)
+    failed = memory.failed_hosts
+    return view.expecting(
+        {name: _failed(host, failed[name]) for name, host in view.hosts.items() if name in failed}
+    )
+
+
+def _failed(host: Host, failure: Failure) -> Host:
+    text = f"it failed in this run: {failure.message}"
+    return replace(host, reachable=False, error=text, refusal="HostFailed", devices=())
+
+
+def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
+    """Decide the upgrade, the packages and each daemon's turn, and then find the cluster."""
+    is_trial = isinstance(memory.mode, Adoption | Validation)
+    view = view if is_trial else upgrading.mark_daemons(objects, view)
+    packages = _packages(objects, view, memory)
+    view = packages.predict(view)
+    pulls = _images(objects, view, memory, held=packages.stops_upgrade)
+    view = view.expecting(pulls.afterwards)
+    view = view if is_trial else view.with_turns(conversions.turns(view))
+    view = view.with_turns(in_service.turns(view))
+    objects = objects if is_trial else addons.with_options(objects, view)  # by Ceph's version
+
+    is_deletion = objects.cluster.deleting and not isinstance(memory.mode, Resources)
+    usable = cluster_hosts.drop_unrelated_hosts(view, deleting=is_deletion)
+    usable, excluded = (usable, ()) if is_deletion else foreign_hosts.exclude(usable)
+    views = Views(inventory=view, usable=usable, in_service=in_service.without_leavers(usable))
+    if is_deletion:
+        place = location.locate_for_deletion(objects.cluster.spec, views)
+    elif isinstance(memory.mode, Adoption) and objects.children:
+        place = Location()  # the trial needs only each resource's changes
+    else:
+        place = _for_mode(location.locate(objects.cluster, views, excluded), views, memory)
+    return Inputs(
+        objects=objects,
+        views=views,
+        location=place,
+        packages=packages,
+        images=pulls,
+        expected=place.context,
+    )
+
+
+def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
+    """Give the resources an admin host in any case, if they are planned without the cluster.
+
+    What holds up the CephCluster's own work does not hold them up.
+    """
+    if not isinstance(memory.mode, Resources | Validation):
+        return place
+    cluster, hosts = views.inventory.cluster, views.inventory.hosts
+    admin_host = place.layout.admin_host or next(iter(hosts), None)
+    layout = replace(place.layout, fsid=cluster.fsid if cluster else None, admin_host=admin_host)
+    return Location(layout=layout)
+
+
+def with_turns(objects: Objects, facts: Facts) -> View:
+    """Return a view with what an upgrade or a maintenance asks of each daemon."""
+    view = upgrading.mark_daemons(objects, facts)
+    return view.with_turns(in_service.turns(view))
+
+
+def refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
+    """Say why nothing at all is planned."""
+    if isinstance(memory.mode, Adoption | Resources | Validation):
+        return
+    cluster = objects.cluster
+    # Without these steps, the rest would fight with cephadm or lack its programs.
+    needed = (CephadmStep, ImageStep) if images.must_come_first(facts) else (CephadmStep,)
+    yield from _failures(memory, *needed)
+    if isinstance(memory.mode, Release):
+        if facts.cluster and facts.cluster.move:
+            yield gentle.UNFINISHED
+        return
+    yield from shared_conf.refusals(facts)
+    avoided = facts.cluster and facts.cluster.fsid in consent.tolerated_fsids(cluster.annotations)
+    if (memory.mode or cluster.deleting or avoided) and from_cephadm.is_in_charge(facts):
+        yield from_cephadm.STILL_ON
+    elif not (memory.mode or cluster.deleting):
+        yield from from_cephadm.refusals(facts)
+        yield from images.refusals(cluster.spec, facts)
+
+
+def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
+    texts = dict.fromkeys(why for (kind, _, _), why in memory.given_up.items() if kind in kinds)
+    return tuple(Reason(code="StepFailed", message=text) for text in texts)
+
+
+def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
+    if objects.cluster.deleting or memory.mode:
+        return images.ImagePlan()
+    if memory.unusable_image:
+        return images.ImagePlan(blocked=(memory.unusable_image,))
+    if failed := _failures(memory, ImageStep):
+        return replace(images.without_packages(facts), blocked=failed)
+    return images.plan_images(objects, facts, held=held)
+
+
+def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
+    failed = _failures(memory, PackageStep)
+    if objects.cluster.deleting or memory.mode or facts.platform.has_one_image or failed:
+        return PackagePlan()
+    if _failures(memory, ImageStep):
+        return PackagePlan(stops_upgrade=True)
+    return plan_packages(objects, facts)

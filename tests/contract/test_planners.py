@@ -1,0 +1,25 @@
+"""Planners propose: none changes the facts or rewrites the plan."""
+
+from tests.contract.test_axes import files_with
+
+ROOMS = ("planning/", "kinds/", "addons/", "reconcile/planner.py", "reconcile/views.py")
+
+
+def planners_with(pattern):
+    return {name for name in files_with(pattern) if name.startswith(ROOMS)}
+
+
+def test_no_planner_changes_the_facts():
+    assert planners_with(r"replace\(\s*(self\.)?facts\b|\.merged\(") == set()
+
+
+def test_only_the_passes_turn_a_plan_into_another():
+    assert planners_with(r"def \w+\(\s*plan: Plan\b[^)]*\) -> Plan:") == {
+        "planning/joined_steps.py",
+        "planning/moves/consequences.py",
+        "planning/moves/gentle.py",
+        "planning/skipped_steps.py",
+        "planning/gate.py",
+        "reconcile/planner.py",
+        "planning/locks.py",  # a round applies it, as a preview shows the plan despite a lock
+    }

@@ -1,0 +1,96 @@
+"""All planners share one view, steps declare their effects, and preparations follow their steps."""
+
+from dataclasses import replace
+
+import pytest
+
+from orchestrator import planning
+from orchestrator.model.facts import Conf, DaemonType, Facts, StoredIdentity
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import Action, Change, ConfigStep, Plan
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.planning import preparations, skipped_steps
+from orchestrator.reconcile import planner
+from tests.fakes import facts, new_clusters
+from tests.fakes.new_clusters import annotated, cluster, empty_host, filesystem, nfs, store
+from tests.fakes.plans import plan_for
+
+MON, POD = Subject(DaemonType.MON, "a"), Subject(Noun.DEPLOYMENT, "nvmeof-a")
+
+
+@pytest.mark.parametrize("subject", [MON, POD])
+@pytest.mark.parametrize("action", Action)
+def test_a_change_of_a_daemon_stops_it_unless_its_planner_says_otherwise(action, subject):
+    change = Change(action=action, subject=subject, reason="")
+    restarts = action in {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
+    assert (change.stops, change.ends) == (subject * restarts, subject * (action is Action.REMOVE))
+    harmless = replace(change, stops="", ends="")
+    assert (harmless.stops, harmless.ends) == ("", "")
+
+
+@pytest.mark.parametrize(
+    ("action", "subject", "destroys"),
+    [
+        (Action.REMOVE, Subject(Noun.POOL, "images"), True),
+        (Action.REMOVE, Subject(Noun.FILESYSTEM, "files"), True),
+        (Action.REMOVE, Subject(Noun.BUCKET_CLAIM, "photos"), True),
+        (Action.DESTROY, Subject(DaemonType.OSD, 0), True),
+        (Action.UPDATE, Subject(Noun.POOL, "images"), False),
+        (Action.REMOVE, Subject(Noun.EXPORT, "/files"), False),
+        (Action.REMOVE, MON, False),
+    ],
+)
+def test_a_step_says_what_it_destroys(action, subject, destroys):
+    step = config_step(Change(action=action, subject=subject, reason=""))
+    assert step.destroys == (subject,) * destroys
+
+
+def config_step(change, **more):
+    place = {"fsid": facts.OURS, "mons": (), "admin_host": "store-a"}
+    return ConfigStep(phase=Phase.SETTINGS, changes=(change,), **place, **more)
+
+
+def setting(name, **more):
+    change = Change(action=Action.SET, subject=Subject(Noun.PART, name), reason="")
+    return config_step(change, **more)
+
+
+FLAG = setting("flag")
+STEPS = (setting("a"), setting("b", prepared_by=(FLAG,)), setting("c", prepared_by=(FLAG,)))
+
+
+@pytest.mark.parametrize(
+    ("failed", "expected"),
+    [("", "a flag b c"), ("b", "a flag c"), ("b c", "a"), ("flag", "a b c")],
+)
+def test_a_preparation_runs_once_before_the_first_step_that_is_left(failed, expected):
+    keys = (key for name in failed.split() for key in skipped_steps.change_keys(setting(name)))
+    plan = skipped_steps.drop_failed_steps(Plan(steps=STEPS), dict.fromkeys(keys, "it failed"))
+    steps = preparations.expand(plan.steps)
+    assert [step.changes[0].subject for step in steps] == expected.split()
+
+
+@pytest.mark.parametrize(
+    "stranger",
+    [
+        empty_host("localhost", hostname="laptop"),
+        empty_host("other", conf=Conf(present=True, fsid=facts.OTHER)),
+    ],
+    ids=["the admin's workstation", "a host of another cluster"],
+)
+def test_no_planner_puts_anything_on_a_host_that_is_not_the_clusters(stranger):
+    ours = (empty_host(name) for name in new_clusters.NAMES)
+    identity = StoredIdentity(fsid=facts.OURS, established=False)
+    seen = Facts(hosts=facts.hosts(stranger, *ours), identity=identity)
+    monitored = annotated(cluster(), prometheus_hosts="store-c")
+    wanted = new_clusters.objects(monitored, filesystem(), store(), nfs())
+    plan = planner.plan(wanted, seen, planner.Memory())
+    changes = (*plan.changes, *plan.later)
+    assert {DaemonType.MDS, DaemonType.RGW, DaemonType.NFS} <= {x.subject.noun for x in changes}
+    assert [change for change in changes if change.host == stranger.name] == []
+
+
+def test_the_released_entry_gives_the_plan_of_the_product():
+    seen, spec = facts.empty(*new_clusters.NAMES), facts.spec()
+    assert planning.plan(spec, seen).steps
+    assert planning.plan(spec, seen) == plan_for(spec, seen)
