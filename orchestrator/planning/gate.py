@@ -259,6 +259,7 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     delayed: list[Step] = []
     waiting: dict[Reason, list[str]] = {}
     doubted: OsdId | None = None
+    is_counted = False
     for step in plan.steps:
         objections = _objections_to(step, gate)
         if mons := _mons_changed_by(step):
@@ -266,10 +267,12 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
             if why := gate.objection_to_monmap(added, removed):
                 objections |= dict.fromkeys((f"mon.{name}" for name in mons), why)
         follows = any(_follows(step, earlier) for earlier in delayed)
-        # Only one step runs before the next look, so one question is enough.
-        if doubted is None and not (objections or follows):
-            doubted = _uncounted_osd(step, gate)
-            objections = _objection_of_copies(doubted, gate)
+        # Only one step runs before the facts are read again, so one OSD that may stop is enough.
+        if not (is_counted or objections or follows):
+            uncounted = _uncounted_osd(step, gate)
+            objections = _objection_of_copies(uncounted, gate)
+            is_counted = uncounted is not None and not objections
+            doubted = uncounted if doubted is None else doubted
         for name, why in objections.items():
             waiting.setdefault(_with_way_out(why, step), []).append(name)
         (delayed if objections or follows else admitted).append(step)

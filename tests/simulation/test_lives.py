@@ -22,6 +22,10 @@ KNOWN = {
         (3, 1, 3, False, "nodes"),
         "disk_fails rotate_keys waiting_run",
     ),
+    "an OSD's restart meets a rotation that waits": (
+        (3, 1, 3, False, "nodes"),
+        "rotate_keys restart_osd:2 disk_fails:0 waiting_run",
+    ),
     "a mon without a quorum is cordoned": (
         NODES,
         "cordon:2 edit_mons host_fails:0 host_fails:1 run",
