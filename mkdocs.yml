@@ -27,8 +27,8 @@ hooks: [handbook/navigation.py, handbook/moved.py, handbook/markup.py, handbook/
 
 extra_css: [assets/site.css]
 extra:
-  # The theme loads these before its own script.
-  polyfills: [assets/from-disk.js]
+  # The theme loads these before its own script, in this order.
+  polyfills: [assets/from-disk.js, assets/search-options.js]
 
 markdown_extensions:
   - admonition
