@@ -12,6 +12,8 @@ _SECRET_NAME = re.compile(_SUSPICIOUS, re.IGNORECASE)
 _SECRET_LINE = re.compile(
     rf"^(?P<name>(?=[^=#;\n]*{_SUSPICIOUS})[^=\n]*=[^\S\n]*)\S.*$", re.IGNORECASE | re.MULTILINE
 )
+# A gateway's record has all its options on one line, in Python's notation inside a JSON string.
+_SECRET_PAIR = re.compile(rf"""({_SUSPICIOUS}[\w.-]{{0,100}}['"]: )['"\\].*""", re.IGNORECASE)
 HIDDEN = "********"
 UNSHOWN = "(secret)"
 """What plans and diffs show for a secret value."""
@@ -43,4 +45,5 @@ def redact_file(text: str) -> str:
 
     The option's name decides whether its value counts as secret.
     """
-    return without_digests(redact(_SECRET_LINE.sub(rf"\g<name>{HIDDEN}", text)))
+    text = without_digests(redact(_SECRET_LINE.sub(rf"\g<name>{HIDDEN}", text)))
+    return _SECRET_PAIR.sub(rf"\g<1>{HIDDEN}", text)

@@ -1,6 +1,7 @@
 """A running RGW has the options of the manifest, whatever they mean in ceph.conf."""
 
 import json
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -58,7 +59,7 @@ def test_a_new_password_leaves_no_digest_in_the_plan_or_the_files_of_runs(cluste
     assert "hunter" not in planned.text
     events = [path.read_text() for path in cluster.state.rglob("job_events/*.json")]
     assert events
-    assert "sha256:" not in "".join((planned.text, *events)).replace("@sha256:", "")
+    assert not re.search("(?<!@)sha256:[0-9a-f]", "".join((planned.text, *events)))
 
 
 def test_a_line_break_is_refused_before_any_host_is_asked(cluster):

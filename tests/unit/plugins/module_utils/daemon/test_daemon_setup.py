@@ -280,3 +280,16 @@ def test_an_option_that_a_gateway_no_longer_gets_leaves_ceph_conf(tmp_path, monk
     written = daemon_setup._conf(daemon_setup.Conf({}), [gateway(rgw_zone="s")])
 
     assert written.content == "[client.rgw.s.a]\nrgw_zone = s\ndebug_rgw = 5\n"
+
+
+@pytest.mark.parametrize("password", ["hunter2", "hunter'2", "'hunter\"2", "hunter=2", "\\hunter"])
+@pytest.mark.parametrize("first", [{}, {"rgw_ldap_binddn": "cn=a"}])
+def test_the_diff_of_a_record_shows_no_password(first: dict[str, str], password: str) -> None:
+    options = str({**first, "rgw_keystone_admin_password": password})
+    given = {"restart_on": options, "environment": {"A_TOKEN": password}}
+    record = daemon_description.parse({**entry("rgw", "s3.a"), **given}).record_file()
+
+    (shown,) = daemon_setup.managed_file.diff([record])
+
+    assert "rgw_keystone_admin_password" in shown["after"]
+    assert "hunter" not in shown["after"]
