@@ -103,7 +103,9 @@ def test_ceph_gets_its_input_and_no_password(admin: Admin) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["vault", "login shell", "su", "needless"])
-def test_ceph_becomes_root_as_ansible_does(admin: Admin, way: str) -> None:
+def test_ceph_becomes_root_as_ansible_does(
+    admin: Admin, way: str, request: pytest.FixtureRequest
+) -> None:
     option = admin.file(PASSWORD)
     if way == "vault":
         option = admin.file("synthetic-password-of-the-vault", "vault")
@@ -115,6 +117,7 @@ def test_ceph_becomes_root_as_ansible_does(admin: Admin, way: str) -> None:
         admin.set(ansible_become_flags="-H -S -n -i", ansible_shell_type="sh")
     elif way == "su":
         admin.site.ssh(HOST, f"echo root:{PASSWORD} | chpasswd")
+        request.addfinalizer(lambda: admin.site.ssh(HOST, "usermod --password '*' root"))
         admin.set(ansible_become_method="su")
     else:
         admin.site.ssh(HOST, f"echo '{USER} ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/{USER}")
@@ -123,7 +126,7 @@ def test_ceph_becomes_root_as_ansible_does(admin: Admin, way: str) -> None:
 
     assert done.returncode == 0, done.stderr
     assert admin.site.ssh(HOST, f"ceph config-key get '{way}'") == "text"
-    admin.site.ssh(HOST, f"ceph config-key rm '{way}' && usermod --password '*' root")
+    admin.site.ssh(HOST, f"ceph config-key rm '{way}'")
     missing = admin.run("ceph", option, "--", "config-key", "get", way)
     assert (missing.returncode, missing.stdout) == (2, b"")
     assert missing.stderr.startswith(b"Error ENOENT")
@@ -136,7 +139,8 @@ def test_ceph_has_a_terminal_that_shows_no_password(admin: Admin) -> None:
     ceph.expect_exact("BECOME password: ")
     ceph.sendline(PASSWORD)
     ceph.expect_exact("ceph> ")
-    assert str(ceph.before).strip() in {"", "\x1b[?2004h"}
+    shown = str(ceph.before).replace(f"waiting for an answer from {HOST}", "")  # if it is slow
+    assert shown.strip() in {"", "\x1b[?2004h"}
     lists = (path for path in Path("/proc").glob("[0-9]*/cmdline"))
     private = Path("/dev/shm").glob("ceph-orchestrator-*/**/*")  # noqa: S108 - where they are
     for path in (*lists, *filter(Path.is_file, private)):
