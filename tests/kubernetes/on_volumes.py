@@ -8,8 +8,19 @@ import pytest
 
 from lab.kubernetes import demo, volumes
 from lab.kubernetes.cluster import Cluster
+from orchestrator.stores.kubernetes.data_protection import FINALIZER
 from tests.kubernetes.deletion import CONFIRMED, apply, delete, gone, until_gone
-from tests.kubernetes.site import Site
+from tests.kubernetes.site import Site, until
+
+
+def until_protected(site: Site, *words: str) -> None:
+    """Wait until these objects would outlast a deletion of their namespace."""
+
+    def are_protected() -> bool:
+        objects = site.get(*words)["items"]
+        return {FINALIZER in raw["metadata"].get("finalizers", ()) for raw in objects} == {True}
+
+    until(are_protected, 90, f"each has the finalizer: {' '.join(words)}")
 
 
 def destroy_cluster(site: Site) -> None:

@@ -15,7 +15,12 @@ from lab.kubernetes.cluster import Cluster
 from tests import guides, rook_examples
 from tests.e2e.volumes import size_in_label
 from tests.kubernetes.deletion import pods
-from tests.kubernetes.on_volumes import cluster_on_volumes, destroy_cluster, without_cluster
+from tests.kubernetes.on_volumes import (
+    cluster_on_volumes,
+    destroy_cluster,
+    until_protected,
+    without_cluster,
+)
 from tests.kubernetes.site import MANIFESTS, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -91,6 +96,7 @@ def test_three_mons_and_three_osds_run_on_claims(site: Site, nodes: Cluster) -> 
     pod = site.get("deployment/rook-ceph-osd-0")["spec"]["template"]["spec"]
     assert "--osd-delete-sleep=2" in pod["containers"][0]["args"]
     assert site.names("jobs") == []
+    until_protected(site, "pvc")
 
 
 @pytest.mark.usefixtures("nodes")

@@ -21,7 +21,7 @@ from lab.settings import Options
 from tests import guides
 from tests.contract.paths import ROOT
 from tests.kubernetes.deletion import apply, manifest, pods
-from tests.kubernetes.on_volumes import destroy_cluster
+from tests.kubernetes.on_volumes import destroy_cluster, until_protected
 from tests.kubernetes.site import MANIFESTS, Site, until
 
 pytestmark = [pytest.mark.kubernetes, pytest.mark.long]
@@ -157,6 +157,8 @@ def test_all_volumes_of_an_osd_are_encrypted_with_the_key_in_a_secret(own: Site)
     assert [opens(one, key) for one in files(own, "in-secret")] == [True, True, True]
     assert [shows(one, TEXT) for one in files(own, "in-secret")] == [False, False, False]
     assert "ownerReferences" not in own.get("secret", key_name(own, "in-secret"))["metadata"]
+    until_protected(own, "pvc")
+    until_protected(own, "secrets", "--selector=pvc_name")
 
 
 def shows(file: Path, text: str) -> bool:
