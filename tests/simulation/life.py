@@ -33,7 +33,7 @@ from tests.fakes.machines import Disk, Machine
 from tests.fakes.machines.living import Killed, Living
 from tests.fakes.machines.placement import SIZE
 from tests.fakes.machines.pools import REPLICATED
-from tests.simulation import promises
+from tests.simulation import borrowing, promises
 
 PATIENCE_SECONDS, PAUSE_SECONDS = 60, 20
 NEW_VERSION = "20.2.5"
@@ -58,14 +58,20 @@ class Life:
         self.overlaps = set()
         self._stations = [stores.world(None, self.ceph) for _ in range(2)]
         self._station = 0
+        self._ledger = borrowing.Ledger(self.ceph)
+        self.ceph.after_act = self._ledger.note
         assert self.run().plan.converged
         self.ceph.data.create_pools()
 
     def play(self, events):
         for name, number in events:
             self.ceph.acts.append(f"-- {name} {number}")
-            with suppress(Killed):
+            self._ledger.begin()
+            try:
                 getattr(self, name)(number)
+            except Killed:
+                self._ledger.excuse()
+            self._ledger.check_used()
             self.ceph.settle()
             self.overlaps |= promises.overlaps(self)
 
@@ -84,8 +90,14 @@ class Life:
     # Commands
 
     def run(self, _number=0):
-        world = self.world()
-        return converge(world.specs.cluster.key, world, self._patience())
+        world, meets_fault = self.world(), bool(self.ceph.meanwhile)
+        result = converge(world.specs.cluster.key, world, self._patience())
+        if result.failed or meets_fault:
+            self._ledger.excuse()
+        self._ledger.check_used()
+        if result.plan.converged and not result.failed:
+            self._ledger.check_rest()
+        return result
 
     def _patience(self):
         return Patience(

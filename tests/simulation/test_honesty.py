@@ -21,6 +21,10 @@ def answer(value):
     return lambda *_given, **_named: value
 
 
+def only_noout(order, request):
+    order._send("osd set-group", flags="noout", who=[request["bucket"]])
+
+
 FAULTS = [
     (
         f"{GATE}.objection",
@@ -51,11 +55,11 @@ FAULTS = [
     ),
     (
         *(f"{UTILS}.cluster.osds.retirement_orders.Order._unset_noout", answer(None), THREE),
-        *("maintenance:2 return_host run", "it stays"),
+        *("maintenance:2 return_host run", "noout on store-3 is left at rest"),
     ),
     (
         *("orchestrator.planning.upgrades.autoscaler.release_changes", answer(()), THREE),
-        *("upgrade run", "stays held"),
+        *("upgrade run", "noautoscale is left at rest"),
     ),
     (f"{MOVE}._restore_option", answer(None), GENTLE, "add_host run", "balancer"),
     (f"{MOVE}._coming", [], GENTLE, "add_host run host_fails:0 hours_pass", "lacks a copy"),
@@ -89,6 +93,11 @@ FAULTS = [
     (
         *(f"{HOST_SET}._repair", answer(None), CLIENTS),
         *("server_crashes:2 server_crashes:5", "only ["),
+    ),
+    (f"{MOVE}._dispatch", answer(None), GENTLE, "add_host run", "active is set without need"),
+    (
+        *(f"{UTILS}.cluster.osds.retirement_orders.Order._begin_maintenance", only_noout, THREE),
+        *("maintenance:2", "noout on store-3 is set without need"),
     ),
 ]
 

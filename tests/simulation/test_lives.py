@@ -16,6 +16,7 @@ KNOWN = {
     "a mon's restart meets a maintenance": (THREE, "maintenance:2 restart_mon:0 run"),
     "a mon fails after the look": (THREE, "edit_mons host_fails_after_look:2 run"),
     "a mon fails before another is upgraded": (THREE, "upgrade host_fails_after_look:2 run"),
+    "an upgrade meets a maintenance": (THREE, "maintenance:2 upgrade run"),
     "a rotation meets a maintenance": (THREE, "rotate_keys killed_run:9 maintenance:2 run"),
     "a rotation meets a paused upgrade": (THREE, "upgrade pause_upgrade rotate_keys run"),
     "a rotation meets a dead disk": (

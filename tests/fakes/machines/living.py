@@ -65,6 +65,7 @@ class Living(Machines):
     boots: dict[str, int] = field(default_factory=dict)
     booting: dict[str, float] = field(default_factory=dict)
     meanwhile: Callable[[], None] | None = None
+    after_act: Callable[[], None] = lambda: None
     kill_after: int | None = None
     runtime: Runtime = Runtime.UNSET
     acts: list[str] = field(default_factory=list)
@@ -93,6 +94,10 @@ class Living(Machines):
 
     def in_maintenance(self):
         return {x["host"] for x in self.requests().values() if x.get("goal") == "maintenance"}
+
+    def is_away_on_purpose(self, host):
+        """Return whether a maintenance of the host is stored, or its end is not carried out yet."""
+        return self.requests().get(f"host/{host}", {}).get("goal") in {"maintenance", "return"}
 
     def works_without(self, hosts):
         """List what would still work if these hosts were switched off."""
@@ -127,6 +132,7 @@ class Living(Machines):
         self.settle()
         lost = sorted(before - self._assets())
         assert not lost, f"{name} has cost {'; '.join(reversed(lost[-4:]))}"
+        self.after_act()
 
     def settle(self):
         for machine in self.machines.values():

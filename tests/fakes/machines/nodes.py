@@ -54,6 +54,11 @@ class Nodes(Living):
             unit.active = _PENDING if unit.active == "active" else unit.active
         Living.settle(self)
 
+    def is_away_on_purpose(self, host):
+        """The budgets take a node for drained while it has OSDs that are down."""
+        is_down = any(osd.host == host and not osd.up for osd in self.data.osds.values())
+        return is_down or Living.is_away_on_purpose(self, host)
+
     def stop_for_restart(self, unit):
         node = next(host.name for host, one in self.units(unit.type) if one is unit)
         assert unit.type == "mgr" or node not in self.cordoned, f"{unit.id} cannot start on {node}"
@@ -83,6 +88,7 @@ class Nodes(Living):
         if new["draining"] != self.budgets.get("draining"):
             self.draining_since = self.clock
         self.budgets = new
+        self.after_act()
 
     def evict_one(self, node):
         """Evict a mon or an OSD that the budgets let go. Return whether the node has one."""
