@@ -68,10 +68,11 @@ class LifeWithClients(Life):
 
     def maintenance(self, number):
         before = self.ceph.clients_without(self.ceph.in_maintenance())
-        self.ceph.is_admin_asking = True
+        meets_fault, self.ceph.is_admin_asking = bool(self.ceph.meanwhile), True
         super().maintenance(number)
         self.ceph.is_admin_asking = False
-        if lost := before - self.ceph.clients_without(self.ceph.in_maintenance()):
+        lost = before - self.ceph.clients_without(self.ceph.in_maintenance())
+        if lost and not meets_fault:
             plan = self.workstation().plan()[0]
             codes = {reason.code for reason in (*plan.notices, *plan.blocked)}
             assert "NoDaemonLeft" in codes, f"nobody is told that {min(lost)} needs the host"
