@@ -18,6 +18,7 @@ from orchestrator.console.output import echo
 @options.output_format_option("text")
 @click.option("--explain", is_flag=True, help="Say for each host why it was chosen or not.")
 @click.option("--diff", is_flag=True, help="Show how files and options would change.")
+@click.option("-v", "--verbose", is_flag=True, help="List each default option of a new cluster.")
 @options.thorough_option
 @report.page_option
 @options.looks_first
@@ -28,6 +29,7 @@ def plan(  # noqa: PLR0913 - one for each option
     *,
     explain: bool,
     diff: bool,
+    verbose: bool,
     thorough: bool,
     page: Path | None,
 ) -> NoReturn:
@@ -44,7 +46,7 @@ def plan(  # noqa: PLR0913 - one for each option
     ending.exit_if_no_facts(station, seen)
     rehearsed = station.rehearse() if diff else ()
     if output == "text":
-        echo(plans.plan_text(station.cluster.key, wanted))
+        echo(plans.plan_text(station.cluster.key, wanted, verbose=verbose))
         if rehearsed:
             echo(differences.dry_run_text(rehearsed))
         if explain:

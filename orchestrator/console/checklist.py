@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 
 from orchestrator.ansible.results.events import Progress
-from orchestrator.console.plans import verb
+from orchestrator.console import phrases
 from orchestrator.console.upgrades import duration_text
 from orchestrator.model import deltas
 from orchestrator.model.daemons import overview
@@ -47,8 +47,8 @@ class _Line:
 class Checklist:
     """The changes of one run. Their total grows if a later plan finds more work."""
 
-    def __init__(self, clock: Callable[[], float]) -> None:
-        self._clock = clock
+    def __init__(self, clock: Callable[[], float], *, verbose: bool = False) -> None:
+        self._clock, self._verbose = clock, verbose
         self._open: dict[tuple[str, Action], _Line] = {}
         self._first_batches: dict[DaemonType, tuple[float, int]] = {}
         self.done = self.total = 0
@@ -59,8 +59,10 @@ class Checklist:
         return [name for name, _ in tuple(self._open)]  # a copy, as another thread may tick
 
     def begin(self, plan: Plan, step: Step) -> None:
-        for change in step.changes:
-            self._open[_key(change)] = _Line(change, step, self._clock(), verb(change, plan))
+        for change in phrases.shown_changes(step, verbose=self._verbose):
+            self._open[_key(change)] = _Line(
+                change, step, self._clock(), phrases.verb(change, plan)
+            )
         self._count(plan)
         self.time_left = self._estimate(plan, step)
 
@@ -84,11 +86,11 @@ class Checklist:
             return
         plan, rolls = result.plan, overview.serving(result.facts)
         self._count(plan)
-        due = {_key(change) for change in (*plan.changes, *plan.later)}
+        due = {_key(change) for change in self._changes(plan)}
         queued = {name for names in _queues(plan).values() for name in names}
         self.time_left = self.time_left if queued else ""
         held = {reason.subject for reason in plan.blocked if reason.subject}
-        unfinished = {*held, *(change.subject for change in (*plan.changes, *plan.later))}
+        unfinished = {*held, *(change.subject for change in self._changes(plan))}
         touched = {whole for subject in unfinished for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
         for key, line in tuple(self._open.items()):
@@ -123,8 +125,12 @@ class Checklist:
             name = f"{', '.join(daemons)} on {change.host} ({change.subject.of})"
         return f"[{self.done:>{len(str(self.total))}}/{self.total}] {name}: {', '.join(words)}"
 
+    def _changes(self, plan: Plan) -> list[Change]:
+        by_step = (phrases.shown_changes(step, verbose=self._verbose) for step in plan.steps)
+        return [*(change for changes in by_step for change in changes), *plan.later]
+
     def _count(self, plan: Plan) -> None:
-        changes = (*(line.change for line in self._open.values()), *plan.changes, *plan.later)
+        changes = (*(line.change for line in self._open.values()), *self._changes(plan))
         queued = {name for names in _queues(plan).values() for name in names}
         unlisted = queued - {change.subject for change in changes}
         self.total = self.done + len(set(map(_key, changes))) + len(unlisted)
@@ -147,7 +153,7 @@ class Checklist:
 
 def label(change: Change) -> str:
     placed = change.host and change.subject != Subject(Noun.HOST, change.host)
-    return f"{change.subject} on {change.host}" if placed else change.subject
+    return f"{phrases.subject(change)} on {change.host}" if placed else phrases.subject(change)
 
 
 def _was_compared(line: _Line, plan: Plan) -> bool:

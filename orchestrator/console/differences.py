@@ -4,7 +4,7 @@ import difflib
 from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 
-from orchestrator.console import escaping
+from orchestrator.console import escaping, phrases
 from orchestrator.console.documents import failure_document, playbook
 from orchestrator.model.outcome import Difference, Outcome
 from orchestrator.model.plan import Step
@@ -21,7 +21,7 @@ def dry_run_text(step_outcomes: Iterable[tuple[Step, Outcome]]) -> str:
 
 def _step_diff_lines(number: int, step: Step, outcome: Outcome) -> Iterator[str]:
     yield ""
-    yield f"run {number}: {playbook(step)}"
+    yield f"step {number}: {phrases.title(step)}"
     for difference in outcome.differences:
         yield from _unified_diff(difference)
     for failure in outcome.failures:

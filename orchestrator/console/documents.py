@@ -92,7 +92,8 @@ def dumps(document: Mapping[str, Any] | Sequence[Any], form: str) -> str:
 
 def event_line(kind: str, event: Any) -> str:  # noqa: ANN401 - any of our frozen values
     """Format an event as one line of JSON. The key `event` holds the type of the event."""
-    return json.dumps({"event": kind, **asdict(event)}, default=str)
+    fields = {name: value for name, value in asdict(event).items() if name != "moves"}
+    return json.dumps({"event": kind, **fields}, default=str)
 
 
 def dumps_line(kind: str, document: Mapping[str, Any]) -> str:

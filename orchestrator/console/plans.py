@@ -2,20 +2,19 @@
 
 from collections.abc import Iterable, Iterator
 
-from orchestrator.console import escaping, forecasts, links, upgrades
-from orchestrator.console.documents import playbook
-from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.console import escaping, forecasts, links, phrases, upgrades
 from orchestrator.model.derived import grouped
 from orchestrator.model.names import ClusterKey
-from orchestrator.model.plan import Action, Change, MoveStep, Plan, Reason, RetirementStep
+from orchestrator.model.plan import Action, Change, Plan, Reason
 from orchestrator.model.subjects import Noun, Subject
 from orchestrator.shared import wording
 
 
-def plan_text(key: ClusterKey, plan: Plan) -> str:
+def plan_text(key: ClusterKey, plan: Plan, *, verbose: bool = False) -> str:
     """Format the whole plan as text. The output is deterministic, so you can diff it."""
     path = ("", *upgrades.progress_lines(plan.upgrade)) if plan.upgrade else ()
-    first, second = [*_step_lines(plan), *forecasts.lines(plan.forecast)], [*_reason_lines(plan)]
+    first = [*_step_lines(plan, verbose=verbose), *forecasts.lines(plan.forecast)]
+    second = [*_reason_lines(plan)]
     if any(change.takes_over for change in plan.changes):  # the old tool can still be kept
         first, second = second, first
     return escaping.lines([_headline(key, plan), *path, *first, *second])
@@ -32,20 +31,23 @@ def deletion_text(plan: Plan) -> str:
 def _headline(key: ClusterKey, plan: Plan) -> str:
     if plan.steps:
         changes = wording.pluralize(len(plan.changes), "change")
-        runs = wording.pluralize(len(plan.steps), "run")
+        steps = wording.pluralize(len(plan.steps), "step")
         later = f", then {wording.pluralize(len(plan.later), 'more change')}" if plan.later else ""
-        return f"{key}: {changes} in {runs}{later}"
+        return f"{key}: {changes} in {steps}{later}"
     if plan.blocked:
         return f"{key}: nothing can be done now"
     return f"{key}: nothing to do"
 
 
-def _step_lines(plan: Plan) -> Iterator[str]:
-    shown = [(step, _summarize_takeovers(step.changes, plan)) for step in plan.steps]
+def _step_lines(plan: Plan, *, verbose: bool) -> Iterator[str]:
+    shown = [
+        (step, _summarize_takeovers(phrases.shown_changes(step, verbose=verbose), plan))
+        for step in plan.steps
+    ]
     widths = _column_widths((*(change for _, changes in shown for change in changes), *plan.later))
     for number, (step, changes) in enumerate(shown, start=1):
         yield ""
-        yield f"run {number}: {playbook(step)}"
+        yield f"step {number}: {phrases.title(step)}"
         for change in changes:
             yield _change_line(change, plan, widths)
     if plan.later:
@@ -67,27 +69,14 @@ def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Chang
 
 
 def _column_widths(changes: tuple[Change, ...]) -> tuple[int, int]:
-    subjects = max((len(change.subject) for change in changes), default=0)
+    subjects = max((len(phrases.subject(change)) for change in changes), default=0)
     hosts = max((len(change.host or "") for change in changes), default=0)
     return subjects, hosts
 
 
-def verb(change: Change, plan: Plan) -> str:
-    """Return the action for people: an update for which an OSD must stop is a restart."""
-    if change.action is Action.RELEASE:  # that is also the command that gives a cluster up
-        step = next((step for step in plan.steps if change in step.changes), None)
-        if isinstance(step, MoveStep):
-            return "backfill"
-        if isinstance(step, RetirementStep) and change.subject.noun is Noun.HOST:
-            return "return"
-    is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
-    stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting
-    return Action.RESTART if stops else change.action
-
-
 def _change_line(change: Change, plan: Plan, widths: tuple[int, int]) -> str:
-    subject, host = change.subject.ljust(widths[0]), (change.host or "").ljust(widths[1])
-    return f"  {verb(change, plan):<8} {subject}  {host}  {change.reason}".rstrip()
+    subject, host = phrases.subject(change).ljust(widths[0]), (change.host or "").ljust(widths[1])
+    return f"  {phrases.verb(change, plan):<8} {subject}  {host}  {change.reason}".rstrip()
 
 
 def warning_lines(changes: Iterable[Change]) -> list[str]:

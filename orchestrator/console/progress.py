@@ -6,10 +6,10 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Protocol
 
 from orchestrator.ansible.results.events import Progress
-from orchestrator.console import escaping
+from orchestrator.console import escaping, phrases
 from orchestrator.console.checklist import Checklist, label
-from orchestrator.console.documents import event_line, playbook
-from orchestrator.console.plans import reason_text, verb, warning_lines
+from orchestrator.console.documents import event_line
+from orchestrator.console.plans import reason_text, warning_lines
 from orchestrator.model.plan import Plan, Reason, Step
 from orchestrator.reconcile.one_round import Result
 from orchestrator.shared import wording
@@ -54,7 +54,7 @@ class Plain:
         self._echo = echo
         self._verbose = verbose
         self._clock = clock
-        self._checklist = Checklist(clock)
+        self._checklist = Checklist(clock, verbose=verbose)
         self._waiting: Reason | None = None
         self._check = False
         self._failures: set[str] = set()
@@ -83,18 +83,18 @@ class Plain:
         self._waiting = reason
 
     def on_progress(self, progress: Progress) -> None:
-        run = progress.playbook.removesuffix(".yml") + (" (check)" if self._check else "")
+        name = progress.playbook + (" (check)" if self._check else "")
         if progress.message:
             why = f": {_headline(progress)}" if self._verbose else ""
-            failure = f"{run}: {progress.host}: {progress.kind}{why}"
+            failure = f"{name}: {progress.host}: {progress.kind}{why}"
             if not (failure in self._failures or progress.refused or progress.task == SUMMARY_TASK):
                 self._say(failure, "red")
             self._failures.add(failure)
         elif self._verbose and progress.kind == "task":
-            self._say(f"{run}: {progress.task}", "dim")
+            self._say(f"{name}: {progress.task}", "dim")
         elif self._verbose and progress.changed:
             result = "would change" if self._check else "changed"
-            self._say(f"{run}: {progress.host}: {result} ({progress.seconds:.1f} s)", "dim")
+            self._say(f"{name}: {progress.host}: {result} ({progress.seconds:.1f} s)", "dim")
         for line in self._checklist.after_task(progress):
             self._say(line)
 
@@ -102,7 +102,7 @@ class Plain:
     def showing(self, *, check: bool = False) -> Iterator[None]:
         self._check, self._waiting = check, None
         self._failures.clear()
-        lines = self._checklist = Checklist(self._clock)
+        lines = self._checklist = Checklist(self._clock, verbose=self._verbose)
         yield
         if names := wording.join_limited(lines.awaited, 5 * MOST_NAMES):
             self._say(f"{lines.done} of {lines.total} done; not confirmed: {names}", "yellow")
@@ -137,12 +137,14 @@ class Json:
 def step_line(plan: Plan, step: Step, *, check: bool = False) -> str:
     """Describe a step in one line.
 
-    For example: `run mon: create mon.a on ceph-1, …; 2 more runs planned`.
+    For example: `mons: create mon.a on ceph-1, …; 2 more steps planned`.
     """
-    changes = tuple(f"{verb(change, plan)} {label(change)}" for change in step.changes)
+    changes = tuple(
+        f"{phrases.verb(change, plan)} {label(change)}" for change in phrases.shown_changes(step)
+    )
     left = len(plan.steps) - 1
-    after = f"; {wording.pluralize(left, 'more run')} planned" if left else ""
-    start = f"check {playbook(step)}, changing nothing" if check else f"run {playbook(step)}"
+    after = f"; {wording.pluralize(left, 'more step')} planned" if left else ""
+    start = f"check {phrases.title(step)}, changing nothing" if check else phrases.title(step)
     return f"{start}: {wording.join_limited(changes, MOST_NAMES)}{after}"
 
 

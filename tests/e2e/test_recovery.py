@@ -93,7 +93,7 @@ def test_a_killed_recovery_of_the_quorum_goes_on(cluster, compare):
     cluster.ssh("ceph-1", EMPTY)
     cluster.ssh("ceph-2", REMOVE)
     until_plan_says(cluster, "QuorumLost")
-    recover(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("run mon: create", 5)))
+    recover(cluster, killed_at=(("stop mon", 1), ("copy the", 3), ("mons: create", 5)))
     compare()
     assert cluster.orchestrator("recover", "--yes").code == BLOCKED
 

@@ -96,7 +96,7 @@ class Kubernetes:
         eventually(
             lambda: self._site.kubectl(*plan),
             PASS_SECONDS,
-            good=lambda said: said.split()[-1] in {"0", "3"} and "\nrun 1:" not in said,
+            good=lambda said: said.split()[-1] in {"0", "3"} and "\nstep 1:" not in said,
             pause=5,
         )
 

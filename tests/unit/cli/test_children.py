@@ -46,9 +46,9 @@ def test_a_plan_shows_a_pool_after_the_cluster(orchestrator, beside):
     result = orchestrator("plan", "-f", "F", "-i", "I")
 
     assert (result.exit_code, result.stderr) == (10, "")
-    *_, last = result.stdout.split("\nrun ")
+    *_, last = result.stdout.split("\nstep ")
     assert " ".join(last.split()) == (
-        "2: objects create pool replicapool 3 replicas, no two in the same host"
+        "2: pools and services create pool replicapool 3 replicas, no two in the same host"
     )
 
 

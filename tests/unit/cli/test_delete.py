@@ -36,7 +36,7 @@ def test_without_a_terminal_and_without_yes_the_plan_is_shown_and_nothing_done(b
     result = built("delete", "-f", "F", "-i", "I")
 
     assert result.exit_code == 2
-    assert "run 3: cleanup" in result.stdout
+    assert "step 3: removal" in result.stdout
     assert "stay; `orchestrator run` brings it back." in result.stdout
     assert "use --yes to delete without asking" in result.stderr
     assert fake.machines.runs[before:] == ["facts.yml"]
@@ -170,7 +170,7 @@ def test_a_manifest_that_is_being_deleted_is_planned_as_such_and_not_run(built, 
 
     planned, ran = built("plan", "-f", "F", "-i", "I"), built("run", "-f", "F", "-i", "I")
 
-    assert (planned.exit_code, "run 3: cleanup" in planned.stdout) == (10, True)
+    assert (planned.exit_code, "step 3: removal" in planned.stdout) == (10, True)
     assert ran.exit_code == 2
     assert "`orchestrator delete` removes the cluster" in ran.stderr
     assert all(unit.active == "active" for unit in daemons(fake))
@@ -181,4 +181,4 @@ def test_json_is_one_object_a_line_and_the_plan_goes_beside_it(built):
 
     assert result.exit_code == 0
     assert all(line.startswith("{") for line in result.stdout.splitlines())
-    assert "run 1: absent" in result.stderr
+    assert "step 1: removal" in result.stderr

@@ -117,7 +117,7 @@ def test_the_cluster_can_be_looked_at_before_its_deletion(pool, fake):
 
     result = pool("delete", "-f", "F", "-i", "I", "--check")
 
-    assert (result.exit_code, "run 3: cleanup" in result.stdout) == (10, True)
+    assert (result.exit_code, "step 3: removal" in result.stdout) == (10, True)
     assert fake.machines.runs[before:] == ["facts.yml"]
 
 
@@ -135,5 +135,5 @@ def test_a_user_goes_with_its_keyring(orchestrator, manifest, fake):
 def test_a_check_does_not_read_like_a_deletion(pool):
     printed = pool("delete", NAME, "-f", "F", "-i", "I", "--check").output
 
-    assert "check objects, changing nothing: remove pool replicapool" in printed
-    assert "run objects:" not in printed
+    assert "check pools and services, changing nothing: remove pool replicapool" in printed
+    assert "pools and services:" not in printed

@@ -16,17 +16,11 @@ def test_a_plan_with_changes_exits_with_10_and_changes_nothing(orchestrator, fak
     assert fake.machines.runs == ["facts.yml"]
     assert result.stderr == ""
     lines = result.stdout.splitlines()
-    assert lines[0] == "rook-ceph/test: 12 changes in 1 run"
+    assert lines[0] == "rook-ceph/test: 12 changes in 1 step"
     assert lines[2:5] == [
-        "run 1: site",
-        (
-            "  create   mon.a                                                store-1  "
-            "new cluster, 10.0.0.1"
-        ),
-        (
-            "  create   mon.b                                                store-2  "
-            "new cluster, 10.0.0.2"
-        ),
+        "step 1: new cluster",
+        ("  create   mon.a                           store-1  new cluster, 10.0.0.1"),
+        ("  create   mon.b                           store-2  new cluster, 10.0.0.2"),
     ]
 
 

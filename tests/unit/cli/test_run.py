@@ -24,9 +24,9 @@ def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake
 
     assert result.exit_code == 0
     lines = result.stdout.splitlines()
-    ticks = [line for line in lines if not line.startswith("run ")]
+    ticks = [line for line in lines if line.startswith("[")]
     total = len(ticks)
-    assert lines[0].startswith("run site: create mon.a on store-1, create mon.b on store-2, ")
+    assert lines[0].startswith("new cluster: create mon.a on store-1, create mon.b on store-2, ")
     assert ticks[0].startswith(f"[ 1/{total}] mon.a on store-1: in quorum, ")
     assert ticks[-1].startswith(f"[{total}/{total}] ")
     assert "] osd.2 on store-3 (/dev/" in result.stdout
@@ -36,7 +36,9 @@ def test_a_run_that_converges_exits_with_0_and_prints_plain_lines(two_runs, fake
 def test_ansibles_tasks_are_shown_on_request(two_runs):
     lines = two_runs("run", "-f", "F", "-i", "I", "-v").stdout.splitlines()
 
-    assert {"facts: Do it", "site: Do it", "mgr: store-3: changed (1.0 s)"} <= set(lines)
+    assert {"facts.yml: Do it", "site.yml: Do it", "mgr.yml: store-3: changed (1.0 s)"} <= set(
+        lines
+    )
 
 
 def test_a_second_run_looks_once_and_changes_nothing(built, fake):
@@ -133,8 +135,8 @@ def test_a_rehearsal_exits_with_10_and_changes_nothing(two_runs, fake, tmp_path,
 
     assert result.exit_code == 10
     assert fake.machines.runs == ["facts.yml", "site.yml --check", "mgr.yml --check"]
-    assert "rook-ceph/test: 16 changes in 2 runs" in result.stdout
-    assert "run 2: mgr\nno file and no option differs" in result.stdout
+    assert "rook-ceph/test: 16 changes in 2 steps" in result.stdout
+    assert "step 2: mgr modules\nno file and no option differs" in result.stdout
     assert not home(tmp_path).root.exists()
 
 

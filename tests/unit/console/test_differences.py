@@ -32,14 +32,14 @@ def test_each_step_has_its_differences():
 
     assert text.splitlines() == [
         "",
-        "run 1: config",
+        "step 1: settings",
         "--- store-a: settings",
         "+++ store-a: settings",
         "@@ -1 +1 @@",
         "-osd debug_ms = 1",
         "+osd debug_ms = 2",
         "",
-        "run 2: mgr",
+        "step 2: mgrs",
         "incomplete, because earlier steps have not run: store-b: no cluster yet",
     ]
 

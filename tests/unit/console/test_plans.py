@@ -31,13 +31,13 @@ NOTE = Reason(code="MonSurplus", message="3 mons exist")
 
 def test_changes_are_in_columns_below_their_run():
     assert plan_text(KEY, Plan(steps=(MON, MGR), blocked=(SILENT,), notices=(NOTE,))) == (
-        "rook-ceph/test: 3 changes in 2 runs\n"
+        "rook-ceph/test: 3 changes in 2 steps\n"
         "\n"
-        "run 1: mon\n"
+        "step 1: mons\n"
         "  start    mon.a                store-a  it is failed\n"
         "  repair   /etc/ceph/ceph.conf  b        old\n"
         "\n"
-        "run 2: mgr\n"
+        "step 2: mgrs\n"
         "  enable   mgr module x                  as asked\n"
         "\n"
         "blocked: HostUnreachable: store-c: timed out\n"
@@ -50,7 +50,7 @@ def test_changes_are_in_columns_below_their_run():
 
 
 def test_a_single_change_is_singular():
-    assert plan_text(KEY, Plan(steps=(MGR,))).startswith("rook-ceph/test: 1 change in 1 run\n")
+    assert plan_text(KEY, Plan(steps=(MGR,))).startswith("rook-ceph/test: 1 change in 1 step\n")
 
 
 def test_nothing_to_do_is_one_line():
@@ -74,4 +74,4 @@ def test_before_a_takeover_the_obstacles_come_first():
 
     text = plan_text(KEY, Plan(steps=(step,), blocked=(SILENT,)))
 
-    assert text.index("blocked:") < text.index("run 1:")
+    assert text.index("blocked:") < text.index("step 1:")

@@ -34,12 +34,12 @@ def event(kind, **values):
 @pytest.mark.parametrize(
     ("changes", "steps", "expected"),
     [
-        (1, 1, "run osd: prepare osd 0 on store-0"),
-        (2, 2, "run osd: prepare osd 0 on store-0, prepare osd 1 on store-1; 1 more run planned"),
+        (1, 1, "OSDs: prepare osd 0 on store-0"),
+        (2, 2, "OSDs: prepare osd 0 on store-0, prepare osd 1 on store-1; 1 more step planned"),
         (
             6,
             3,
-            f"run osd: {', '.join(FOUR)} and 2 more; 2 more runs planned",
+            f"OSDs: {', '.join(FOUR)} and 2 more; 2 more steps planned",
         ),
     ],
 )
@@ -52,16 +52,16 @@ def test_a_step_is_one_line(changes, steps, expected):
 @pytest.mark.parametrize(
     ("one", "lines"),
     [
-        (event("task"), ["osd: Make OSDs"]),
+        (event("task"), ["osd.yml: Make OSDs"]),
         (event("ok", host="store-1"), []),
         (
             event("ok", host="store-1", changed=True, seconds=1.25),
-            ["osd: store-1: changed (1.2 s)"],
+            ["osd.yml: store-1: changed (1.2 s)"],
         ),
-        (event("failed", host="store-1", message="busy"), ["osd: store-1: failed: busy"]),
+        (event("failed", host="store-1", message="busy"), ["osd.yml: store-1: failed: busy"]),
         (
             event("unreachable", host="store-1", message="timed out"),
-            ["osd: store-1: unreachable: timed out"],
+            ["osd.yml: store-1: unreachable: timed out"],
         ),
     ],
 )
@@ -113,7 +113,7 @@ def test_the_list_of_failures_at_the_end_of_a_playbook_is_not_told():
     view.on_progress(event("failed", host="a", message="no pool p2"))
     view.on_progress(event("failed", host="a", message="both", task=progress.SUMMARY_TASK))
 
-    assert said == ["osd: a: failed: no pool p", "osd: a: failed: no pool p2"]
+    assert said == ["osd.yml: a: failed: no pool p", "osd.yml: a: failed: no pool p2"]
     playbook = Path(__file__).parents[3] / "playbooks" / "objects.yml"
     assert f"name: {progress.SUMMARY_TASK}\n" in playbook.read_text()
 
@@ -128,7 +128,7 @@ def test_a_terminal_shows_the_step_and_what_failed():
         view.on_progress(event("failed", host="[red]b[/red]", message="busy"))
 
     text = out.getvalue()
-    assert "run osd: prepare osd 0 on store-0" in text
+    assert "OSDs: prepare osd 0 on store-0" in text
     assert "Make OSDs" not in text
     assert "[red]b[/red]: failed" in text
 

@@ -1,0 +1,119 @@
+"""Names steps and changes in an admin's words. JSON keeps the names of playbooks and actions."""
+
+from orchestrator.model.daemons.daemon_types import DaemonType
+from orchestrator.model.phases import Phase
+from orchestrator.model.plan import (
+    Action,
+    AdoptionStep,
+    CephadmStep,
+    Change,
+    ConfigStep,
+    CreationStep,
+    MonStep,
+    MoveStep,
+    Plan,
+    RetirementStep,
+    Step,
+)
+from orchestrator.model.subjects import Noun, Subject
+from orchestrator.shared.wording import pluralize
+
+_TITLES = {
+    Phase.BUDGETS: "disruption budgets",
+    Phase.LEAVE_CEPHADM: "take-over from cephadm",
+    Phase.RETURNING_OSDS: "backfill",
+    Phase.PACKAGES: "packages",
+    Phase.IMAGES: "container images",
+    Phase.ADOPTION_RECORD: "adoption",
+    Phase.INTERRUPTED_KEYS: "keys",
+    Phase.MONS: "mons",
+    Phase.RETIREMENT: "drain and maintenance",
+    Phase.SETTINGS: "settings",
+    Phase.MGRS: "mgrs",
+    Phase.OSDS: "OSDs",
+    Phase.RESOURCES_BEFORE_RESTARTS: "pools and services",
+    Phase.OSD_RESTARTS: "OSDs",
+    Phase.OSD_CLEANUP: "OSDs",
+    Phase.HOST_SERVICES: "host services",
+    Phase.MGR_MODULES: "mgr modules",
+    Phase.KEYS: "keys",
+    Phase.STRETCH_MODE: "stretch mode",
+    Phase.DRAINED_HOSTS: "drained hosts",
+    Phase.RESOURCES: "pools and services",
+    Phase.BACKFILL: "backfill",
+    Phase.ADDONS: "add-ons",
+    Phase.REQUESTED_RESTARTS: "restart",
+    Phase.REMOVAL: "removal",
+}
+
+_PARTS = {
+    (Action.SET, "disk"): ("reserve", "disk of the removed {}"),
+    (Action.SET, "our note"): ("set", "deletion policy of {}"),
+    (Action.RELEASE, "id"): ("free", "id of {}"),
+    (Action.RELEASE, "request"): ("finish", "replacement of {}"),
+    (Action.REMOVE, "request"): ("end", "drain of {}"),
+}
+"""The verb and the object for some actions on a part of an OSD or of a pool."""
+
+_DRAIN_SERVICE = "drain."
+
+
+def title(step: Step) -> str:
+    """Return what the step is about, such as `mons`."""
+    if isinstance(step, ConfigStep):
+        return _TITLES[Phase.SETTINGS]  # it may prepare a step of any phase
+    if isinstance(step, MoveStep):
+        return _TITLES[Phase.BACKFILL]
+    if isinstance(step, AdoptionStep | CephadmStep) and step.phase is Phase.REMOVAL:
+        return "release"
+    return "new cluster" if isinstance(step, CreationStep) else _TITLES[step.phase]
+
+
+def verb(change: Change, plan: Plan) -> str:
+    """Return the action for people: an update for which an OSD must stop is a restart."""
+    if phrase := _phrase_of_part(change):
+        return phrase[0]
+    if change.action is Action.RELEASE:  # that is also the command that gives a cluster up
+        step = next((step for step in plan.steps if change in step.changes), None)
+        if isinstance(step, MoveStep):
+            return "backfill"
+        if isinstance(step, RetirementStep) and change.subject.noun is Noun.HOST:
+            return "return"
+    is_osd = change.action is Action.UPDATE and change.subject.noun is DaemonType.OSD
+    stops = is_osd and plan.restarts and int(change.subject.name) in plan.restarts.waiting
+    return Action.RESTART if stops else change.action
+
+
+def subject(change: Change) -> str:
+    """Return what is changed, for people."""
+    if phrase := _phrase_of_part(change):
+        return phrase[1].format(change.subject.of)
+    is_service = getattr(change.subject, "noun", None) is Noun.SERVICE
+    if is_service and change.subject.startswith(_DRAIN_SERVICE):
+        return f"haproxy hook of {change.subject.removeprefix(_DRAIN_SERVICE)}"
+    return change.subject
+
+
+def _phrase_of_part(change: Change) -> tuple[str, str] | None:
+    is_part = getattr(change.subject, "of", None) is not None
+    return _PARTS.get((change.action, change.subject.name)) if is_part else None
+
+
+def shown_changes(step: Step, *, verbose: bool = False) -> tuple[Change, ...]:
+    """Return the changes of a step, with one for all options that a new cluster gets by default."""
+    first = step.parts[0] if isinstance(step, CreationStep) else step
+    settings = first.settings if isinstance(first, MonStep) and not verbose else ()
+    defaults = {
+        Subject(Noun.OPTION, f"{option.section}/{option.name}")
+        for option in settings
+        if not option.owned
+    }
+    if len(defaults) <= 1:
+        return step.changes
+    summary = Change(
+        action=Action.SET,
+        subject=Subject(Noun.PART, pluralize(len(defaults), "default option")),
+        reason="new cluster; -v lists them",
+    )
+    folded = (summary if change.subject in defaults else change for change in step.changes)
+    return tuple(dict.fromkeys(folded))
