@@ -35,14 +35,14 @@ def propose(inputs: Inputs) -> Proposal:
     view = inputs.views.in_service
     if view.cluster is None and layout.admin_host is None:
         return NOTHING  # what exists is unknown, so each resource would get false advice
-    is_held = stretch.holds_resources(inputs.spec, view)
-    if is_held and view.cluster:
+    waits_for_stretch_mode = stretch.holds_resources(inputs.spec, view)
+    if waits_for_stretch_mode and view.cluster:
         return NOTHING  # the planner of stretch mode reports that the resources wait
     coming = new_daemons.with_own_ports(outlook.new_daemons, inputs.spec, layout.mons)
     view = new_daemons.with_ports(view, coming)
     rule = crush_roots.plan_cephs_rule(crush_roots.of_cluster(wanted), view.cluster)
     planned = [rule, *plan_each_kind(wanted, view)]
-    if is_held:
+    if waits_for_stretch_mode:
         planned = [
             replace(part, changes=(), later=(*part.changes, *part.later)) for part in planned
         ]
@@ -55,7 +55,7 @@ def propose(inputs: Inputs) -> Proposal:
 def _without_impossible_pools(
     planned: Sequence[ObjectPlan], wanted: Objects, facts: Facts, devices: Sequence[Decision]
 ) -> list[ObjectPlan]:
-    """Let a new cluster's plan refuse the resources for whose pools its OSDs will be too few."""
+    """Block the resources of a new cluster whose pools need more OSDs than it will have."""
     crush_map = first_pools.crush_map(wanted, facts, first_pools.planned_osds(devices))
     checked = first_pools.check(first_pools.described(wanted), crush_map)
     refused = {reason.object for reason in checked.blocked}
@@ -71,7 +71,7 @@ def _without_impossible_pools(
 
 
 def propose_alone(inputs: Inputs, deleted: Children = ()) -> Proposal:
-    """Propose the step for the resources and the removal of `deleted`, and say what is whose."""
+    """Propose one step for the resources and the removal of `deleted`, with each one's own plan."""
     wanted, view = inputs.objects, inputs.views.in_service
     planned, kinds = plan_each_kind(wanted, view), {kind.name: kind for kind in CHILDREN}
     removals = (
@@ -116,14 +116,14 @@ def placement_group_excess(kind_plans: Sequence[ObjectPlan], facts: Facts) -> tu
 
     This can happen even if the pools of each single resource stay within the limit.
     """
-    added = sum(one.placement_groups for one in kind_plans)
+    added = sum(kind_plan.placement_groups for kind_plan in kind_plans)
     return Budget(facts.cluster).excess("all planned pools", added) if facts.cluster else ()
 
 
 def secret_names(children: Children) -> frozenset[str]:
     """Return the names of the Secrets that the Ansible roles must read for these resources."""
     kinds = {kind.name: kind for kind in CHILDREN}
-    return frozenset(name for one in children for name in kinds[one.key.kind].secrets(one))
+    return frozenset(name for child in children for name in kinds[child.key.kind].secrets(child))
 
 
 def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:
@@ -132,7 +132,7 @@ def plan_each_kind(wanted: Objects, view: View) -> list[ObjectPlan]:
 
 
 def _plan_kind(kind: Kind, wanted: Objects, view: View) -> ObjectPlan:
-    """Plan a kind, and give each loss its owner. The first resource stands for all."""
+    """Plan a kind, and set the owner of each loss. The default owner is the first resource."""
     planned, children = kind.plan(wanted, view), wanted.of(kind.name)
     if not losses.planned(planned.changes):
         return planned
@@ -174,10 +174,10 @@ def merge_into_step(
 
     Return None if there are no changes. Also return None if no host can run `ceph` commands.
     """
-    changes = tuple(chain.from_iterable(one.changes for one in kind_plans))
+    changes = tuple(chain.from_iterable(kind_plan.changes for kind_plan in kind_plans))
     if not changes or layout.admin_host is None:
         return None
-    roles = merge_variables(one.roles for one in kind_plans)
+    roles = merge_variables(kind_plan.roles for kind_plan in kind_plans)
     if mirroring.ROLE in roles:  # this role comes last, because it needs pools and filesystems
         roles[mirroring.ROLE] = roles.pop(mirroring.ROLE)
     return ObjectStep(
@@ -187,5 +187,5 @@ def merge_into_step(
         mons=layout.mons,
         admin_host=layout.admin_host,
         roles=roles,
-        hosts=merge_variables(one.hosts for one in kind_plans),
+        hosts=merge_variables(kind_plan.hosts for kind_plan in kind_plans),
     )

@@ -72,14 +72,14 @@ def _of_mirror_daemons(kind: str, _name: str, _child: Child[Any], facts: Facts) 
 
 
 def _of_claim(_name: str, claim: Child[Any], facts: Facts) -> Iterator[str]:
-    own = bindings.existing(claim, facts)
-    if own is None or own.retain or own.granted:
+    binding = bindings.existing(claim, facts)
+    if binding is None or binding.retain or binding.granted:
         return  # the bucket stays
     for namespace, name, other in bindings.all_recorded(facts):
-        if other.granted and (other.store, other.bucket) == (own.store, own.bucket):
+        if other.granted and (other.store, other.bucket) == (binding.store, binding.bucket):
             yield f"OBC {namespace}/{name}"
     for notification in records.read(records.NOTIFICATION, facts):
-        if (notification.store, notification.bucket) == (own.store, own.bucket):
+        if (notification.store, notification.bucket) == (binding.store, binding.bucket):
             yield notification.subject
 
 

@@ -22,14 +22,14 @@ def described(wanted: Objects) -> Iterator[tuple[ObjectKey, WantedPool]]:
     root = crush_roots.of_cluster(wanted)
     for child in (child for child in wanted.children if not child.deleting):
         kind, name = child.key.kind, child.key.name
-        own: Iterable[WantedPool] = ()
+        child_pools: Iterable[WantedPool] = ()
         if kind == pools.KIND:
-            own = [pools.wanted_pool(child, None)]
+            child_pools = [pools.wanted_pool(child, None)]
         elif kind == filesystems.KIND:
-            own = filesystems.wanted_pools(name, child.spec)
+            child_pools = filesystems.wanted_pools(name, child.spec)
         elif kind == sites.ZONE or (kind == stores.KIND and not child.spec.zone.name):
-            own = zone_pools.wanted_pools(kind, name, child.spec)
-        yield from ((child.key, pools.resolve(pool, None, None, root)) for pool in own)
+            child_pools = zone_pools.wanted_pools(kind, name, child.spec)
+        yield from ((child.key, pools.resolve(pool, None, None, root)) for pool in child_pools)
 
 
 def planned_osds(devices: Sequence[Decision]) -> list[Osd]:
@@ -69,10 +69,14 @@ def _location(host: Host) -> dict[str, str]:
 
 def check(described_pools: Iterable[tuple[ObjectKey, WantedPool]], cluster: Cluster) -> ObjectPlan:
     """Return the reasons that a plan will give for these pools once the OSDs exist."""
-    judged = [
+    results = [
         (key, *feasible.check_pool(pool.name, pool.spec, cluster)) for key, pool in described_pools
     ]
     return ObjectPlan(
-        blocked=tuple(reason for key, impossible, _ in judged for reason in about(key, impossible)),
-        notices=tuple(reason for key, _, undersized in judged for reason in about(key, undersized)),
+        blocked=tuple(
+            reason for key, impossible, _ in results for reason in about(key, impossible)
+        ),
+        notices=tuple(
+            reason for key, _, undersized in results for reason in about(key, undersized)
+        ),
     )

@@ -26,7 +26,7 @@ def values_to_store(kind: Kind, raw: Raw, *, valid: bool) -> dict[str, str]:
 
     A stored value never changes. New values are added only if the spec is valid.
     """
-    values = {**(_current_values(kind, raw) if valid else {}), **_recorded_values(kind, raw)}
+    values = {**(_current_values(kind, raw) if valid else {}), **_stored_values(kind, raw)}
     return {f"spec.{name}": value for name, value in values.items()}
 
 
@@ -51,11 +51,11 @@ def _values_before_edit(kind: Kind, raw: Raw) -> dict[str, str]:
     """Return the original values of the fields that were edited."""
     current = _current_values(kind, raw)
     return {
-        name: value for name, value in _recorded_values(kind, raw).items() if value != current[name]
+        name: value for name, value in _stored_values(kind, raw).items() if value != current[name]
     }
 
 
-def _recorded_values(kind: Kind, raw: Raw) -> dict[str, str]:
+def _stored_values(kind: Kind, raw: Raw) -> dict[str, str]:
     info = (raw.get("status") or {}).get("info") or {}
     return {name: info[f"spec.{name}"] for name in kind.immutable if f"spec.{name}" in info}
 

@@ -9,7 +9,7 @@ Name = TypeVar("Name", bound=str)
 
 
 def joined(plans: Sequence[ObjectPlan]) -> ObjectPlan:
-    """Return one plan with all that they have. A role runs where it is first named."""
+    """Merge several plans into one. Roles run in the order in which they are first named."""
     return ObjectPlan(
         changes=tuple(change for plan in plans for change in plan.changes),
         later=tuple(change for plan in plans for change in plan.later),
@@ -31,9 +31,9 @@ def merge_variables(
     If several plans set the same list variable, the lists are concatenated.
     """
     joined: dict[Name, dict[str, Any]] = {}
-    for name, given in (pair for one in variable_sets for pair in one.items()):
-        own = joined.setdefault(name, {})
+    for name, given in (pair for variable_set in variable_sets for pair in variable_set.items()):
+        merged = joined.setdefault(name, {})
         for variable, value in given.items():
-            more = isinstance(value, list) and variable in own
-            own[variable] = [*own[variable], *value] if more else value
+            more = isinstance(value, list) and variable in merged
+            merged[variable] = [*merged[variable], *value] if more else value
     return joined

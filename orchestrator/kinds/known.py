@@ -1,4 +1,4 @@
-"""Looks up pools and our own records in the gathered facts. We store records in the mons.
+"""Looks up pools, users and our own entries of the mons' config-key store in the gathered facts.
 
 The functions also work before the cluster exists. An empty result can also mean that Ceph did
 not answer, so the caller must check for that first.
@@ -26,7 +26,9 @@ def pools(cluster: Cluster | None) -> Mapping[str, Pool]:
 @derived
 def filesystems(cluster: Cluster | None) -> Mapping[str, Filesystem]:
     """Return the filesystems by name."""
-    return {one.name: one for one in cluster.filesystems or ()} if cluster else {}
+    return (
+        {filesystem.name: filesystem for filesystem in cluster.filesystems or ()} if cluster else {}
+    )
 
 
 @derived
@@ -41,9 +43,9 @@ def users(prefix: str, cluster: Cluster | None) -> Sequence[str]:
 
 @derived
 def records(kind: str, cluster: Cluster | None) -> Mapping[str, str]:
-    """Return the records that we stored in the mons for one kind of resource.
+    """Return our entries in the mons' config-key store for one kind of resource.
 
-    For example, the record `CephNFS/home` is returned under the key `home`.
+    For example, the entry `CephNFS/home` is returned under the key `home`.
     """
     prefix, made = f"{kind}/", (cluster.made if cluster else None) or {}
     keys = _with_prefix(prefix, _sorted_records(cluster))
@@ -66,9 +68,9 @@ def _with_prefix(prefix: str, in_order: Sequence[str]) -> Sequence[str]:
 
 
 def valid_text(record: str, pool: Pool | None) -> str | None:
-    """Return `<text>` from a stored record that has the form `<text>-<pool id>`.
+    """Return `<text>` from a config-key entry that has the form `<text>-<pool id>`.
 
-    Return None if the record is outdated. This is the case if the pool was deleted (`pool` is
+    Return None if the entry is outdated. This is the case if the pool was deleted (`pool` is
     None) or re-created (`pool` has a different id).
     """
     text, _, pool_id = record.rpartition("-")

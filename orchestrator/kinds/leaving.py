@@ -83,22 +83,22 @@ def propose_deletion(inputs: Inputs, to_delete: Sequence[Child[Any]]) -> Proposa
     wanted, facts = inputs.objects, inputs.views.in_service
     if inputs.layout.admin_host is None:
         return NOTHING
-    found = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]
+    removal_plans = [(child, _removal_plan(child, facts)) for child in sort_for_deletion(to_delete)]
     refused = (
-        *_refuse_foreign_resources(found, facts),
-        *_refuse_if_depended_on(found, wanted, facts),
+        *_refuse_foreign_resources(removal_plans, facts),
+        *_refuse_if_depended_on(removal_plans, wanted, facts),
     )
-    work = all_resources.merge_into_step([one for _, one in found], inputs.layout)
-    blocked = tuple(reason for _, one in found for reason in one.blocked)
-    going = [child for child, removal in found if removal.changes]
-    described = [label(child) for child in going if child.source]
+    step = all_resources.merge_into_step([removal for _, removal in removal_plans], inputs.layout)
+    blocked = tuple(reason for _, removal in removal_plans for reason in removal.blocked)
+    to_remove = [child for child, removal in removal_plans if removal.changes]
+    described = [label(child) for child in to_remove if child.source]
     return Proposal(
-        steps=(work,) if work and not refused else (),
+        steps=(step,) if step and not refused else (),
         blocked=(*refused, *blocked),
         notices=(
             *(
                 notice
-                for child in going
+                for child in to_remove
                 for notice in dependents.notices(_kind(child), child, facts)
             ),
             *([_still_in_manifest_notice(described)] if described else []),

@@ -63,19 +63,23 @@ def describe_owner(child: Child[Any], section: Section, staying: int) -> dict[st
     }
 
 
-def describe_daemon(kind: DaemonType, daemon_id: str, **own: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
+def describe_daemon(kind: DaemonType, daemon_id: str, **settings: Any) -> dict[str, Any]:  # noqa: ANN401 - any JSON
     """Describe a daemon as input for its Ansible role.
 
     The key `record` in the result identifies the daemon's settings, so that a later plan can detect
     changes.
     """
-    return {"id": daemon_id, "record": describe(type=str(kind), id=daemon_id, **own), **own}
+    return {
+        "id": daemon_id,
+        "record": describe(type=str(kind), id=daemon_id, **settings),
+        **settings,
+    }
 
 
 @derived
 def existing_daemons(kind: DaemonType, facts: Facts) -> Mapping[str, tuple[Host, Daemon]]:
     """Return all daemons of this type, by id."""
-    return {one.id: (host, one) for host, one in facts.daemons(kind)}
+    return {daemon.id: (host, daemon) for host, daemon in facts.daemons(kind)}
 
 
 def plan_change(
@@ -85,13 +89,13 @@ def plan_change(
 
     `reason` is the text that the plan shows for a new daemon.
     """
-    found = existing_daemons(kind, view).get(wanted["id"])
-    if found is None:
+    placed = existing_daemons(kind, view).get(wanted["id"])
+    if placed is None:
         yield Change(action=Action.CREATE, subject=Subject(kind, wanted["id"]), reason=reason)
         return
     if turns.is_image_ahead(view):  # mons, mgrs and OSDs get the new image first
         return
-    host, daemon = found
+    host, daemon = placed
     repair = needed_repair(
         host,
         caps.with_lost_user(daemon, view.cluster),

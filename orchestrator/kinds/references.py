@@ -18,12 +18,15 @@ def referenced_names(value: Any) -> Iterator[str]:  # noqa: ANN401 - JSON
         yield value["name"]
     elif isinstance(value, list | tuple):
         yield from (
-            name for one in value if isinstance(one, dict) for name in referenced_names(one)
+            name
+            for element in value
+            if isinstance(element, dict)
+            for name in referenced_names(element)
         )
     elif isinstance(value, dict):
-        for key, one in value.items():
+        for key, nested in value.items():
             yield from (
-                referenced_names(one)
-                if key.endswith("PoolName") or isinstance(one, list | tuple)
+                referenced_names(nested)
+                if key.endswith("PoolName") or isinstance(nested, list | tuple)
                 else ()
             )

@@ -29,7 +29,7 @@ def collect(wanted: Objects, facts: Facts) -> tuple[Replication, ...] | None:
 
 
 def notices(wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Yield notes, which block nothing: a peer that is off must not delay other work."""
+    """Yield a notice for each problem. They block nothing: a peer must not delay other work."""
     for state in collect(wanted, facts) or ():
         if state.problem:
             code = "ReplicationStuck" if state.health is Health.STUCK else "ReplicationUnknown"
@@ -48,12 +48,12 @@ def into_status(
         states = [_unknown(entry) for entry in listed]
     before = status.get("conditions") or ()
     others = [entry for entry in before if entry.get("type") != replication.CONDITION]
-    verdict = replication.condition(states)
-    if verdict is None:
-        rest = {name: value for name, value in status.items() if name != FIELD}
-        return {**rest, "conditions": others} if before else rest
+    summary = replication.condition(states)
+    if summary is None:
+        other_fields = {name: value for name, value in status.items() if name != FIELD}
+        return {**other_fields, "conditions": others} if before else other_fields
     condition = condition_times.add_or_keep_timestamps(
-        condition_times.condition_entry(*verdict), before, now
+        condition_times.condition_entry(*summary), before, now
     )
     last_copies = {entry["subject"]: entry.get("lastCopy", "") for entry in listed}
     return {
@@ -64,7 +64,10 @@ def into_status(
 
 
 def _entry(state: Replication, last_seen_copy: str) -> dict[str, str]:
-    """A peer that is off cannot tell its last copy, just when that matters most. So it is kept."""
+    """Return one item of `status.replication`.
+
+    A peer that is down cannot tell its last copy, so the time from the previous status is kept.
+    """
     fields = {
         "kind": state.object.kind,
         "name": state.object.name,

@@ -1,7 +1,7 @@
 """Finds the realm, zone group and zone of an object store that refers to a CephObjectZone.
 
 Ceph's mons do not track realms, zone groups or zones. So when our Ansible roles create one of
-these, they also store a record of it in the mons. This module reads those records.
+these, they also add an entry to the mons' config-key store. This module reads those entries.
 """
 
 from collections.abc import Iterator, Mapping
@@ -39,9 +39,9 @@ class Site:
 
 @dataclass(frozen=True, slots=True)
 class SiteRecord:
-    """A record that we store in the mons for a realm, zone group, zone or object store.
+    """Our entry in the mons' config-key store for a realm, zone group, zone or object store.
 
-    Only an object store that uses a CephObjectZone has such a record. The parts of the record
+    Only an object store that uses a CephObjectZone has such an entry. The parts of the entry
     (`words`) depend on the kind:
 
     - Realm: a hash of its settings.
@@ -64,29 +64,29 @@ class SiteRecord:
 
 @derived
 def records(kind: str, cluster: Cluster | None) -> Mapping[str, SiteRecord]:
-    """Return our records in the mons for one resource kind. The keys are the resource names.
+    """Return our entries in the mons for one resource kind. The keys are the resource names.
 
-    If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So records
+    If the pool `.rgw.root` was deleted, all realms and zones were deleted with it. So entries
     from before that deletion are ignored.
     """
-    root, found = known.pools(cluster).get(RGW_ROOT_POOL), {}
+    root, entries = known.pools(cluster).get(RGW_ROOT_POOL), {}
     for name, stored in known.records(kind, cluster).items():
         if (text := known.valid_text(stored, root)) is not None:
-            own = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
-            found[name] = SiteRecord(tuple(own.split("/")), taken=own != text)
-    return found
+            content = text if kind == ZONE_STORE else text.removeprefix(TAKEN_PREFIX)
+            entries[name] = SiteRecord(tuple(content.split("/")), taken=content != text)
+    return entries
 
 
 def records_in_stores(kind: str, cluster: Cluster | None) -> Iterator[tuple[str, str, bool]]:
-    """Yield our records in the mons for one kind of RGW resource, such as users or topics.
+    """Yield our entries in the mons for one kind of RGW resource, such as users or topics.
 
     Each item is a tuple of three values:
 
     - the resource's name, which begins with `<store>/`
-    - the text of the record
+    - the text of the entry
     - True if somebody else created the resource and we took it over
 
-    The records of a deleted object store are skipped.
+    The entries of a deleted object store are skipped.
     """
     pools, pool_of = known.pools(cluster), cache(partial(meta_pool, cluster=cluster))
     for name, stored in known.records(kind, cluster).items():
@@ -108,7 +108,7 @@ def find(kind: str, name: str, wanted: Objects) -> Child[Any] | None:
 def of_zone(zone: str, cluster: Cluster | None, wanted: Objects | None = None) -> Site | None:
     """Return the names of a zone, its realm and its zone group.
 
-    Normally, the names come from our record of the zone in the mons. While the zone is still
+    Normally, the names come from our entry for the zone in the mons. While the zone is still
     being created or changed, the names come from the manifests if possible.
     """
     record = records(ZONE, cluster).get(zone)

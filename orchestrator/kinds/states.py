@@ -85,10 +85,10 @@ def ready_state(kind: Kind, child: Child[Any], facts: Facts) -> State:
     cluster = facts.cluster
     pools = owners.managed_pools(kind.name, kind.called(child), cluster) if cluster else ()
     risks = redundancy.condition(pools, cluster) if cluster else None
-    own, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
+    fields, lost = status_fields(kind, child, facts), _losses(kind, child, facts)
     return State(
         phase=Phase.READY,
-        fields=own,
+        fields=fields,
         risks=risks,
         replications=tuple(kind.replicated(child, facts)),
         lost=lost,
@@ -103,11 +103,11 @@ def _losses(kind: Kind, child: Child[Any], facts: Facts) -> Sequence[Loss] | Non
 
 def status_fields(kind: Kind, child: Child[Any], facts: Facts) -> Mapping[str, Any]:
     """Return the kind-specific status fields, plus the `clusterID` for StorageClasses."""
-    own = kind.reported(child, facts)
+    fields = kind.reported(child, facts)
     if kind.profile is None:
-        return own
+        return fields
     known = {"clusterID": kind.profile(child).cluster_id}
-    return {**own, "info": {**(own.get("info") or {}), **known}}
+    return {**fields, "info": {**(fields.get("info") or {}), **known}}
 
 
 def state_after_removal(
@@ -130,16 +130,19 @@ def held_state(
     """Return the state of a deleted resource that a run has not removed."""
     text, has_data = _explain(causes, failures, left), NOT_EMPTY in {cause.code for cause in causes}
     reason = f"{kind.contents}NotEmpty" if kind.contents else "ObjectHasDependents"
-    held = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
-    return State(phase=Phase.DELETING, message=text, held=(held,) if has_data else ())
+    condition = (f"{kind.contents}{DEPENDENTS}", True, reason, text)
+    return State(phase=Phase.DELETING, message=text, held=(condition,) if has_data else ())
 
 
 def deleting_state(kind: Kind, child: Child[Any]) -> State:
     """Return the state of a deleted resource that has no dependents."""
     text = f"{_resource_label(kind, child)} can be deleted safely"
-    held = (DEPENDENTS, False, "ObjectHasNoDependents", text)
+    condition = (DEPENDENTS, False, "ObjectHasNoDependents", text)
     return State(
-        phase=Phase.DELETING, message="it is being removed from Ceph", held=(held,), leaving=True
+        phase=Phase.DELETING,
+        message="it is being removed from Ceph",
+        held=(condition,),
+        leaving=True,
     )
 
 
@@ -159,8 +162,8 @@ def blocked_by_dependents_state(
         f"{_resource_label(kind, child)} will not be deleted "
         f"until all dependents are removed: {listed}"
     )
-    held = (DEPENDENTS, True, "ObjectHasDependents", text)
-    return State(phase=Phase.DELETING, message=text, held=(held,))
+    condition = (DEPENDENTS, True, "ObjectHasDependents", text)
+    return State(phase=Phase.DELETING, message=text, held=(condition,))
 
 
 def _join_messages(reasons: Iterable[Reason]) -> str:
@@ -168,8 +171,16 @@ def _join_messages(reasons: Iterable[Reason]) -> str:
 
 
 def told_to_owners(failures: Sequence[Failure], plans: Iterable[ObjectPlan]) -> list[Failure]:
-    """Keep the errors that a resource reports itself from the others, who may be other tenants."""
-    owned = {one for left in plans if left.changes and not left.blocked for one in _subjects(left)}
+    """Return the failures without the messages that belong to a single resource.
+
+    That resource shows the message in its own status. The others may belong to other tenants.
+    """
+    owned = {
+        subject
+        for left in plans
+        if left.changes and not left.blocked
+        for subject in _subjects(left)
+    }
     text = "the run has failed at another resource, whose status says why; it is tried again"
     return [
         replace(failure, message=text)
@@ -180,7 +191,10 @@ def told_to_owners(failures: Sequence[Failure], plans: Iterable[ObjectPlan]) -> 
 
 
 def _subjects(left: ObjectPlan) -> set[str]:
-    return {*left.checked, *(one for change in left.changes for one in change.subject.lineage)}
+    return {
+        *left.checked,
+        *(subject for change in left.changes for subject in change.subject.lineage),
+    }
 
 
 def _own_causes(left: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
@@ -189,31 +203,35 @@ def _own_causes(left: ObjectPlan, failures: Sequence[Failure]) -> list[Cause]:
 
 
 def _explain(causes: Sequence[Cause], failures: Sequence[Failure], left: Sequence[Change]) -> str:
-    """Tell a resource's own errors, or else all errors of the run, or else what is still needed."""
-    told = [*map(str, causes)] or [failure.message for failure in failures]
-    needs = (f"{one.action} {one.subject} is still needed: {one.reason}" for one in left)
-    return "; ".join(dict.fromkeys(told or needs))
+    """Return a resource's own errors, or else all errors of the run, or else the work left."""
+    errors = [*map(str, causes)] or [failure.message for failure in failures]
+    needs = (
+        f"{change.action} {change.subject} is still needed: {change.reason}" for change in left
+    )
+    return "; ".join(dict.fromkeys(errors or needs))
 
 
 def build_status(
     state: State, previous: Mapping[str, Any], generation: int, now: datetime
 ) -> dict[str, Any]:
     """Build the complete new status. Existing fields that we do not manage are preserved."""
-    before = [dict(one) for one in previous.get("conditions") or ()]
-    entries = [condition_times.condition_entry(*one) for one in _conditions(state, before)]
-    types = {one["type"] for one in entries} | {redundancy.CONDITION, replication.CONDITION}
+    before = [dict(condition) for condition in previous.get("conditions") or ()]
+    entries = [
+        condition_times.condition_entry(*condition) for condition in _conditions(state, before)
+    ]
+    types = {entry["type"] for entry in entries} | {redundancy.CONDITION, replication.CONDITION}
     if state.lost is not None:
         types.add(losses.CODE)
-    found = {
+    status = {
         **previous,
         **state.fields,
         "phase": str(state.phase),
         "conditions": [
-            *(one for one in before if one.get("type") not in types),
-            *(condition_times.add_or_keep_timestamps(one, before, now) for one in entries),
+            *(condition for condition in before if condition.get("type") not in types),
+            *(condition_times.add_or_keep_timestamps(entry, before, now) for entry in entries),
         ],
     }
-    return {**found, "observedGeneration": generation} if state.phase is Phase.READY else found
+    return {**status, "observedGeneration": generation} if state.phase is Phase.READY else status
 
 
 def _conditions(
@@ -232,12 +250,16 @@ def _conditions(
         yield new_and_empty
     if replicating := replication.condition(state.replications):
         yield replicating
-    held = {one[0] for one in state.held}
+    deletion_types = {condition[0] for condition in state.held}
     for kind, blocked, reason, text in state.held:
         yield kind, str(blocked), reason, text
-    for one in before:
-        kind = str(one.get("type"))
-        if kind.endswith(DEPENDENTS) and kind not in held and one.get("status") == "True":
+    for condition in before:
+        kind = str(condition.get("type"))
+        if (
+            kind.endswith(DEPENDENTS)
+            and kind not in deletion_types
+            and condition.get("status") == "True"
+        ):
             yield kind, "False", _unblocked_reason(kind), "nothing blocks the deletion any more"
 
 

@@ -42,10 +42,10 @@ def if_exists_message(child: Child[Any]) -> str:
 
 
 def stored_record(key: str, cluster: Cluster | None) -> str:
-    """Return the record that we stored in the mons when we created or took over a resource.
+    """Return what we stored in the mons' config-key store when we created or took over a resource.
 
     `key` names the resource, such as `CephClient/client.app`. The result is empty if there is no
-    record.
+    such entry.
     """
     return (cluster.made or {}).get(key, "") if cluster else ""
 
@@ -69,16 +69,16 @@ def refuse_if_different(
     `fixable` has the differences that a run would fix. `unfixable` has the differences that
     would remain.
     """
-    found = [
-        *(f"{one.subject}: {one.reason}" for one in fixable),
-        *(one.message for one in unfixable),
+    differences = [
+        *(f"{change.subject}: {change.reason}" for change in fixable),
+        *(reason.message for reason in unfixable),
     ]
     text = (
         f"{subject} exists already, was not created for this resource, and differs from the "
-        f"manifest ({'; '.join(found)}). Make the manifest agree, or add the annotation "
+        f"manifest ({'; '.join(differences)}). Make the manifest agree, or add the annotation "
         f"`{ANNOTATION}: {CONSENT}`"
     )
-    return (Reason(code="TakeoverRefused", message=text, subject=subject),) if found else ()
+    return (Reason(code="TakeoverRefused", message=text, subject=subject),) if differences else ()
 
 
 def leave_in_ceph(

@@ -48,7 +48,10 @@ class SecretChanges:
     entries: tuple[dict[str, Any], ...] = ()
 
     def after(self, edits: Sequence[Change]) -> "SecretChanges":
-        """Hold removals back while their user has edits, which Ceph may refuse."""
+        """Return these changes, or none if they remove a Secret while its user has `edits`.
+
+        Ceph may refuse the edits, and the Secret is then still needed.
+        """
         removes = any(change.action is Action.REMOVE for change in self.changes)
         return SecretChanges() if edits and removes else self
 
@@ -60,8 +63,8 @@ def owned_secrets(child: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
 
 @derived
 def _secrets_by_owner(facts: Facts) -> Mapping[str, Sequence[UserSecret]]:
-    every = (secret for host in facts.hosts.values() for secret in host.user_secrets)
-    return grouped(every, lambda secret: secret.owner)
+    secrets = (secret for host in facts.hosts.values() for secret in host.user_secrets)
+    return grouped(secrets, lambda secret: secret.owner)
 
 
 def plan_secret(
@@ -78,15 +81,15 @@ def plan_secret(
     Use this if the same run creates or changes the user. `elsewhere` has the resource's Secrets
     outside the cluster's namespace.
     """
-    there = {one.name: one for one in (*owned_secrets(child, facts), *elsewhere)}
-    found = there.pop(wanted.name, None)
-    right = found is not None and _is_up_to_date(found, wanted)
-    if right and not renewed:
-        return _plan_secret_removals(child, () if wanted.others_stay else there)
+    existing = {secret.name: secret for secret in (*owned_secrets(child, facts), *elsewhere)}
+    current = existing.pop(wanted.name, None)
+    is_up_to_date = current is not None and _is_up_to_date(current, wanted)
+    if is_up_to_date and not renewed:
+        return _plan_secret_removals(child, () if wanted.others_stay else existing)
     action, reason = Action.CREATE, wanted.purpose
-    if found and not (found.intact or renewed):
+    if current and not (current.intact or renewed):
         action, reason = Action.UPDATE, "somebody else wrote it; it gets its user's present values"
-    elif found:
+    elif current:
         action, reason = Action.UPDATE, "it has other values than its user"
     entry = {
         "name": wanted.name,
@@ -95,20 +98,20 @@ def plan_secret(
         "keys": dict(wanted.keys),
         "labels": dict(wanted.labels),
     }
-    changes = () if right else (_change(action, wanted.name, reason),)
+    changes = () if is_up_to_date else (_change(action, wanted.name, reason),)
     return SecretChanges(changes=changes, entries=(entry,))
 
 
 def plan_removal(child: Child[Any], facts: Facts, *, only: str = "") -> SecretChanges:
     """Plan to remove the resource's Secrets. If `only` is set, remove only that Secret."""
-    names = (one.name for one in owned_secrets(child, facts))
+    names = (secret.name for secret in owned_secrets(child, facts))
     return _plan_secret_removals(child, [name for name in names if only in {"", name}])
 
 
 def _plan_secret_removals(child: Child[Any], names: Iterable[str]) -> SecretChanges:
     entries = [{"name": name, "owner": _owner(child), "state": "absent"} for name in names]
     reason = f"{child.key.kind} {child.key.name} does not ask for it"
-    changes = (_change(Action.REMOVE, str(one["name"]), reason) for one in entries)
+    changes = (_change(Action.REMOVE, str(entry["name"]), reason) for entry in entries)
     return SecretChanges(changes=tuple(changes), entries=tuple(entries))
 
 

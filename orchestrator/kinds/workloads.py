@@ -26,16 +26,21 @@ def plan_each(
     Outside Kubernetes, these resources are not supported, so each gets only a notice. The notice
     suggests an alternative, which the caller passes in the argument `instead`.
     """
-    staying = [one for one in children if not one.deleting]
+    staying = [child for child in children if not child.deleting]
     if not facts.platform.places_daemons:
-        return ObjectPlan(notices=tuple(_no_equivalent(one, instead) for one in staying))
-    plans = [plan_one(one).about(one.key) for one in staying]
-    entries = [entry for one in plans for role in one.roles.values() for entry in role[_WANTED]]
+        return ObjectPlan(notices=tuple(_no_equivalent(child, instead) for child in staying))
+    plans = [plan_one(child).about(child.key) for child in staying]
+    entries = [
+        entry
+        for child_plan in plans
+        for role in child_plan.roles.values()
+        for entry in role[_WANTED]
+    ]
     return ObjectPlan(
-        changes=tuple(change for one in plans for change in one.changes),
+        changes=tuple(change for child_plan in plans for change in child_plan.changes),
         roles=_roles(entries),
-        blocked=tuple(reason for one in plans for reason in one.blocked),
-        notices=tuple(reason for one in plans for reason in one.notices),
+        blocked=tuple(reason for child_plan in plans for reason in child_plan.blocked),
+        notices=tuple(reason for child_plan in plans for reason in child_plan.notices),
     )
 
 
@@ -63,13 +68,16 @@ def describe(child: Child[Any], name: str, settings: Entry, depends_on: object =
 
 
 def existing(child: Child[Any], facts: Facts) -> dict[str, Workload]:
-    return {one.name: one for one in _by_owner(facts).get((child.key.kind, child.key.name), ())}
+    return {
+        workload.name: workload
+        for workload in _by_owner(facts).get((child.key.kind, child.key.name), ())
+    }
 
 
 @derived
 def _by_owner(facts: Facts) -> Mapping[tuple[str, str], Sequence[Workload]]:
-    every = (workload for host in facts.hosts.values() for workload in host.workloads)
-    return grouped(every, lambda workload: (workload.kind, workload.owner))
+    workloads = (workload for host in facts.hosts.values() for workload in host.workloads)
+    return grouped(workloads, lambda workload: (workload.kind, workload.owner))
 
 
 def plan(
@@ -80,53 +88,64 @@ def plan(
     The Deployments in `wanted` are created or updated, and the others are removed. After all
     changes are made, the plan still reports "waiting" until the pods are ready.
     """
-    there = existing(child, facts)
-    due = list(_due(child, wanted, there, may_restart=may_restart))
-    surplus = there.keys() - {one["name"] for one in wanted}
+    present = existing(child, facts)
+    pending = list(_creations_and_updates(child, wanted, present, may_restart=may_restart))
+    surplus = present.keys() - {entry["name"] for entry in wanted}
     # A surplus pod that serves goes only when those that stay serve as described.
-    served = not due and not any(_is_starting(there[entry["name"]]) for entry in wanted)
-    due += [
+    served = not pending and not any(_is_starting(present[entry["name"]]) for entry in wanted)
+    pending += [
         _removal(child, name)
         for name in sorted(surplus)
-        if not there[name].held and (served or there[name].problem)
+        if not present[name].held and (served or present[name].problem)
     ]
     return ObjectPlan(
-        changes=tuple(change for change, _ in due),
-        roles=_roles([entry for _, entry in due]),
-        blocked=() if due else tuple(_waiting(one) for one in there.values() if _is_starting(one)),
-        notices=tuple(_left_alone(one) for one in there.values() if one.held),
+        changes=tuple(change for change, _ in pending),
+        roles=_roles([entry for _, entry in pending]),
+        blocked=()
+        if pending
+        else tuple(_waiting(workload) for workload in present.values() if _is_starting(workload)),
+        notices=tuple(_left_alone(workload) for workload in present.values() if workload.held),
     )
 
 
 def plan_removal(child: Child[Any], facts: Facts) -> ObjectPlan:
-    due = [_removal(child, name) for name in existing(child, facts)]
+    removals = [_removal(child, name) for name in existing(child, facts)]
     return ObjectPlan(
-        changes=tuple(change for change, _ in due), roles=_roles([entry for _, entry in due])
+        changes=tuple(change for change, _ in removals),
+        roles=_roles([entry for _, entry in removals]),
     )
 
 
-def _due(
-    child: Child[Any], wanted: Sequence[Entry], there: Mapping[str, Workload], *, may_restart: bool
+def _creations_and_updates(
+    child: Child[Any],
+    wanted: Sequence[Entry],
+    present: Mapping[str, Workload],
+    *,
+    may_restart: bool,
 ) -> Iterator[tuple[Change, Entry]]:
     """Yield the workloads to create or update.
 
     An update restarts a pod. So that clients can always connect, we restart working pods one at
     a time, and only while the other pods are ready.
     """
-    may_stop = not any(_is_starting(there[one["name"]]) for one in wanted if one["name"] in there)
+    may_stop = not any(
+        _is_starting(present[entry["name"]]) for entry in wanted if entry["name"] in present
+    )
     for entry in wanted:
-        found = there.get(entry["name"])
-        if found is None:
+        workload = present.get(entry["name"])
+        if workload is None:
             yield _change(Action.CREATE, entry["name"], f"{label(child)} asks for it"), entry
-        elif (why := _difference(found, entry)) and may_restart and (may_stop or found.problem):
+        elif (
+            (why := _difference(workload, entry)) and may_restart and (may_stop or workload.problem)
+        ):
             may_stop = False
             yield _change(Action.UPDATE, entry["name"], why), entry
 
 
-def _difference(found: Workload, entry: Entry) -> str:
+def _difference(workload: Workload, entry: Entry) -> str:
     record = entry["record"]
-    changed = () if found.record == record else (records.compare(record, found.described)[0],)
-    return "" if found.held else ", ".join((*changed, *found.drifted))
+    changed = () if workload.record == record else (records.compare(record, workload.described)[0],)
+    return "" if workload.held else ", ".join((*changed, *workload.drifted))
 
 
 def _removal(child: Child[Any], name: str) -> tuple[Change, Entry]:

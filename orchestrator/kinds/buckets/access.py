@@ -9,12 +9,12 @@ from orchestrator.model.objects import Objects
 
 
 def claim_access(claim: Claim, wanted: Objects, facts: Facts) -> Access:
-    found = bindings.bound(claim, facts)
-    if found is None:
+    binding = bindings.bound(claim, facts)
+    if binding is None:
         return Access(problem="it has no bucket yet; `orchestrator run` makes it")
     return Access(
-        user=found.user,
-        store=found.store,
-        realm=found_gateways.realm_input(found.store, facts, wanted),
-        variables=delivery.variables(found),
+        user=binding.user,
+        store=binding.store,
+        realm=found_gateways.realm_input(binding.store, facts, wanted),
+        variables=delivery.variables(binding),
     )

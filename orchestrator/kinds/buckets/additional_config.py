@@ -120,11 +120,11 @@ def converted(config: Mapping[str, str]) -> dict[str, int | str]:
     Invalid values are left out. They occur only in claims that we took over from Rook,
     because Rook's checks are less strict.
     """
-    found = {}
+    values = {}
     for key in digests(config):
         with suppress(ValueError):
-            found[key] = convert(key, config[key])
-    return found
+            values[key] = convert(key, config[key])
+    return values
 
 
 def digests(config: Mapping[str, str]) -> dict[str, str]:

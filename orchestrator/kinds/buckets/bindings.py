@@ -19,7 +19,7 @@ from orchestrator.model.objects import Child
 from orchestrator.shared.stored import OBC_USER_PREFIXES
 
 RETAINED = "RetainedBucket"
-"""The key prefix for retained buckets in the records that we store in the mons.
+"""The prefix of the keys for retained buckets in the mons' config-key store.
 
 A retained bucket still exists, although its OBC was deleted.
 """
@@ -57,7 +57,7 @@ class Binding:
     lifecycle: str = ""
 
 
-_RECORD = TypeAdapter(Binding)
+_BINDING_ADAPTER = TypeAdapter(Binding)
 
 
 def context_of(claim: Claim) -> Context:
@@ -67,8 +67,8 @@ def context_of(claim: Claim) -> Context:
 
 def bound(claim: Claim, facts: Facts) -> Binding | None:
     """Return the claim's binding (bucket and user), or None if the bucket is not created yet."""
-    found = existing(claim, facts)
-    return found if found and found.ready else None
+    binding = existing(claim, facts)
+    return binding if binding and binding.ready else None
 
 
 def existing(claim: Claim, facts: Facts) -> Binding | None:
@@ -77,12 +77,12 @@ def existing(claim: Claim, facts: Facts) -> Binding | None:
     The creation of the bucket and the user may be unfinished.
     """
     context = context_of(claim)
-    found = recorded(claim, facts)
+    stored = recorded(claim, facts)
     if context.object_bucket is None:
-        return found
-    told = _of_object_bucket(context.object_bucket, context.storage_class)
+        return stored
+    from_object_bucket = _of_object_bucket(context.object_bucket, context.storage_class)
     # An admin may change the reclaim policy in the ObjectBucket, as in a PersistentVolume.
-    return replace(found, retain=told.retain) if found else told
+    return replace(stored, retain=from_object_bucket.retain) if stored else from_object_bucket
 
 
 def recorded(claim: Claim, facts: Facts) -> Binding | None:
@@ -91,10 +91,10 @@ def recorded(claim: Claim, facts: Facts) -> Binding | None:
     In Kubernetes, a claim can go without its bucket, and be created again under its old name.
     The new claim gets the old binding only if it asks for that bucket.
     """
-    found = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
-    if found is None or not facts.platform.stores_objects:
-        return found
-    return found if found.uid == claim.uid or _asks_for(claim, found) else None
+    binding = _read(f"{names.KIND}/{names.qualified(claim)}", facts)
+    if binding is None or not facts.platform.stores_objects:
+        return binding
+    return binding if binding.uid == claim.uid or _asks_for(claim, binding) else None
 
 
 def _asks_for(claim: Claim, binding: Binding) -> bool:
@@ -108,9 +108,9 @@ def _asks_for(claim: Claim, binding: Binding) -> bool:
 def all_recorded(facts: Facts) -> Iterator[tuple[str, str, Binding]]:
     """Yield (namespace, name, binding) for each claim whose binding is stored in the mons."""
     for key, text in known.records(names.KIND, facts.cluster).items():
-        if found := _parse(text):
+        if binding := _parse(text):
             namespace, _, name = key.partition("/")
-            yield namespace, name, found
+            yield namespace, name, binding
 
 
 def new(claim: Claim, asked: BucketClass, facts: Facts) -> Binding:
@@ -147,12 +147,12 @@ def _read(key: str, facts: Facts) -> Binding | None:
 
 def _parse(text: str) -> Binding | None:
     try:
-        return _RECORD.validate_json(text) if text else None
+        return _BINDING_ADAPTER.validate_json(text) if text else None
     except ValidationError:
         return None
 
 
-def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding:
+def _of_object_bucket(object_bucket: ObjectBucket, storage_class: BucketClass | None) -> Binding:
     """Return the binding (bucket and user) that an ObjectBucket describes.
 
     The field `granted` means that the bucket existed before the claim. Rook's ObjectBuckets lack
@@ -163,20 +163,23 @@ def _of_object_bucket(found: ObjectBucket, asked: BucketClass | None) -> Binding
     3. Rook created the user: False. A wrong guess is harmless here, because we delete a bucket
        only if this user owns it.
     """
-    user = found.state["cephUser"]
-    own_user = user.startswith(OBC_USER_PREFIXES) and not found.state.get(additional_config.OWNER)
-    guessed = asked.bucket == found.bucket if asked else not own_user
+    user = object_bucket.state["cephUser"]
+    own_user = user.startswith(OBC_USER_PREFIXES) and not object_bucket.state.get(
+        additional_config.OWNER
+    )
+    guessed = storage_class.bucket == object_bucket.bucket if storage_class else not own_user
     return Binding(
-        store=found.state.get("objectStoreName") or (asked.store if asked else ""),
-        bucket=found.bucket,
+        store=object_bucket.state.get("objectStoreName")
+        or (storage_class.store if storage_class else ""),
+        bucket=object_bucket.bucket,
         user=user,
-        storage_class=found.storage_class,
-        granted=found.state.get("granted", str(guessed).lower()) == "true",
+        storage_class=object_bucket.storage_class,
+        granted=object_bucket.state.get("granted", str(guessed).lower()) == "true",
         own_user=own_user,
-        retain=found.reclaim_policy != "Delete",
+        retain=object_bucket.reclaim_policy != "Delete",
         ready=True,
-        config=additional_config.digests(found.config),
-        host=found.host,
-        port=found.port,
-        region=found.region,
+        config=additional_config.digests(object_bucket.config),
+        host=object_bucket.host,
+        port=object_bucket.port,
+        region=object_bucket.region,
     )

@@ -85,14 +85,16 @@ def cluster_namespace(claim: Raw, around: Surroundings) -> str:
     """
     if not around.settings.serves_claims:
         return ""
-    found = _named_object_bucket(claim, around)
-    own = found if found and is_bound_to(found, claim) else None
-    if bound := text_at(own, "spec", "additionalState", "objectStoreNamespace"):
+    named = _named_object_bucket(claim, around)
+    object_bucket = named if named and is_bound_to(named, claim) else None
+    if bound := text_at(object_bucket, "spec", "additionalState", "objectStoreNamespace"):
         return bound
-    asked = _storage_class(claim, around)
-    if asked is None or not asked.is_for_ceph:
+    storage_class = _storage_class(claim, around)
+    if storage_class is None or not storage_class.is_for_ceph:
         return ""
-    return asked.namespace or asked.provisioner.removesuffix(names.PROVISIONER).rstrip(".")
+    return storage_class.namespace or storage_class.provisioner.removesuffix(
+        names.PROVISIONER
+    ).rstrip(".")
 
 
 def is_shut_out(claim: Raw, around: Surroundings) -> bool:
@@ -108,30 +110,30 @@ def is_shut_out(claim: Raw, around: Surroundings) -> bool:
 
 
 def read(claim: Raw, around: Surroundings) -> Context:
-    asked = _storage_class(claim, around)
+    storage_class = _storage_class(claim, around)
     if not around.platform.stores_objects:
-        return Context(settings=around.settings, storage_class=asked)
+        return Context(settings=around.settings, storage_class=storage_class)
     place = text_at(claim, "metadata", "namespace"), text_at(claim, "metadata", "name")
-    found = {kind: around.get(kind, *place) for kind in ("Secret", "ConfigMap")}
-    own = {kind: one for kind, one in found.items() if one and is_owned(one, claim)}
-    found["ObjectBucket"] = named = _named_object_bucket(claim, around)
+    existing = {kind: around.get(kind, *place) for kind in ("Secret", "ConfigMap")}
+    owned = {kind: raw for kind, raw in existing.items() if raw and is_owned(raw, claim)}
+    existing["ObjectBucket"] = named = _named_object_bucket(claim, around)
     if named and is_bound_to(named, claim):
-        own["ObjectBucket"] = named
+        owned["ObjectBucket"] = named
     return Context(
         platform=around.platform,
         settings=around.settings,
-        storage_class=asked,
-        object_bucket=_object_bucket(own["ObjectBucket"]) if "ObjectBucket" in own else None,
-        taken=tuple(kind for kind, one in found.items() if one and kind not in own),
-        has_keys=_has_keys(own.get("Secret")),
-        key_digest=contents.digest_of_data(_data(own.get("Secret")).get(KEYS[1], "")),
-        config_map=_variables(_data(own.get("ConfigMap"))),
+        storage_class=storage_class,
+        object_bucket=_object_bucket(owned["ObjectBucket"]) if "ObjectBucket" in owned else None,
+        taken=tuple(kind for kind, raw in existing.items() if raw and kind not in owned),
+        has_keys=_has_keys(owned.get("Secret")),
+        key_digest=contents.digest_of_data(_data(owned.get("Secret")).get(KEYS[1], "")),
+        config_map=_variables(_data(owned.get("ConfigMap"))),
     )
 
 
 def is_owned(raw: Raw, claim: Raw) -> bool:
     owners = value_at(raw, "metadata", "ownerReferences")
-    uids = [text_at(one, "uid") for one in owners] if isinstance(owners, list | tuple) else []
+    uids = [text_at(owner, "uid") for owner in owners] if isinstance(owners, list | tuple) else []
     return text_at(claim, "metadata", "uid") in filter(None, uids)
 
 
@@ -183,8 +185,8 @@ def _scalar(raw: Raw, *path: str) -> str:
 
     Numbers are converted too, because YAML reads a value such as `2024` as a number.
     """
-    found = value_at(raw, *path)
-    return "" if found is None else str(found)
+    value = value_at(raw, *path)
+    return "" if value is None else str(value)
 
 
 def _object_bucket(raw: Raw) -> ObjectBucket:
@@ -208,7 +210,7 @@ def _data(raw: Raw | None) -> dict[str, str]:
 
 
 def _variables(data: Mapping[str, str]) -> dict[str, str]:
-    """A tenant can fill the ConfigMap with a megabyte, which would stay in memory."""
+    """Return our variables of a ConfigMap, cut short because a tenant could store a megabyte."""
     return {name: data[name][:_LONGEST_VARIABLE] for name in _VARIABLES if name in data}
 
 

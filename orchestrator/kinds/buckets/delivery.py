@@ -48,15 +48,15 @@ def variables(binding: Binding) -> dict[str, str]:
 
 
 def plan(
-    claim: Claim, binding: Binding, facts: Facts, *, due: bool, new_keys: bool = False
+    claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool, new_keys: bool = False
 ) -> Delivery:
     """Plan the Secret and ConfigMap of a claim in Kubernetes, or its file on hosts.
 
-    `due` is true if this run changes the bucket, the user or the endpoint.
+    `is_changing` is true if this run changes the bucket, the user or the endpoint.
     """
     if facts.platform.has_secrets:
-        return _plan_objects(claim, binding, facts, due=due, new_keys=new_keys)
-    return _plan_files(claim, binding, facts, due=due)
+        return _plan_objects(claim, binding, facts, is_changing=is_changing, new_keys=new_keys)
+    return _plan_files(claim, binding, facts, is_changing=is_changing)
 
 
 def plan_removal(claim: Claim, facts: Facts) -> Delivery:
@@ -64,7 +64,7 @@ def plan_removal(claim: Claim, facts: Facts) -> Delivery:
 
 
 def _plan_objects(
-    claim: Claim, binding: Binding, facts: Facts, *, due: bool, new_keys: bool
+    claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool, new_keys: bool
 ) -> Delivery:
     outdated = list(_outdated_kinds(claim, binding, new_keys=new_keys))
     changes = tuple(
@@ -75,7 +75,7 @@ def _plan_objects(
         )
         for kind in outdated
     )
-    needed = due or outdated
+    needed = is_changing or outdated
     return Delivery(
         changes=changes, objects=_object_input(claim, binding, facts, outdated) if needed else None
     )
@@ -88,9 +88,13 @@ def _outdated_kinds(claim: Claim, binding: Binding, *, new_keys: bool) -> Iterat
     wanted = variables(binding)
     if any(context.config_map.get(f"BUCKET_{n}") != wanted[f"BUCKET_{n}"] for n in _COMPARED):
         yield "ConfigMap"
-    found = context.object_bucket
-    right = (binding.host, binding.port, dict(claim.spec.additional_config), "Bound")
-    if not found or (found.host, found.port, found.config, found.phase) != right:
+    object_bucket = context.object_bucket
+    expected = (binding.host, binding.port, dict(claim.spec.additional_config), "Bound")
+    if (
+        not object_bucket
+        or (object_bucket.host, object_bucket.port, object_bucket.config, object_bucket.phase)
+        != expected
+    ):
         yield "ObjectBucket"
     elif not claim.spec.object_bucket_name:
         yield "spec"
@@ -127,16 +131,18 @@ def _object_input(
     }
 
 
-def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> Delivery:
+def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, is_changing: bool) -> Delivery:
     wanted, key = _file_hosts(claim, facts), names.qualified(claim)
     usable = [name for name in wanted if name in facts.hosts and facts.hosts[name].reachable]
-    there = {name: facts.hosts[name].bucket_files.get(key) for name in usable}
-    outdated = [name for name, digest in there.items() if not digest or digest != binding.file]
+    file_digests = {name: facts.hosts[name].bucket_files.get(key) for name in usable}
+    outdated = [
+        name for name, digest in file_digests.items() if not digest or digest != binding.file
+    ]
     reason = f"applications read there how to reach bucket {binding.bucket}"
-    gone = _file_removals(claim, facts, wanted)
+    removals = _file_removals(claim, facts, wanted)
     written = (
         Change(
-            action=Action.CREATE if there[name] is None else Action.UPDATE,
+            action=Action.CREATE if file_digests[name] is None else Action.UPDATE,
             subject=_path(claim),
             host=name,
             reason=reason,
@@ -144,9 +150,9 @@ def _plan_files(claim: Claim, binding: Binding, facts: Facts, *, due: bool) -> D
         for name in outdated
     )
     return Delivery(
-        changes=(*written, *gone.changes),
+        changes=(*written, *removals.changes),
         blocked=tuple(_not_written(claim, name, facts) for name in wanted if name not in usable),
-        files={**dict.fromkeys(usable if due else outdated, True), **gone.files},
+        files={**dict.fromkeys(usable if is_changing else outdated, True), **removals.files},
     )
 
 
@@ -163,8 +169,10 @@ def _file_hosts(claim: Claim, facts: Facts) -> tuple[HostName, ...]:
 
 
 def _file_removals(claim: Claim, facts: Facts, wanted: tuple[HostName, ...]) -> Delivery:
-    having = (one for one in facts.hosts.values() if names.qualified(claim) in one.bucket_files)
-    hosts = [one.name for one in having if one.reachable and one.name not in wanted]
+    with_file = (
+        host for host in facts.hosts.values() if names.qualified(claim) in host.bucket_files
+    )
+    hosts = [host.name for host in with_file if host.reachable and host.name not in wanted]
     reason = "the OBC does not ask for it there"
     return Delivery(
         changes=tuple(

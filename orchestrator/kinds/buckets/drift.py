@@ -21,7 +21,11 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Drift:
-    """`config` has keys of `additionalConfig`. `stranger` is a user who now owns the bucket."""
+    """What was changed in a claim's bucket or user behind our back.
+
+    `config` has the keys of `additionalConfig` that differ. `stranger` is another user who now
+    owns the bucket.
+    """
 
     lost_bucket: bool = False
     lost_keys: bool = False
@@ -40,13 +44,18 @@ def find(claim: Claim, binding: Binding, facts: Facts) -> Drift:
         return Drift()
     store = contents.of_store(binding.store, facts)
     user, bucket = store.users.get(binding.user), store.buckets.get(binding.bucket)
-    gone = contents.is_gone(binding.bucket, store.buckets)
-    given = bindings.context_of(claim).key_digest
-    revoked = user and given not in user.keys if given else names.qualified(claim) in store.revoked
+    bucket_is_gone = contents.is_gone(binding.bucket, store.buckets)
+    delivered_key = bindings.context_of(claim).key_digest
+    revoked = (
+        user and delivered_key not in user.keys
+        if delivered_key
+        else names.qualified(claim) in store.revoked
+    )
     return Drift(
-        lost_bucket=gone and not binding.granted,
+        lost_bucket=bucket_is_gone and not binding.granted,
         lost_keys=bool(revoked) or contents.is_gone(binding.user, store.users),
-        lost_grant=binding.granted and (gone or bool(bucket and _shuts_out(bucket, binding.user))),
+        lost_grant=binding.granted
+        and (bucket_is_gone or bool(bucket and _lacks_access(bucket, binding.user))),
         config=tuple(_changed_keys(claim, binding, user, bucket, facts)),
         stranger=bucket.owner
         if bucket and not binding.granted and bucket.owner != binding.user
@@ -77,7 +86,7 @@ def _changed_keys(
         guests = [guest.user for guest in _guests(facts).get((binding.store, binding.bucket), ())]
         if not _is_same_policy(bucket.policy, str(policy), guests):
             yield "bucketPolicy"
-    # Records of earlier releases have no digest.
+    # A binding that an earlier release has stored has no digest.
     intact = bucket.lifecycle and binding.lifecycle in {"", bucket.lifecycle}
     if "bucketLifecycle" in wanted and not intact:
         yield "bucketLifecycle"
@@ -91,16 +100,18 @@ def _changed_keys(
 
 
 def _is_same_policy(present: str, wanted: str, guests: Sequence[str]) -> bool:
-    """The statements that let other claims in do not count."""
+    """Return whether two policies are equal, apart from statements that let other claims in."""
 
     def is_grant(name: str) -> bool:
         return name.startswith(OBC_USER_PREFIXES) or name in guests
 
-    own, every = _statements(wanted), _statements(present)
-    return own == [rule for rule in every if rule in own or not is_grant(str(rule.get("Sid")))]
+    wanted_rules, present_rules = _statements(wanted), _statements(present)
+    return wanted_rules == [
+        rule for rule in present_rules if rule in wanted_rules or not is_grant(str(rule.get("Sid")))
+    ]
 
 
-def _shuts_out(bucket: Bucket, user: str) -> bool:
+def _lacks_access(bucket: Bucket, user: str) -> bool:
     rules = ((rule.get("Sid"), rule.get("Effect")) for rule in _statements(bucket.policy))
     return bucket.owner != user and (user, "Allow") not in rules
 

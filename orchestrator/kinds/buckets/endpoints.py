@@ -23,17 +23,19 @@ def choose(store: Child[ObjectStoreSpec], present: Endpoint, facts: Facts) -> En
     """
     known = list(_endpoints(store, facts))
     short = present[0].removesuffix(".cluster.local"), present[1]
-    told = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
     unsure = not (
-        told or facts.platform.has_services or all(one.reachable for one in facts.hosts.values())
+        advertised
+        or facts.platform.has_services
+        or all(host.reachable for host in facts.hosts.values())
     )
     return present if not known or short in known or (unsure and all(present)) else known[0]
 
 
 def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
     spec = store.spec
-    if spec.hosting and (told := spec.hosting.advertise_endpoint):
-        yield told.dns_name, str(told.port)
+    if spec.hosting and (advertised := spec.hosting.advertise_endpoint):
+        yield advertised.dns_name, str(advertised.port)
     elif spec.gateway.external_rgw_endpoints or facts.platform.has_services:
         names = [other.hostname or other.ip for other in spec.gateway.external_rgw_endpoints]
         for port in filter(None, (spec.gateway.secure_port, spec.gateway.port)):
@@ -45,12 +47,14 @@ def _endpoints(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint
 
 
 def _on_hosts(store: Child[ObjectStoreSpec], facts: Facts) -> Iterator[Endpoint]:
-    for found in found_gateways.find_gateways(facts):
-        if found.zone == store.key.name:
-            yield found.bound_address or addresses.of_host(found.host), str(found.ports[0])
-    made = gateways.existing_gateways(store.key.name, facts)
+    for adopted in found_gateways.find_gateways(facts):
+        if adopted.zone == store.key.name:
+            yield adopted.bound_address or addresses.of_host(adopted.host), str(adopted.ports[0])
+    our_gateways = gateways.existing_gateways(store.key.name, facts)
     wanted = options.http_port(store.spec)
-    for host, gateway in sorted(made, key=lambda pair: not pair[1].running or pair[1].stuck):
+    for host, gateway in sorted(
+        our_gateways, key=lambda pair: not pair[1].running or pair[1].stuck
+    ):
         # A new port may be refused, so applications get it only when the gateway has it.
         ports = of_daemon(host, gateway.name) or [wanted]
         yield addresses.of_host(host), str(wanted if wanted in ports else ports[0])

@@ -10,7 +10,7 @@ from orchestrator.shared.well_known import BUCKET_LOCK, BUCKET_RETENTION, BUCKET
 
 
 def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
-    """Say what the claim asks for that its existing bucket cannot get."""
+    """Yield an error message for each setting of the claim that its existing bucket cannot get."""
     config = claim.spec.additional_config
     for key, present in zip(OF_PLACE, (bucket.placement, bucket.storage_class), strict=True):
         if config.get(key, "") not in {"", present}:
@@ -33,7 +33,7 @@ def refusals(claim: Claim, name: str, bucket: Bucket) -> Iterator[str]:
 
 
 def effects(claim: Claim, changed: Collection[str]) -> Iterator[str]:
-    """Say what stays for good after these keys were added, edited or removed."""
+    """Yield the permanent effects of adding, editing or removing the `changed` keys."""
     config = claim.spec.additional_config
     for key in (key for key in (*OF_PLACE, BUCKET_VERSIONING, BUCKET_LOCK) if key in changed):
         if key not in config:

@@ -60,17 +60,19 @@ def _check_filter(rule: ET.Element) -> None:
     The three possible places are `Prefix`, `Filter` and `Filter.And`. S3 allows a rule to
     use only one place.
     """
-    found = rule.find("Filter")
-    if found is not None and rule.findtext("Prefix"):
+    rule_filter = rule.find("Filter")
+    if rule_filter is not None and rule.findtext("Prefix"):
         raise ValueError("a rule with Filter must have its Prefix inside Filter")
-    if found is not None and found.find("And") is not None and len(found) > 1:
+    if rule_filter is not None and rule_filter.find("And") is not None and len(rule_filter) > 1:
         raise ValueError("a Filter with And must have all conditions inside And")
 
 
 def _element(name: str, value: object) -> ET.Element:
     element = ET.Element(name)
     if name in _FIELDS and isinstance(value, dict):
-        element.extend([child for key, one in value.items() for child in _children(name, key, one)])
+        element.extend(
+            [child for key, content in value.items() for child in _children(name, key, content)]
+        )
     elif name in _FIELDS:
         raise ValueError(f"{name} must be an object with fields such as {_FIELDS[name][0]}")
     elif isinstance(value, list | dict):
@@ -81,11 +83,11 @@ def _element(name: str, value: object) -> ET.Element:
 
 
 def _children(section: str, key: str, value: object) -> Iterator[ET.Element]:
-    name = next((one for one in _FIELDS[section] if one.lower() == key.lower()), None)
+    name = next((field for field in _FIELDS[section] if field.lower() == key.lower()), None)
     if name is None:
         raise ValueError(f"{section} has no field {key!r}, only {', '.join(_FIELDS[section])}")
     if name in _LISTS and isinstance(value, list):
-        yield from (_element(name[:-1], one) for one in value)
+        yield from (_element(name[:-1], element_value) for element_value in value)
     elif name in _LISTS and value is not None:
         raise ValueError(f"{name} must be a list")
     elif value is not None:

@@ -49,38 +49,44 @@ class _ClaimPlan:
 
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
-    claims = [one for one in wanted.of(names.KIND) if not one.deleting]
+    claims = [claim for claim in wanted.of(names.KIND) if not claim.deleting]
     if view.cluster is not None and view.cluster.made is None and claims:
         return ObjectPlan(blocked=(UNKNOWN,))
     work = _plan_claims(wanted, view)
     changes = tuple(
         change
-        for one in work
-        for change in about(one.claim.key, one.changes, one.delivered.changes)
+        for claim_plan in work
+        for change in about(claim_plan.claim.key, claim_plan.changes, claim_plan.delivered.changes)
     )
     return ObjectPlan(
         changes=changes,
         roles={ROLE: _role_variables(work, view)} if changes else {},
-        hosts=file_variables([(one.claim, one.delivered) for one in work]),
+        hosts=file_variables([(claim_plan.claim, claim_plan.delivered) for claim_plan in work]),
         blocked=tuple(
             reason
-            for one in work
-            for reason in about(one.claim.key, one.blocked, one.delivered.blocked)
+            for claim_plan in work
+            for reason in about(
+                claim_plan.claim.key, claim_plan.blocked, claim_plan.delivered.blocked
+            )
         ),
-        notices=tuple(notice for one in claims for notice in about(one.key, _notices(one, view))),
+        notices=tuple(
+            notice for claim in claims for notice in about(claim.key, _notices(claim, view))
+        ),
     )
 
 
 def _plan_claims(wanted: Objects, view: View) -> list[_ClaimPlan]:
     usable = stores.usability_by_store(wanted, view)
-    known = {one.key.name: one for one in wanted.of(stores.KIND) if one.key.name in usable}
-    claims = (one for one in wanted.of(names.KIND) if not one.deleting)
-    work = (_plan_claim(one, known, usable, view) for one in claims)
-    locations = {name: found_gateways.realm_input(name, view, wanted) for name in known}
-    return [_located(one, locations) for one in work]
+    stores_by_name = {
+        store.key.name: store for store in wanted.of(stores.KIND) if store.key.name in usable
+    }
+    claims = (claim for claim in wanted.of(names.KIND) if not claim.deleting)
+    work = (_plan_claim(claim, stores_by_name, usable, view) for claim in claims)
+    locations = {name: found_gateways.realm_input(name, view, wanted) for name in stores_by_name}
+    return [_with_location(claim_plan, locations) for claim_plan in work]
 
 
-def _located(work: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]) -> _ClaimPlan:
+def _with_location(work: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]) -> _ClaimPlan:
     if work.entry is None or work.binding is None:
         return work
     return replace(work, entry={**work.entry, "location": locations[work.binding.store]})
@@ -89,36 +95,36 @@ def _located(work: _ClaimPlan, locations: Mapping[str, Mapping[str, str]]) -> _C
 def _role_variables(work: Sequence[_ClaimPlan], facts: Facts) -> dict[str, Any]:
     return {
         "buckets_namespace": facts.namespace if facts.platform.stores_objects else "",
-        "buckets_wanted": [one.entry for one in work if one.entry],
-        "buckets_objects": [one.delivered.objects for one in work if one.delivered.objects],
+        "buckets_wanted": [claim_plan.entry for claim_plan in work if claim_plan.entry],
+        "buckets_objects": [
+            claim_plan.delivered.objects for claim_plan in work if claim_plan.delivered.objects
+        ],
     }
 
 
 def file_variables(work: Sequence[tuple[Claim, Delivery]]) -> dict[HostName, dict[str, list[str]]]:
-    found: dict[HostName, dict[str, list[str]]] = {}
+    variables: dict[HostName, dict[str, list[str]]] = {}
     for claim, delivered in work:
         for host, present in delivered.files.items():
             variable = "buckets_files" if present else "buckets_files_removed"
-            found.setdefault(host, {}).setdefault(variable, []).append(names.qualified(claim))
-    return found
+            variables.setdefault(host, {}).setdefault(variable, []).append(names.qualified(claim))
+    return variables
 
 
 def _plan_claim(
-    claim: Claim, known: Mapping[str, Store], usable: Mapping[str, Usability], facts: Facts
+    claim: Claim, stores_by_name: Mapping[str, Store], usable: Mapping[str, Usability], facts: Facts
 ) -> _ClaimPlan:
-    before, asked = bindings.existing(claim, facts), claim.context.storage_class
-    if before is None and asked is None:
+    before, storage_class = bindings.existing(claim, facts), claim.context.storage_class
+    if before is None and storage_class is None:
         text = f"there is no StorageClass {claim.spec.storage_class_name}"
         return _ClaimPlan(claim=claim, blocked=(replace(_impossible(claim, text), dangling=True),))
-    binding = before or bindings.new(claim, asked, facts)
-    texts = (*_refusals(claim, binding, before), *_bucket_refusals(claim, binding, facts))
+    binding = before or bindings.new(claim, storage_class, facts)
+    texts = (*_validation_errors(claim, binding, before), *_bucket_errors(claim, binding, facts))
     if refused := tuple(_impossible(claim, text) for text in texts):
         return _ClaimPlan(claim=claim, blocked=refused)
-    store = known.get(binding.store)
+    store = stores_by_name.get(binding.store)
     work = _compare(claim, _updated(claim, binding, store, facts), before, facts)
-    waits = (
-        tuple(_store_obstacles(claim, binding.store, store, usable, facts)) if work.entry else ()
-    )
+    waits = tuple(_store_blockers(claim, binding.store, store, usable, facts)) if work.entry else ()
     return _ClaimPlan(claim=claim, blocked=waits) if waits else work
 
 
@@ -128,9 +134,13 @@ def _updated(claim: Claim, binding: Binding, store: Store | None, facts: Facts) 
     In Kubernetes, the policy comes from the claim's ObjectBucket. Outside Kubernetes there is
     no ObjectBucket, so the policy comes from the StorageClass.
     """
-    present, asked = (binding.host, binding.port), claim.context.storage_class
+    present, storage_class = (binding.host, binding.port), claim.context.storage_class
     host, port = endpoints.choose(store, present, facts) if store else present
-    retain = binding.retain if facts.platform.stores_objects else asked.reclaim_policy != "Delete"
+    retain = (
+        binding.retain
+        if facts.platform.stores_objects
+        else storage_class.reclaim_policy != "Delete"
+    )
     return replace(binding, host=host, port=port, retain=retain)
 
 
@@ -145,9 +155,11 @@ def _compare(claim: Claim, binding: Binding, before: Binding | None, facts: Fact
         text += f"--bucket {binding.bucket} --uid {binding.user}`"
         return _ClaimPlan(claim=claim, blocked=(_impossible(claim, text),))
     changes = tuple(_changes(claim, binding, before, changed, drifted))
-    changes = changes or tuple(_rescue(claim, binding, facts))
+    changes = changes or tuple(_save_binding_changes(claim, binding, facts))
     binding = replace(binding, config={**binding.config, **dict.fromkeys(drifted.config, "")})
-    delivered = delivery.plan(claim, binding, facts, due=bool(changes), new_keys=drifted.lost_keys)
+    delivered = delivery.plan(
+        claim, binding, facts, is_changing=bool(changes), new_keys=drifted.lost_keys
+    )
     if not (changes or delivered.objects or any(delivered.files.values())):
         return _ClaimPlan(claim=claim, delivered=delivered)
     retained = bindings.retained(claim, binding.store, binding.bucket, facts)
@@ -204,8 +216,11 @@ def _changes(
         yield Change(action=Action.UPDATE, subject=subject, reason="; ".join(reasons))
 
 
-def _rescue(claim: Claim, binding: Binding, facts: Facts) -> Iterator[Change]:
-    """Only the ObjectBucket may know a bucket that Rook has bound, or an admin's `Retain`."""
+def _save_binding_changes(claim: Claim, binding: Binding, facts: Facts) -> Iterator[Change]:
+    """Yield a change that stores the binding in the mons, if its ObjectBucket is being deleted.
+
+    The ObjectBucket may be the only place that names a bucket of Rook, or an admin's `Retain`.
+    """
     stored = bindings.recorded(claim, facts)
     if _loses_object_bucket(claim) and (stored is None or stored.retain != binding.retain):
         reason = "its ObjectBucket is being deleted, so the mons keep what that says"
@@ -217,7 +232,7 @@ def _loses_object_bucket(claim: Claim) -> bool:
     return object_bucket is not None and object_bucket.deleting
 
 
-def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
+def _validation_errors(claim: Claim, binding: Binding, before: Binding | None) -> Iterator[str]:
     context = context_of(claim)
     yield from (_name_is_taken(claim, kind) for kind in context.taken)
     if before:
@@ -230,8 +245,11 @@ def _refusals(claim: Claim, binding: Binding, before: Binding | None) -> Iterato
             yield f"{key} would change bucket {binding.bucket}, which others own: remove it"
 
 
-def _bucket_refusals(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str]:
-    """A claim learns nothing here about a bucket that it may not have."""
+def _bucket_errors(claim: Claim, binding: Binding, facts: Facts) -> Iterator[str]:
+    """Yield the settings that the existing bucket cannot get.
+
+    Yield nothing for a bucket that the claim has no right to, so as not to reveal its settings.
+    """
     bucket = contents.of_store(binding.store, facts).buckets.get(binding.bucket)
     if bucket and (binding.granted or (bucket.owner == binding.user and binding.ready)):
         yield from lasting.refusals(claim, binding.bucket, bucket)
@@ -249,15 +267,15 @@ def _name_is_taken(claim: Claim, kind: str) -> str:
 
 def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
     """Yield (field, original value) for each field that was edited after the claim was bound."""
-    spec, asked = claim.spec, claim.context.storage_class
+    spec, storage_class = claim.spec, claim.context.storage_class
     if spec.storage_class_name != before.storage_class:
         yield "storageClassName", before.storage_class
-    elif asked and not claim.uid:  # only in a file can a StorageClass be edited
+    elif storage_class and not claim.uid:  # only in a file can a StorageClass be edited
         granted = before.bucket if before.granted else ""
-        if asked.store != before.store:
-            yield f"objectStoreName of StorageClass {asked.name}", before.store
-        if asked.bucket != granted:
-            yield f"bucketName of StorageClass {asked.name}", granted
+        if storage_class.store != before.store:
+            yield f"objectStoreName of StorageClass {storage_class.name}", before.store
+        if storage_class.bucket != granted:
+            yield f"bucketName of StorageClass {storage_class.name}", granted
     if not before.granted and spec.bucket_name not in {"", before.bucket}:
         yield "bucketName", before.bucket
     owner = "" if before.own_user else before.user
@@ -265,7 +283,7 @@ def _edited_fields(claim: Claim, before: Binding) -> Iterator[tuple[str, str]]:
         yield additional_config.OWNER, owner
 
 
-def _store_obstacles(
+def _store_blockers(
     claim: Claim, name: str, store: Store | None, usable: Mapping[str, Usability], facts: Facts
 ) -> Iterator[Reason]:
     if store is None:
@@ -306,12 +324,18 @@ def _notices(claim: Claim, facts: Facts) -> Iterator[Reason]:
         text += f"Let it go with `kubectl patch objectbucket {name} --type=merge --patch "
         text += '\'{"metadata":{"finalizers":null}}\'`; it is written again while its CRD exists'
         yield Reason(code="ObjectBucketDeleted", message=text)
-    config, asked = claim.spec.additional_config, claim.context.storage_class
+    config, storage_class = claim.spec.additional_config, claim.context.storage_class
     unused = [key for key in additional_config.OF_USER if key in config]
     if unused and additional_config.OWNER in config:
         yield _unused(claim, " and ".join(unused), "the user of bucketOwner keeps its own quotas")
-    if asked and asked.bucket and claim.spec.bucket_name not in {"", asked.bucket}:
-        yield _unused(claim, "bucketName", f"its StorageClass gives the bucket {asked.bucket}")
+    if (
+        storage_class
+        and storage_class.bucket
+        and claim.spec.bucket_name not in {"", storage_class.bucket}
+    ):
+        yield _unused(
+            claim, "bucketName", f"its StorageClass gives the bucket {storage_class.bucket}"
+        )
 
 
 def _unused(claim: Claim, fields: str, why: str) -> Reason:

@@ -23,13 +23,13 @@ def plan(claim: Claim, facts: Facts) -> ObjectPlan:
 
     The plan is empty if the cleanup is already done. The cleanup is done when:
 
-    - our record of the claim is gone from the mons, and
+    - the claim's binding is gone from the mons' config-key store, and
     - the claim's ObjectBucket is gone or has the phase `Released`.
     """
     if facts.cluster is None or facts.cluster.made is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
-    found = claim.context.object_bucket
-    released = found is None or found.phase == "Released"
+    object_bucket = claim.context.object_bucket
+    released = object_bucket is None or object_bucket.phase == "Released"
     binding = bindings.existing(claim, facts)
     if binding is None or (released and bindings.recorded(claim, facts) is None):
         return ObjectPlan()
@@ -57,8 +57,12 @@ def _file_says_retain(claim: Claim, facts: Facts) -> bool:
 
     The user may have changed the policy after the last run. Always False in Kubernetes.
     """
-    asked = claim.context.storage_class
-    return not facts.platform.stores_objects and bool(asked) and asked.reclaim_policy != "Delete"
+    storage_class = claim.context.storage_class
+    return (
+        not facts.platform.stores_objects
+        and bool(storage_class)
+        and storage_class.reclaim_policy != "Delete"
+    )
 
 
 def _change(claim: Claim, binding: Binding, bucket: Bucket | None) -> Change:
@@ -68,7 +72,7 @@ def _change(claim: Claim, binding: Binding, bucket: Bucket | None) -> Change:
 
 
 def _deletion(bucket: Bucket | None) -> str:
-    if bucket is None:  # this look has not read it
+    if bucket is None:  # the bucket's facts were not gathered
         return "is deleted with all its objects and versions, unless it has object lock"
     if bucket.object_lock:
         return "has object lock, so it stays unless it is empty"
@@ -77,7 +81,7 @@ def _deletion(bucket: Bucket | None) -> str:
 
 def created_claims(facts: Facts) -> Iterator[Claim]:
     for namespace, name, binding in bindings.all_recorded(facts):
-        asked = BucketClass(
+        storage_class = BucketClass(
             name=binding.storage_class,
             provisioner=names.PROVISIONER,
             reclaim_policy="Retain" if binding.retain else "Delete",
@@ -88,8 +92,8 @@ def created_claims(facts: Facts) -> Iterator[Claim]:
         )
         yield Child(
             key=ObjectKey(names.KIND, namespace, name),
-            spec=ClaimSpec(storage_class_name=asked.name, bucket_name=binding.bucket),
-            context=Context(storage_class=asked),
+            spec=ClaimSpec(storage_class_name=storage_class.name, bucket_name=binding.bucket),
+            context=Context(storage_class=storage_class),
         )
 
 
@@ -99,5 +103,7 @@ def store_of(claim: Claim, _field: str) -> str:
     That store cannot be deleted while the claim exists.
     """
     context: Context = claim.context
-    told = context.object_bucket.state.get("objectStoreName") if context.object_bucket else ""
-    return told or (context.storage_class.store if context.storage_class else "")
+    bound_store = (
+        context.object_bucket.state.get("objectStoreName") if context.object_bucket else ""
+    )
+    return bound_store or (context.storage_class.store if context.storage_class else "")

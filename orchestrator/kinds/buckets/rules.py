@@ -63,19 +63,22 @@ def _check_new(claim: Child[ClaimSpec], context: Context) -> Iterator[Finding]:
         yield Finding(("metadata", "name"), "is too long for its ObjectBucket", "shorten it")
 
 
-def _class_mistakes(asked: BucketClass, context: Context) -> Iterator[tuple[str, str]]:
-    anywhere = not context.platform.has_tenants and asked.is_for_ceph
-    right = _provisioners(asked.namespace or "NAMESPACE", context.settings)
-    if not (asked.store and asked.namespace):
+def _class_mistakes(storage_class: BucketClass, context: Context) -> Iterator[tuple[str, str]]:
+    anywhere = not context.platform.has_tenants and storage_class.is_for_ceph
+    accepted = _provisioners(storage_class.namespace or "NAMESPACE", context.settings)
+    if not (storage_class.store and storage_class.namespace):
         remedy = "give it the parameters objectStoreName and objectStoreNamespace"
         yield "is a StorageClass that names no object store", remedy
-    elif not anywhere and asked.provisioner not in right:
-        message = f"is a StorageClass of the provisioner {asked.provisioner or '(none)'}"
-        yield message, f"give it the provisioner {right[0]}"
-    if asked.reclaim_policy not in {"Delete", "Retain"}:
-        yield f"has the reclaimPolicy {asked.reclaim_policy}", "write Delete or Retain"
-    if asked.bucket and not _EXISTING_BUCKET.fullmatch(asked.bucket):
-        yield f"names the bucket {asked.bucket!r}", "name an existing bucket, without a tenant"
+    elif not anywhere and storage_class.provisioner not in accepted:
+        message = f"is a StorageClass of the provisioner {storage_class.provisioner or '(none)'}"
+        yield message, f"give it the provisioner {accepted[0]}"
+    if storage_class.reclaim_policy not in {"Delete", "Retain"}:
+        yield f"has the reclaimPolicy {storage_class.reclaim_policy}", "write Delete or Retain"
+    if storage_class.bucket and not _EXISTING_BUCKET.fullmatch(storage_class.bucket):
+        yield (
+            f"names the bucket {storage_class.bucket!r}",
+            "name an existing bucket, without a tenant",
+        )
 
 
 def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) -> list[str]:
@@ -87,10 +90,10 @@ def _provisioners(namespace: str, settings: operator_settings.OperatorSettings) 
     ]
 
 
-def _check_bucket_name(claim: Child[ClaimSpec], asked: BucketClass) -> Iterator[Finding]:
+def _check_bucket_name(claim: Child[ClaimSpec], storage_class: BucketClass) -> Iterator[Finding]:
     spec, path = claim.spec, ("spec", "bucketName")
     remedy = "use 3 to 63 lower-case letters, digits, dashes and dots; at least one letter"
-    if asked.bucket:
+    if storage_class.bucket:
         return  # as in Rook, the bucket of the class wins
     if spec.bucket_name:
         if not _BUCKET.fullmatch(spec.bucket_name):

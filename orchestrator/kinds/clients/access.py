@@ -31,7 +31,12 @@ def pool_access(child: Child[Any], wanted: Objects, facts: Facts) -> Access:
     del facts
     pool = child.spec.name or child.key.name
     user = next(
-        (ceph_user_name(one) for one in wanted.of(KIND) if _caps_name_pool(one.spec, pool)), ""
+        (
+            ceph_user_name(client)
+            for client in wanted.of(KIND)
+            if _caps_name_pool(client.spec, pool)
+        ),
+        "",
     )
     if not user:
         text = (

@@ -87,12 +87,14 @@ def _changes(
 
     There is no change if the file already has the same key as Ceph.
     """
-    there = _keys_by_path(host.name, facts).get(path, {}).get(entity)
-    if not there:
+    digest_in_file = _keys_by_path(host.name, facts).get(path, {}).get(entity)
+    if not digest_in_file:
         reason = f"applications there are {entity}"
         subject = Subject(Noun.FILE, path)
         yield Change(action=Action.CREATE, subject=subject, host=host.name, reason=reason)
-    elif existing_user is None or (existing_user.key_digest and existing_user.key_digest != there):
+    elif existing_user is None or (
+        existing_user.key_digest and existing_user.key_digest != digest_in_file
+    ):
         reason = f"{entity} has another key in Ceph"
         subject = Subject(Noun.FILE, path)
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=reason)

@@ -53,31 +53,37 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(UNKNOWN,))
     named = _name_counts(wanted)
     listed = wanted.cluster.spec.security.cephx.allowed_ciphers or ()
-    refused = {one.key: _refusal_text(one, named, listed, facts.cluster) for one in clients}
+    refused = {
+        client.key: _validation_error(client, named, listed, facts.cluster) for client in clients
+    }
     users = known.users_by_name(facts.cluster)
     allowed = (client for client in clients if not refused[client.key])
-    found = {client.key: _plan_client(client, users, facts) for client in allowed}.items()
-    due = [user for _, user in found if user.changes]
-    files = _keyrings_by_host(due)
+    planned = {client.key: _plan_client(client, users, facts) for client in allowed}.items()
+    changed = [user for _, user in planned if user.changes]
+    files = _keyrings_by_host(changed)
     return ObjectPlan(
-        changes=tuple(change for key, user in found for change in about(key, user.changes)),
-        roles={"clients": _variables(due) | _ciphers(due, listed, facts.cluster)} if due else {},
+        changes=tuple(change for key, user in planned for change in about(key, user.changes)),
+        roles={"clients": _variables(changed) | _ciphers(changed, listed, facts.cluster)}
+        if changed
+        else {},
         hosts={host: {"clients_keyrings": entries} for host, entries in files.items()},
         blocked=(
             *(
-                replace(_refusal_reason(client, refused[client.key]), object=client.key)
+                replace(_refused_reason(client, refused[client.key]), object=client.key)
                 for client in clients
                 if refused[client.key]
             ),
-            *(why for key, user in found for why in about(key, user.blocked, user.files.blocked)),
+            *(why for key, user in planned for why in about(key, user.blocked, user.files.blocked)),
         ),
-        notices=tuple(notice for key, user in found for notice in about(key, user.notices)),
+        notices=tuple(notice for key, user in planned for notice in about(key, user.notices)),
     )
 
 
 @derived
 def _name_counts(wanted: Objects) -> Counter[str]:
-    return Counter(access.ceph_user_name(one) for one in wanted.of(access.KIND) if not one.deleting)
+    return Counter(
+        access.ceph_user_name(client) for client in wanted.of(access.KIND) if not client.deleting
+    )
 
 
 def is_managed(user: AuthEntity, cluster: Cluster) -> bool:
@@ -101,26 +107,28 @@ def _created_users(cluster: Cluster) -> frozenset[str]:
 
 
 def _variables(changed_clients: list[_Client]) -> dict[str, Any]:
-    entries = [entry for one in changed_clients for entry in one.secrets]
-    users = {"clients_wanted": [one.entry for one in changed_clients]}
+    entries = [entry for client in changed_clients for entry in client.secrets]
+    users = {"clients_wanted": [client.entry for client in changed_clients]}
     return {**users, "clients_secrets": entries} if entries else users
 
 
 def _ciphers(
-    due: list[_Client], listed: Collection[str], cluster: Cluster | None
+    changed_clients: list[_Client], listed: Collection[str], cluster: Cluster | None
 ) -> dict[str, list[str]]:
-    """Return the types that the mons must accept, if a key needs one more of the `listed` ones.
+    """Return the key types that the mons must accept, if a new key needs one they do not yet.
 
     The weaker type is not allowed before a client needs it, because Ceph warns of it.
     """
     accepted = cluster.ciphers if cluster else ()
-    more = {one.entry.get("key_type") for one in due}.intersection(listed).difference(accepted)
+    more = {client.entry.get("key_type") for client in changed_clients}.intersection(
+        listed
+    ).difference(accepted)
     if not more or (cluster and not accepted):
         return {}
     return {"clients_ciphers": sorted({*listed, *accepted})}
 
 
-def _refusal_text(
+def _validation_error(
     client: Child[ClientSpec],
     name_counts: Counter[str],
     listed_ciphers: Collection[str],
@@ -141,7 +149,7 @@ def _refusal_text(
     return ""
 
 
-def _refusal_reason(client: Child[ClientSpec], why: str) -> Reason:
+def _refused_reason(client: Child[ClientSpec], why: str) -> Reason:
     return Reason(code="ClientRefused", message=f"CephClient {client.key.name}: {why}")
 
 
@@ -149,48 +157,50 @@ def _plan_client(
     client: Child[ClientSpec], users: Mapping[str, AuthEntity], facts: Facts
 ) -> _Client:
     entity, spec = access.ceph_user_name(client), client.spec
-    found = users.get(entity)
-    own = tuple(_changes(spec, entity, found))
-    if found is None and _was_ours(entity, facts.cluster):
-        own = tuple(losses.mark(change, NEW_KEY) for change in own)
+    existing_user = users.get(entity)
+    user_changes = tuple(_changes(spec, entity, existing_user))
+    if existing_user is None and _was_ours(entity, facts.cluster):
+        user_changes = tuple(losses.mark(change, NEW_KEY) for change in user_changes)
     entry: dict[str, Any] = {"entity": entity, "caps": dict(spec.caps)}
-    if found and facts.cluster and not is_managed(found, facts.cluster):
-        if own and not takeover.is_allowed(client):
+    if existing_user and facts.cluster and not is_managed(existing_user, facts.cluster):
+        if user_changes and not takeover.is_allowed(client):
             subject = Subject(Noun.USER, entity)
             return _Client(
-                entry=entry, changes=(), blocked=takeover.refuse_if_different(subject, own)
+                entry=entry, changes=(), blocked=takeover.refuse_if_different(subject, user_changes)
             )
-        own = (takeover.announcement(Subject(Noun.USER, entity)), *own)
+        user_changes = (takeover.announcement(Subject(Noun.USER, entity)), *user_changes)
         entry["taken_over"] = True
     if key_type := spec.security.cephx.key_type:
         entry["key_type"] = key_type
-    key = rotation.plan(client, facts, managed=found is not None and "taken_over" not in entry)
-    if key.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
-        entry["taken_over"] = True  # its record must get the digest of the new key
-    user = _Client(
-        entry={**entry, **key.options}, changes=(*own, *key.changes), blocked=key.blocked
+    key = rotation.plan(
+        client, facts, managed=existing_user is not None and "taken_over" not in entry
     )
-    return _with_key_copies(user, client, None if key.changes else found, facts)
+    if key.changes and takeover.was_taken_over(f"{access.KIND}/{entity}", facts.cluster):
+        entry["taken_over"] = True  # its owner marker must get the digest of the new key
+    user = _Client(
+        entry={**entry, **key.options}, changes=(*user_changes, *key.changes), blocked=key.blocked
+    )
+    return _with_key_copies(user, client, None if key.changes else existing_user, facts)
 
 
 def _with_key_copies(
-    user: _Client, client: Child[ClientSpec], found: AuthEntity | None, facts: Facts
+    user: _Client, client: Child[ClientSpec], existing_user: AuthEntity | None, facts: Facts
 ) -> _Client:
     """Add the changes that deliver a Ceph user's key to applications, and return the new plan.
 
     Applications read the key from a Secret in Kubernetes, or from keyring files on hosts.
 
     - `user`: the plan so far for this Ceph user
-    - `found`: the existing Ceph user, or None if this run creates or rotates the key
+    - `existing_user`: the user in Ceph, or None if this run creates or rotates the key
     """
     if facts.platform.has_secrets:
         work, notices = (
-            secrets.plan_secret(client, found, facts).after(user.changes),
+            secrets.plan_secret(client, existing_user, facts).after(user.changes),
             tuple(secrets.ignored_annotation_notices(client)),
         )
         changes = (*user.changes, *work.changes)
         return replace(user, changes=changes, secrets=work.entries, notices=notices)
-    files = keyrings.plan_files(client, access.ceph_user_name(client), found, facts)
+    files = keyrings.plan_files(client, access.ceph_user_name(client), existing_user, facts)
     return replace(user, changes=(*user.changes, *files.changes), files=files)
 
 
@@ -213,9 +223,9 @@ def _changes(spec: ClientSpec, entity: str, existing_user: AuthEntity | None) ->
 
 
 def _keyrings_by_host(clients: list[_Client]) -> dict[HostName, list[dict[str, str]]]:
-    found: dict[HostName, list[dict[str, str]]] = {}
+    keyrings_by_host: dict[HostName, list[dict[str, str]]] = {}
     for client in clients:
         for host in client.files.hosts:
             entry = {"entity": client.entry["entity"], "path": client.files.path}
-            found.setdefault(host, []).append(entry)
-    return found
+            keyrings_by_host.setdefault(host, []).append(entry)
+    return keyrings_by_host

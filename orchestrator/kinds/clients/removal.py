@@ -24,15 +24,19 @@ def plan(child: Child[ClientSpec], facts: Facts) -> ObjectPlan:
     if facts.cluster is None or not facts.cluster.auth:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     keyrings = dict(_keyrings(entity, facts))
-    there = next((one for one in facts.cluster.auth if one.entity == entity), None)
-    if facts.platform.deletes_like_rook and there and not planning.is_managed(there, facts.cluster):
+    existing_user = next((user for user in facts.cluster.auth if user.entity == entity), None)
+    if (
+        facts.platform.deletes_like_rook
+        and existing_user
+        and not planning.is_managed(existing_user, facts.cluster)
+    ):
         if facts.cluster.made is None:
             return ObjectPlan(blocked=(planning.UNKNOWN,))
         return takeover.leave_in_ceph(Subject(Noun.USER, entity), revoke=f"ceph auth rm {entity}")
-    if not there and not keyrings:
+    if not existing_user and not keyrings:
         return ObjectPlan()
     return ObjectPlan(
-        changes=(*([_user_removal(entity)] if there else []), *_keyring_removals(keyrings)),
+        changes=(*([_user_removal(entity)] if existing_user else []), *_keyring_removals(keyrings)),
         roles={"clients": {"clients_removed": [entity]}},
         hosts={
             host: {"clients_keyrings_removed": [{"entity": entity, "path": path} for path in paths]}
@@ -46,11 +50,11 @@ def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
 
     The user must still exist in Ceph, or still have a keyring file on a host.
     """
-    users = {one.entity for one in (facts.cluster.auth or ())} if facts.cluster else set()
+    users = {user.entity for user in (facts.cluster.auth or ())} if facts.cluster else set()
     if facts.cluster is None or not users:
         return
-    files = (one for host in facts.hosts.values() for one in host.keyrings)
-    left = users.union(*(one.keys for one in files))
+    files = (keyring for host in facts.hosts.values() for keyring in host.keyrings)
+    left = users.union(*(keyring.keys for keyring in files))
     for entity in facts.cluster.owned.clients:
         name = entity.removeprefix("client.")
         if entity in left and not rules.name_error(name):
@@ -61,7 +65,7 @@ def created_clients(facts: Facts) -> Iterator[Child[ClientSpec]]:
 def _keyrings(entity: str, facts: Facts) -> Iterator[tuple[HostName, list[str]]]:
     """Yield (host name, paths) for the keyring files that we wrote for a Ceph user."""
     for host in facts.hosts.values():
-        if paths := [one.path for one in host.keyrings if entity in one.keys]:
+        if paths := [keyring.path for keyring in host.keyrings if entity in keyring.keys]:
             yield host.name, paths
 
 

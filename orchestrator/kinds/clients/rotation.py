@@ -42,7 +42,7 @@ def plan(client: Child[ClientSpec], facts: Facts, *, managed: bool) -> Rotation:
         return Rotation(options={} if wanted == present else {"key_generation": wanted})
     if wanted <= present:
         return Rotation()
-    if why := _obstacle(client, facts):
+    if why := _blocker(client, facts):
         text = f"{entity} keeps its key despite spec.security.cephx.keyGeneration: {why}"
         return Rotation(blocked=(Reason(code="ClientKeepsKey", message=text),))
     reason = f"to generation {wanted}; its applications need the new key to connect again"
@@ -54,7 +54,7 @@ def record(client: Child[ClientSpec], facts: Facts) -> KeyRecord:
     return key_generations.record(facts, f"client/{access.ceph_user_name(client)}")
 
 
-def _obstacle(client: Child[ClientSpec], facts: Facts) -> str:
+def _blocker(client: Child[ClientSpec], facts: Facts) -> str:
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return "Ceph did not tell which generation the key has"
     if (

@@ -20,10 +20,12 @@ def secret_name(client: Child[ClientSpec]) -> str:
     return client.spec.secret_name or f"rook-ceph-client-{client.key.name}"
 
 
-def plan_secret(client: Child[ClientSpec], found: AuthEntity | None, facts: Facts) -> SecretChanges:
+def plan_secret(
+    client: Child[ClientSpec], existing_user: AuthEntity | None, facts: Facts
+) -> SecretChanges:
     """Plan the changes to a CephClient's Secret.
 
-    `found` is None if the Ceph user does not exist yet.
+    `existing_user` is None if the Ceph user does not exist yet.
     """
     if client.spec.remove_secret:
         return user_secrets.plan_removal(client, facts)
@@ -34,9 +36,9 @@ def plan_secret(client: Child[ClientSpec], found: AuthEntity | None, facts: Fact
         name=secret_name(client),
         texts={"userID": user},
         keys=dict.fromkeys(names, entity),
-        digests={entity: found.key_digest} if found else {},
+        digests={entity: existing_user.key_digest} if existing_user else {},
     )
-    return user_secrets.plan_secret(client, wanted, facts, renewed=found is None)
+    return user_secrets.plan_secret(client, wanted, facts, renewed=existing_user is None)
 
 
 def ignored_annotation_notices(client: Child[ClientSpec]) -> Iterator[Reason]:
@@ -51,7 +53,7 @@ def ignored_annotation_notices(client: Child[ClientSpec]) -> Iterator[Reason]:
 def status_fields(client: Child[ClientSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only CephClients have."""
     name = secret_name(client)
-    there = any(one.name == name for one in user_secrets.owned_secrets(client, facts))
+    exists = any(secret.name == name for secret in user_secrets.owned_secrets(client, facts))
     key = rotation.record(client, facts)
     cephx = {"cephx": dict(key.document)} if key else {}
-    return {"info": {"secretName": name} if there else {}, **cephx}
+    return {"info": {"secretName": name} if exists else {}, **cephx}

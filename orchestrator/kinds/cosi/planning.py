@@ -40,9 +40,9 @@ def _plan_driver(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) ->
 
 
 def _without_driver(child: Child[CosiDriverSpec], facts: Facts, why: str) -> ObjectPlan:
-    found = workloads.plan(child, (), facts)
+    driver_plan = workloads.plan(child, (), facts)
     notice = Reason(code="CosiDriverOff", message=f"{workloads.label(child)} does not run: {why}")
-    return replace(found, notices=found.notices or (notice,))
+    return replace(driver_plan, notices=driver_plan.notices or (notice,))
 
 
 def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str:
@@ -52,10 +52,10 @@ def _problem(child: Child[CosiDriverSpec], wanted: Objects, facts: Facts) -> str
     """
     if len(child.key.name) > _LONGEST_NAME:
         return f"its name has more than {_LONGEST_NAME} characters; shorten it"
-    every = wanted.of(KIND)
+    drivers = wanted.of(KIND)
     first = min(
-        (one for one in every if one.spec.deployment_strategy != "Never"),
-        key=lambda one: (not workloads.existing(one, facts), one.key.name),
+        (driver for driver in drivers if driver.spec.deployment_strategy != "Never"),
+        key=lambda driver: (not workloads.existing(driver, facts), driver.key.name),
     )
     text = f"only one driver may run, and that is {first.key.name}; delete one of them"
     return "" if first.key == child.key else text

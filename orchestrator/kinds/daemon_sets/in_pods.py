@@ -9,15 +9,15 @@ from orchestrator.model.view import View
 
 
 def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPlan:
-    """Plan one Deployment for each id. `starting` is the kind's word for one without any pod."""
-    place = pod_daemons.ansible_host(view)
-    due = {
-        entry["id"]: DaemonChange(change=change, host=place, entry=entry)
+    """Plan one Deployment for each id. `starting` is the reason to report if one has no pod."""
+    ansible_host = pod_daemons.ansible_host(view)
+    pending = {
+        entry["id"]: DaemonChange(change=change, host=ansible_host, entry=entry)
         for entry in map(wanted.describe, wanted.ids)
         for change in pod_daemons.plan_change(wanted.type, entry, view, wanted.reason)
     }
     members = [
-        _member(wanted, view, (host, daemon), due.get(daemon.id), starting)
+        _member(wanted, view, (host, daemon), pending.get(daemon.id), starting)
         for host, daemon in wanted.present
         if daemon.id in wanted.ids
     ]
@@ -25,13 +25,13 @@ def plan(wanted: DaemonSet, view: View, starting: Reason | None = None) -> SetPl
     removals = [
         DaemonChange(
             change=Change(action=Action.REMOVE, subject=daemon.subject, reason=reason),
-            host=place,
+            host=ansible_host,
             entry={"id": daemon.id},
         )
         for host, daemon in wanted.present
         if daemon.id not in wanted.ids and not view.turn(host, daemon).rest
     ]
-    creations = [work for work in due.values() if work.change.action is Action.CREATE]
+    creations = [work for work in pending.values() if work.change.action is Action.CREATE]
     return order.plan(wanted, members, creations, removals)
 
 
@@ -48,7 +48,7 @@ def _member(
     outage = order.outage(host, daemon, why, view.namespace) if why else None
     if down:  # if it needs a change, the failure of that change tells more
         outage = None if work else starting or outage
-    # A Deployment without a record is Rook's, and its takeover only writes annotations.
+    # A Deployment without a config hash is Rook's, and its takeover only writes annotations.
     return order.Member(
         daemon=daemon,
         down=down,

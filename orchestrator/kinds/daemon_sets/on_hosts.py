@@ -33,8 +33,10 @@ def ids_with_keys(kind: DaemonType, beginning: str, facts: Facts) -> list[str]:
 
 def unseen(keyed: Iterable[str], present: Collection[str], facts: Facts) -> tuple[str, ...]:
     """Return the ids of daemons that have a key, and may be on a host that does not answer."""
-    silent = (host.name for host in facts.hosts.values() if not host.reachable)
-    if facts.platform.places_daemons or all(retirement.is_drained(facts, name) for name in silent):
+    unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
+    if facts.platform.places_daemons or all(
+        retirement.is_drained(facts, name) for name in unreachable
+    ):
         return ()
     return tuple(daemon_id for daemon_id in keyed if daemon_id not in present)
 
@@ -79,7 +81,9 @@ class HostSet:
         # The keys of former daemons stay, for example after a host was reinstalled.
         absent = self._unseen if len(members) < wanted.count else ()
         removals = list(self._removals())
-        ordered = self._admitted(order.plan(wanted, members, creations, removals, absent))
+        ordered = self._with_removals_gated(
+            order.plan(wanted, members, creations, removals, absent)
+        )
         lacking = max(0, wanted.count - len(self._staying) - len(self._unseen) - len(self._new))
         absences = tuple(self._absences(members, absent))
         served = any(member.serves for member in members)
@@ -100,7 +104,7 @@ class HostSet:
 
     @property
     def view_with_ports(self) -> View:
-        """The view for the next set, in which the daemons of this one have their ports."""
+        """The view for planning the next set, in which this set's ports count as taken."""
         kept = () if self._port_conflicts else self._with_our_ports
         daemons = [(host.name, str(daemon.name)) for host, daemon in kept]
         daemons += [(host.name, f"{self.wanted.type}.{name}") for name, host in self._new.items()]
@@ -115,7 +119,7 @@ class HostSet:
         spec = self.cluster.model_copy(update={"placement": placement})
         return Rules(spec=spec, facts=self.view, kind=kind, labels=self.labels)
 
-    def _eviction(self, host: Host, daemon: Daemon) -> str:
+    def _eviction_reason(self, host: Host, daemon: Daemon) -> str:
         return self._rules.eviction(host) if self.moves and daemon.id not in self.adopted else ""
 
     @cached_property
@@ -125,14 +129,16 @@ class HostSet:
         return {
             daemon.id: host
             for host, daemon in reversed(self.wanted.present)
-            if (not ids or daemon.id in ids) and not self._eviction(host, daemon)
+            if (not ids or daemon.id in ids) and not self._eviction_reason(host, daemon)
         }
 
     @cached_property
     def _unseen(self) -> tuple[str, ...]:
         kind, ids = self.wanted.type, self.wanted.ids
-        own = self.keyed or (name for name in ids if name in ids_with_keys(kind, name, self.view))
-        return unseen(own, {daemon.id for _, daemon in self.wanted.present}, self.view)
+        with_keys = self.keyed or (
+            name for name in ids if name in ids_with_keys(kind, name, self.view)
+        )
+        return unseen(with_keys, {daemon.id for _, daemon in self.wanted.present}, self.view)
 
     @cached_property
     def _extra(self) -> Sequence[Placed]:
@@ -150,8 +156,10 @@ class HostSet:
             daemon = placed[1]
             return daemon.id not in self._staying, _is_down(daemon), len(daemon.id), daemon.id
 
-        own = (placed for placed in wanted.present if placed[1].id not in self.adopted)
-        return sorted(own, key=rank, reverse=True)[: max(0, len(wanted.present) - wanted.count)]
+        not_adopted = (placed for placed in wanted.present if placed[1].id not in self.adopted)
+        return sorted(not_adopted, key=rank, reverse=True)[
+            : max(0, len(wanted.present) - wanted.count)
+        ]
 
     @cached_property
     def _kept(self) -> Sequence[Placed]:
@@ -163,7 +171,7 @@ class HostSet:
         )
         for host, daemon in self._extra:
             if host.reachable:
-                reason = self._eviction(host, daemon) or surplus
+                reason = self._eviction_reason(host, daemon) or surplus
                 change = self._change(Action.REMOVE, daemon.id, host, reason)
                 yield DaemonChange(change=change, host=host.name, entry={"id": daemon.id})
 
@@ -176,7 +184,7 @@ class HostSet:
         used = [host.name for host, _ in wanted.present]
         hosts = host_choice.choose(
             len(missing) if wanted.ids else wanted.count - len(placed),
-            [host for host in self._candidates if not self._unfit(host)],
+            [host for host in self._candidates if not self._why_unfit(host)],
             load=lambda host: used.count(host.name),
             per_host=None if self.shares_hosts else 1,
             rules=self._rules,
@@ -190,7 +198,7 @@ class HostSet:
         eligible = host_choice.eligible_hosts(self.view, self.wanted.type) if self.grows else ()
         return [host for host in eligible if host.reachable and host.name not in used]
 
-    def _unfit(self, host: Host) -> Reason | None:
+    def _why_unfit(self, host: Host) -> Reason | None:
         about = self.wanted.type.about
         subject = f"{about.singular} of {self.wanted.owner}"
         if not supervisor.can_run(host, about.program):
@@ -205,9 +213,11 @@ class HostSet:
         return self._work(replace(change, ports=tuple(self.ports)), daemon_id, host)
 
     def _no_place(self) -> Iterator[Reason]:
-        yield from filter(None, map(self._unfit, self._candidates))
+        yield from filter(None, map(self._why_unfit, self._candidates))
         chosen = tuple(self._new.values())
-        fit = [host for host in self._candidates if not self._unfit(host) and host not in chosen]
+        fit = [
+            host for host in self._candidates if not self._why_unfit(host) and host not in chosen
+        ]
         yield from host_rules.excluded_host_reasons(self._rules, fit, chosen)
 
     # What the daemons that stay need
@@ -216,33 +226,43 @@ class HostSet:
     def _gate(self) -> gate.Gate:
         return gate.Gate(spec=self.cluster, view=self.view)
 
-    def _admitted(self, ordered: SetPlan) -> SetPlan:
-        """The gate would delay the whole step, and with it the work of all other resources."""
-        names = [due.change.subject for due in ordered.surplus]
+    def _with_removals_gated(self, ordered: SetPlan) -> SetPlan:
+        """Postpone the removals that the safety gate would not allow now.
+
+        Otherwise the gate would delay the whole step, and with it the work of all other resources.
+        """
+        names = [removal.change.subject for removal in ordered.surplus]
         if not (why := self._gate.objection_to_removal(names)):
             return ordered
-        later = (*ordered.later, *(due.change for due in ordered.surplus))
+        later = (*ordered.later, *(removal.change for removal in ordered.surplus))
         blocked = (*ordered.blocked, gate.delay(names, why))
         return replace(ordered, surplus=(), later=later, blocked=blocked)
 
     def _member(self, host: Host, daemon: Daemon) -> order.Member:
-        # Before its takeover we do not answer for a daemon, and that must restart nothing.
+        # A daemon without a config hash is not taken over yet, and a takeover must restart nothing.
         why = (
             (daemon.not_serving or self.wanted.objection(daemon))
             if daemon.running and daemon.record
             else ""
         )
         outage = order.outage(host, daemon, why, self.view.namespace) if why else None
-        turn = self.view.turn(host, daemon)
-        member = order.Member(daemon=daemon, down=_is_down(daemon), outage=outage, rest=turn.rest)
-        if not host.reachable or turn.held or turn.rest or daemon.id in self._port_conflicts:
+        directive = self.view.turn(host, daemon)
+        member = order.Member(
+            daemon=daemon, down=_is_down(daemon), outage=outage, rest=directive.rest
+        )
+        if (
+            not host.reachable
+            or directive.held
+            or directive.rest
+            or daemon.id in self._port_conflicts
+        ):
             return member
         if repair := self._repair(host, daemon):
             if self._port_conflicts and repair.restarts and not member.down:
                 return member  # or clients would find some daemons at the old port, some at the new
             work = self._work(repair.change, daemon.id, host)
-            objection = self._gate.objection(daemon.name) if repair.restarts else None
-            return replace(member, work=work, restarts=repair.restarts, objection=objection)
+            blocker = self._gate.objection(daemon.name) if repair.restarts else None
+            return replace(member, work=work, restarts=repair.restarts, objection=blocker)
         closed = () if daemon.id in self.adopted else self._closed_ports(host)
         opening = firewall.open_ports_change(host, daemon.name, closed)
         return replace(member, work=self._work(opening, daemon.id, host)) if opening else member
@@ -251,11 +271,11 @@ class HostSet:
         """Warn if clients depend on hosts that are switched off, or may be at any moment."""
         if any(member.serves and not member.rest for member in members):
             return
-        resting = {request.host for request in retirement.maintenances(self.view)}
+        in_maintenance = {request.host for request in retirement.maintenances(self.view)}
         away = [
             f"{daemon.name} is on {host.name}, which is in maintenance"
             for host, daemon in self._kept
-            if host.name in resting
+            if host.name in in_maintenance
         ]
         away += [f"no reachable host has {self.wanted.type}.{name}" for name in unseen]
         if away:
@@ -266,8 +286,8 @@ class HostSet:
         fsid = self.view.cluster.fsid if self.view.cluster else None
         record, mons = self.wanted.describe(daemon.id)["record"], mon_members.members(self.view)
         daemon = caps.with_lost_user(daemon, self.view.cluster)
-        turn = self.view.turn(host, daemon)
-        repair = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons)
+        directive = self.view.turn(host, daemon)
+        repair = needed_repair(host, daemon, directive, record=record, fsid=fsid, mons=mons)
         why = ""
         if repair and repair.restarts and repair.change.action is Action.UPDATE:
             why = self._difference(host, daemon)
@@ -279,10 +299,13 @@ class HostSet:
         return Repair(change=change, restarts=True, conf_only=False) if why else repair
 
     def _difference(self, host: Host, daemon: Daemon) -> str:
-        """Say for which setting a daemon restarts. New limits alone need no restart."""
+        """Return the changed setting for which a daemon restarts, or "". New limits need none."""
         if daemon.id in self.adopted:
             return ""
-        old, new = ports.of_daemon(host, daemon.name), sorted({held.port for held in self.ports})
+        old, new = (
+            ports.of_daemon(host, daemon.name),
+            sorted({wanted_port.port for wanted_port in self.ports}),
+        )
         if old and not set(new) <= set(old):
             return str(Delta("port", ", ".join(map(str, new)), ", ".join(map(str, old))))
         names = self.changed_options(host, daemon)
@@ -313,12 +336,14 @@ class HostSet:
         return ports.in_use(host, subject, rival, self.port_field(rival.port))
 
     def _closed_ports(self, host: Host) -> tuple[str, ...]:
-        return firewall.blocked_ports(host, [f"{held.port}/tcp" for held in self.ports])
+        return firewall.blocked_ports(
+            host, [f"{wanted_port.port}/tcp" for wanted_port in self.ports]
+        )
 
     def _port_notices(self) -> Iterator[Reason]:
         for host, daemon in () if self._port_conflicts else self._with_our_ports:
             rivals = ports.rivals(host, daemon.name, self.ports)
-            if rival := next((held for held in rivals if not held.listens), None):
+            if rival := next((other for other in rivals if not other.listens), None):
                 yield ports.contested(host, daemon.name, rival)
         for host in (*(host for host, _ in self._with_our_ports), *self._new.values()):
             if not host.firewall_managed and (closed := self._closed_ports(host)):

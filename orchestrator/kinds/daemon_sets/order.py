@@ -2,7 +2,7 @@
 
 1. New daemons, and all that are down, are set up together. No client loses anything by that.
 2. A daemon that serves is restarted alone, and only while the others serve.
-3. The surplus goes last, when the daemons that stay serve.
+3. Surplus daemons are removed last, when the daemons that stay serve.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,7 +23,8 @@ class Member:
     - `down`: no client can be using it. One that merely fails to answer may be busy.
     - `outage`: tells the user that it does not serve
     - `work`: the change that it needs; `restarts` if that may stop its process
-    - `objection`: why the gate does not let it stop now
+    - `objection`: why the safety gate does not let it stop now
+    - `rest`: set if the daemon is suspended, as on a host in maintenance
     """
 
     daemon: Daemon
@@ -57,23 +58,29 @@ def plan(
         *(member.work for member in members if member.work and member not in queue),
     )
     awaited = _awaited(members, queue, [f"{wanted.type}.{daemon_id}" for daemon_id in unseen])
-    # The gate would delay the whole step, and with it the work of all other resources.
-    held = [gate.delay([x.daemon.name], x.objection) for x in queue[:1] if x.objection]
-    work = harmless or tuple(() if awaited or held else restarts[:1])
-    surplus = () if work or awaited or held else tuple(removals)
-    later = tuple(due.change for due in (*restarts, *removals) if due not in (*work, *surplus))
+    # Ask the safety gate here. Later it would delay the whole step, with all other resources.
+    delays = [
+        gate.delay([member.daemon.name], member.objection)
+        for member in queue[:1]
+        if member.objection
+    ]
+    work = harmless or tuple(() if awaited or delays else restarts[:1])
+    surplus = () if work or awaited or delays else tuple(removals)
+    later = tuple(
+        pending.change for pending in (*restarts, *removals) if pending not in (*work, *surplus)
+    )
     blocked = [member.outage for member in members if member.outage and not member.rest]
     if later and awaited:
         names = ", ".join(change.subject for change in later)
         text = f"{wanted.owner}: the change of {names} waits for {', '.join(awaited)} to serve"
-        passing = bool(blocked) and all(reason.transient for reason in blocked)
-        blocked.append(Reason(code="RestartWaits", message=text, transient=passing))
+        transient = bool(blocked) and all(reason.transient for reason in blocked)
+        blocked.append(Reason(code="RestartWaits", message=text, transient=transient))
     return SetPlan(
         work=work,
         surplus=surplus,
         restarts=bool(work) and not harmless,
         later=later,
-        blocked=tuple(dict.fromkeys((*blocked, *held))),
+        blocked=tuple(dict.fromkeys((*blocked, *delays))),
     )
 
 
@@ -82,8 +89,8 @@ def _awaited(
 ) -> list[str]:
     """Return the names of the daemons that must serve before another one may stop.
 
-    A daemon that still awaits its restart holds up nobody: it is first in the queue. One that is in
-    maintenance or out of reach matters only if no other daemon would serve meanwhile.
+    A daemon that waits for its own restart is not awaited: it is first in the queue. One that is in
+    maintenance or unreachable is awaited only if no other daemon would serve meanwhile.
     """
     idle = [member for member in members if not member.serves and member not in queue]
     failed = [str(member.daemon.name) for member in idle if not member.rest]
@@ -92,7 +99,7 @@ def _awaited(
 
 
 def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
-    """Tell that a daemon runs and does not serve."""
+    """Return the reason that reports a daemon that runs but does not serve."""
     if host.platform.places_daemons:
         pods = supervisor.pods_command(namespace, f"app=rook-ceph-{daemon.type}")
         text = f"{daemon.name} does not serve: {why}: {pods}"
@@ -108,12 +115,14 @@ def outage(host: Host, daemon: Daemon, why: str, namespace: str) -> Reason:
     )
 
 
-def other_outages(facts: Facts, told: Sequence[Reason]) -> Iterator[Reason]:
-    """Name our daemons that no set has named, such as those of a store that left the manifest.
+def other_outages(facts: Facts, reported: Sequence[Reason]) -> Iterator[Reason]:
+    """Yield the outages that are not `reported` yet, as of a store that left the manifest.
 
     In Kubernetes there are none, because daemons go with their resource.
     """
     for host in (host for host in facts.hosts.values() if not host.platform.stores_objects):
         for daemon in (daemon for daemon in host.daemons if daemon.not_serving and daemon.record):
-            if (reason := outage(host, daemon, daemon.not_serving, facts.namespace)) not in told:
+            if (
+                reason := outage(host, daemon, daemon.not_serving, facts.namespace)
+            ) not in reported:
                 yield reason

@@ -12,29 +12,31 @@ from orchestrator.model.view import View
 
 def of_daemon(host: Host, name: str) -> list[int]:
     """Return the ports that a daemon has now."""
-    return sorted({held.port for held in host.held_ports if held.daemon == name})
+    return sorted({port.port for port in host.held_ports if port.daemon == name})
 
 
 def rivals(host: Host, name: str, wanted: Sequence[HeldPort]) -> Iterator[HeldPort]:
     """Yield what else has one of the ports that the daemon `name` wants, now or after a start."""
-    for held in host.held_ports:
-        if held.daemon != name and any(_overlap(held, port) for port in wanted):
-            yield held
+    for other in host.held_ports:
+        if other.daemon != name and any(_overlap(other, port) for port in wanted):
+            yield other
 
 
 def obstacle(host: Host, name: str, wanted: Sequence[HeldPort]) -> HeldPort | None:
-    """Return what keeps the daemon `name` from the ports that it wants.
+    """Return another program's port that keeps the daemon `name` from its wanted ports, or None.
 
-    A daemon gets no port that is promised to another one. But if both have it in their
+    A daemon gets no port that is reserved for another one. But if both have it in their
     configuration already, the one that listens keeps it.
     """
     for port in wanted:
-        own = [held for held in host.held_ports if held.daemon == name and held.port == port.port]
-        if any(held.listens and held.address == port.address for held in own):
+        own_ports = [
+            taken for taken in host.held_ports if taken.daemon == name and taken.port == port.port
+        ]
+        if any(taken.listens and taken.address == port.address for taken in own_ports):
             continue
         for rival in rivals(host, name, [port]):
             # A listener whose program is unknown may be the daemon itself.
-            if not own or (rival.listens and rival.program):
+            if not own_ports or (rival.listens and rival.program):
                 return rival
     return None
 
@@ -61,7 +63,7 @@ def contested(host: Host, name: str, rival: HeldPort) -> Reason:
 def promised(
     view: View, daemons: Iterable[tuple[HostName, str]], wanted: Sequence[HeldPort]
 ) -> View:
-    """Return the view in which these daemons have their ports, for the next set's plan."""
+    """Return a view in which the ports are reserved for these daemons, to plan the next set."""
     changed = {}
     for place, name in daemons:
         host = view.hosts[place]

@@ -1,4 +1,4 @@
-"""What a kind says about its set of daemons, and the plan that it gets back."""
+"""The description of a set of daemons that a resource wants, and the plan for that set."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -19,7 +19,7 @@ class DaemonSet:
     - `owner`: the resource, for messages, such as "object store s3"
     - `ids`: the wanted ids; empty if any `count` daemons will do
     - `present`: the daemons of the set that exist
-    - `describe`: returns a daemon as input for its role, with the hash `record`
+    - `describe`: returns a daemon as input for its role, with its config hash in `record`
     - `reason`: what the plan says about a new daemon
     - `last`: the ids of daemons that restart after the others
     - `objection`: returns why Ceph's maps do not show a daemon at work, or ""
@@ -81,7 +81,7 @@ class SetPlan:
 
 
 def host_variables(**lists: Iterable[DaemonChange]) -> dict[HostName, dict[str, Any]]:
-    """Give each host its entries. Each keyword is the name of a role's variable."""
+    """Return the role variables of each host. Each keyword is the name of a variable."""
     variables: dict[HostName, dict[str, Any]] = {}
     for name, listed in lists.items():
         for work in listed:

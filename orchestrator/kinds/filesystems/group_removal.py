@@ -22,8 +22,8 @@ def plan(child: Child[GroupSpec], facts: Facts) -> ObjectPlan:
     cluster = facts.cluster
     if cluster is None or cluster.made is None or cluster.filesystems is None:
         return ObjectPlan(blocked=(groups.UNKNOWN,))
-    if held := groups.module_obstacles(child, facts):
-        return ObjectPlan(blocked=held)
+    if blockers := groups.module_obstacles(child, facts):
+        return ObjectPlan(blocked=blockers)
     name, filesystem = groups.group_name(child), child.spec.filesystem_name
     hint = f" ({FORCED} has no effect on groups)" if child.annotations.get(FORCED) == "true" else ""
     change = Change(

@@ -27,8 +27,8 @@ class Pinning(Section):
     @property
     def chosen(self) -> tuple[tuple[str, float], ...]:
         given = (("export", self.export), ("distributed", self.distributed))
-        every = (*given, ("random", self.random))
-        return tuple((way, value) for way, value in every if value is not None)
+        all_ways = (*given, ("random", self.random))
+        return tuple((way, value) for way, value in all_ways if value is not None)
 
 
 class GroupSpec(Section):

@@ -1,6 +1,7 @@
 """Plans the work for CephFilesystemSubVolumeGroups. Each group waits for its filesystem.
 
-A record in the mons says which groups are ours. An MDS tells their present settings.
+An entry in the mons' config-key store marks each group that is ours. The present settings of a
+group come from an MDS.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -48,9 +49,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         if child.spec.filesystem_name not in usable:
             blocked.append(replace(_wait_reason(child, wanted, view), object=child.key))
         elif change := _change(child, view):
-            obstacles = (*module_obstacles(child, view), *_pool_refusal(child, wanted, view))
-            blocked += about(child.key, obstacles)
-            if not obstacles:
+            blockers = (*module_obstacles(child, view), *_pool_blockers(child, wanted, view))
+            blocked += about(child.key, blockers)
+            if not blockers:
                 changes.append(replace(change, object=child.key))
                 entries.append(_entry_with_takeover(child, view))
     on_hosts = () if view.platform.stores_objects else children
@@ -76,21 +77,21 @@ def module_obstacles(child: Child[GroupSpec], facts: Facts) -> tuple[Reason, ...
 
 @derived
 def stored_records(cluster: Cluster) -> Mapping[str, str]:
-    """Return our records of the subvolume groups that we created or took over.
+    """Return the config hashes of the subvolume groups that we created or took over.
 
     The result maps `<kind>/<filesystem>/<group>` to a hash of the group's settings. While a
     group is still being created, the value is `new`.
 
     If a filesystem was deleted, its groups are gone too, so they are left out.
     """
-    ids = {one.name: str(one.id) for one in cluster.filesystems or ()}
-    found = {}
+    ids = {existing.name: str(existing.id) for existing in cluster.filesystems or ()}
+    hashes = {}
     for key, text in (cluster.made or {}).items():
         kind, _, name = key.partition("/")
         settings, _, filesystem = text.rpartition("-")
         if kind == KIND and filesystem == ids.get(name.partition("/")[0]):
-            found[key] = settings.removeprefix(TAKEN_PREFIX)
-    return found
+            hashes[key] = settings.removeprefix(TAKEN_PREFIX)
+    return hashes
 
 
 def group_name(child: Child[GroupSpec]) -> str:
@@ -120,24 +121,24 @@ def status_fields(child: Child[GroupSpec], facts: Facts) -> Mapping[str, Any]:
     return {"info": {"pinning": f"{way}={value:g}"}}
 
 
-def _record(child: Child[GroupSpec], facts: Facts) -> str:
+def _stored_hash(child: Child[GroupSpec], facts: Facts) -> str:
     return stored_records(facts.cluster).get(record_key(child), "") if facts.cluster else ""
 
 
 def _is_edited(child: Child[GroupSpec], facts: Facts) -> bool:
-    return _record(child, facts) not in ("", NEW_MARK, module_input(child)["record"])
+    return _stored_hash(child, facts) not in ("", NEW_MARK, module_input(child)["record"])
 
 
 def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
     name, filesystem = group_name(child), child.spec.filesystem_name
-    record, limit = _record(child, facts), _limit(_quota_bytes(child.spec))
+    stored_hash, limit = _stored_hash(child, facts), _limit(_quota_bytes(child.spec))
     subject = Subject(Noun.GROUP, name, Subject(Noun.FILESYSTEM, filesystem))
     creation = Change(action=Action.CREATE, subject=subject, reason=f"for subvolumes; {limit}")
-    if not record and name != CSI:
+    if not stored_hash and name != CSI:
         return replace(creation, reason=f"{creation.reason}; {takeover.if_exists_message(child)}")
-    if not record:
+    if not stored_hash:
         return replace(creation, reason=f"{creation.reason}; if it exists, it is taken over")
-    if facts.cluster is None or record == NEW_MARK:
+    if facts.cluster is None or stored_hash == NEW_MARK:
         return creation
     in_ceph = facts.cluster.files.trees.get(filesystem, Tree()).groups
     group = in_ceph.get(name)
@@ -151,7 +152,7 @@ def _change(child: Child[GroupSpec], facts: Facts) -> Change | None:
 
 
 def _differences(spec: GroupSpec, group: SubvolumeGroup) -> Iterator[str]:
-    """Describe what the manifest names, and somebody has changed in Ceph."""
+    """Describe each setting of the manifest that somebody has changed in Ceph."""
     if _quota_bytes(spec) not in (0, group.quota):
         yield f"{_limit(_quota_bytes(spec))} instead of {_limit(group.quota)}"
     if _pool_name(spec) not in ("", group.pool):
@@ -170,8 +171,11 @@ def _pool_name(spec: GroupSpec) -> str:
     return "" if spec.data_pool_name.isdigit() else spec.data_pool_name
 
 
-def _pool_refusal(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Iterator[Reason]:
-    """Ceph would refuse the pool only after it has changed the group's other settings."""
+def _pool_blockers(child: Child[GroupSpec], wanted: Objects, facts: Facts) -> Iterator[Reason]:
+    """Yield a blocker if `dataPoolName` is no data pool of the filesystem.
+
+    Ceph would refuse the pool too, but only after it has changed the group's other settings.
+    """
     name, pool = child.spec.filesystem_name, _pool_name(child.spec)
     if not pool:
         return

@@ -67,10 +67,10 @@ class Daemons:
         """The filesystem's existing MDS daemons by id, including any that we did not set up."""
         named = by_resource(DaemonType.MDS, "-", self.view).get(self.name, ())
         return {
-            one.id: (host, one)
-            for host, one in (self.view.daemons(DaemonType.MDS) if self.adopted else named)
-            if (belongs_to_filesystem(self.name, one.id) or one.id in self.adopted)
-            and (one.data or one.running or one.record)
+            daemon.id: (host, daemon)
+            for host, daemon in (self.view.daemons(DaemonType.MDS) if self.adopted else named)
+            if (belongs_to_filesystem(self.name, daemon.id) or daemon.id in self.adopted)
+            and (daemon.data or daemon.running or daemon.record)
         }
 
     @cached_property
@@ -88,7 +88,7 @@ class Daemons:
 
     @property
     def _set(self) -> DaemonSet:
-        """The active MDS restart last, so that each rank fails over only once."""
+        """The MDS as a daemon set. Active ones restart last, so each rank fails over only once."""
         return DaemonSet(
             type=DaemonType.MDS,
             owner=f"filesystem {self.name}",
@@ -102,14 +102,14 @@ class Daemons:
             describe=self._entry,
             reason=self.reason,
             last=self._filesystem.active if self._filesystem else (),
-            objection=self._objection,
+            objection=self._why_not_working,
         )
 
     @cached_property
     def _filesystem(self) -> Filesystem | None:
         return known.filesystems(self.view.cluster).get(self.name)
 
-    def _objection(self, mds: Daemon) -> str:
+    def _why_not_working(self, mds: Daemon) -> str:
         states = self._filesystem.mds_states if self._filesystem else None
         if states is None or states.get(mds.id) in AT_WORK:
             return ""
@@ -121,9 +121,11 @@ class Daemons:
         return resources.read(given.limits, given.requests)
 
     def _entry(self, daemon_id: str) -> dict[str, Any]:
-        record = describe(type="mds", id=daemon_id, **resources.config_hash_fields(self.limits))
+        config_hash = describe(
+            type="mds", id=daemon_id, **resources.config_hash_fields(self.limits)
+        )
         limits = {"resources": self.limits.limits} if self.limits.limits else {}
-        return {"id": daemon_id, "record": record, **limits}
+        return {"id": daemon_id, "record": config_hash, **limits}
 
     @property
     def reason(self) -> str:
@@ -145,11 +147,11 @@ class Daemons:
         upgrade = self.view.upgrade
         if upgrade is None:
             return False
-        own = self.present.values()
-        versions = {mds.version for _, mds in own if mds.version}
+        placed = self.present.values()
+        versions = {mds.version for _, mds in placed if mds.version}
         unseen = any(part.unseen for part in upgrade.parts if part.type is DaemonType.MDS)
         mixed = len(versions) > 1 or (unseen and upgrade.target in versions)
-        return mixed or any(self.view.turn(host, mds).upgrade_to for host, mds in own)
+        return mixed or any(self.view.turn(host, mds).upgrade_to for host, mds in placed)
 
     def settings(self) -> Iterator[tuple[str, str, str]]:
         """Yield (section, name, value) for each Ceph option that the filesystem's MDS need."""
@@ -163,7 +165,9 @@ class Daemons:
 
     def differing(self) -> Iterator[tuple[str, str, str]]:
         config = self.view.cluster.config if self.view.cluster else ()
-        stored = {(one.section, one.name): one.value for one in config if not one.mask}
+        stored = {
+            (option.section, option.name): option.value for option in config if not option.mask
+        }
         for section, name, value in self.settings():
             if not option_values.are_equivalent(stored.get((section, name), ""), value):
                 yield section, name, value
@@ -173,11 +177,11 @@ class Daemons:
 
         `entities` has the names of these daemons, such as `mds.files-a`.
         """
-        for one in self.view.cluster.config if self.view.cluster else ():
-            if one.section in entities and belongs_to_filesystem(
-                self.name, one.section.partition(".")[2]
+        for option in self.view.cluster.config if self.view.cluster else ():
+            if option.section in entities and belongs_to_filesystem(
+                self.name, option.section.partition(".")[2]
             ):
-                yield {"section": one.section, "name": one.name}
+                yield {"section": option.section, "name": option.name}
 
     def _cache_limit_bytes(self) -> int:
         server, given = self.spec.metadata_server, self.limits

@@ -24,10 +24,12 @@ class PodDaemons(Daemons):
 
     @cached_property
     def waits(self) -> bool:
-        """Whether the MDS daemons must wait for their turn in an upgrade."""
-        own = [self.view.turn(host, mds) for host, mds in self.present.values()]
-        held = any(turn.held for turn in own) and not any(turn.upgrade_to for turn in own)
-        return held or turns.is_image_ahead(self.view)
+        """Whether the MDS daemons must keep their version until an upgrade reaches them."""
+        directives = [self.view.turn(host, mds) for host, mds in self.present.values()]
+        pinned = any(directive.held for directive in directives) and not any(
+            directive.upgrade_to for directive in directives
+        )
+        return pinned or turns.is_image_ahead(self.view)
 
     @cached_property
     def plan(self) -> SetPlan:

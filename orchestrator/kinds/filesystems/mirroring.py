@@ -57,10 +57,10 @@ def _turn_on(
 ) -> ObjectPlan:
     target, schedules = target_of(child), snapshots.schedules(section)
     modules = ("mirroring", "snap_schedule") if schedules else ("mirroring",)
-    if obstacles := (*_directory_problems(child), *_module_problems(modules, wanted, facts)):
-        texts = (f"the {target.subject} is not changed: {one}" for one in obstacles)
+    if problems := (*_directory_problems(child), *_module_problems(modules, wanted, facts)):
+        texts = (f"the {target.subject} is not changed: {problem}" for problem in problems)
         return ObjectPlan(
-            blocked=tuple(Reason(code="MirroringImpossible", message=one) for one in texts)
+            blocked=tuple(Reason(code="MirroringImpossible", message=message) for message in texts)
         )
     entry = {
         "directories": list(dict.fromkeys(map(snapshots.normal_path, _directories(child)))),
@@ -69,22 +69,22 @@ def _turn_on(
         "peers": peers.entries(peers.secret_names(child), facts),
         **takeover.module_option(child),
     }
-    found = changes.turn_on(target, entry, facts)
-    secret = tokens.plan_secret(child, target, facts, renewed=bool(found.changes))
+    mirroring_plan = changes.turn_on(target, entry, facts)
+    secret = tokens.plan_secret(child, target, facts, renewed=bool(mirroring_plan.changes))
     notices = ObjectPlan(notices=(*reported.notices(target, facts), *_idle_notices(child, facts)))
-    return changes.join((_plan_modules(modules, facts), found, secret, notices))
+    return changes.join((_plan_modules(modules, facts), mirroring_plan, secret, notices))
 
 
 def _directories(child: Filesystem) -> list[str]:
     listed = child.annotations.get(DIRECTORIES, "").replace("\n", ",").split(",")
-    return [one.strip() for one in listed if one.strip()]
+    return [path.strip() for path in listed if path.strip()]
 
 
 def _directory_problems(child: Filesystem) -> Iterator[str]:
     listed = _directories(child)
-    if relative := [one for one in listed if not one.startswith("/")]:
+    if relative := [path for path in listed if not path.startswith("/")]:
         yield f"{DIRECTORIES} has {relative[0]}. Begin each path with /"
-    paths = dict.fromkeys(PurePosixPath(snapshots.normal_path(one)) for one in listed)
+    paths = dict.fromkeys(PurePosixPath(snapshots.normal_path(path)) for path in listed)
     for inner, outer in permutations(paths, 2):
         if outer in inner.parents:
             yield f"{DIRECTORIES} has {inner}, which is inside {outer}. Remove one of them"
@@ -93,10 +93,13 @@ def _directory_problems(child: Filesystem) -> Iterator[str]:
 def _idle_notices(child: Filesystem, facts: Facts) -> Iterator[Reason]:
     target = target_of(child)
     daemons = target.state(facts).daemons
-    own = (
-        one for each in daemons for one in each.get("filesystems", ()) if one["name"] == target.name
+    mirrored = (
+        filesystem
+        for daemon in daemons
+        for filesystem in daemon.get("filesystems", ())
+        if filesystem["name"] == target.name
     )
-    by_hand = any(one.get("directory_count") for one in own)
+    by_hand = any(filesystem.get("directory_count") for filesystem in mirrored)
     if peers.secret_names(child) and not _directories(child) and not by_hand:
         text = f"the {target.subject} has no directory to copy. Name them in {DIRECTORIES}"
         yield Reason(code="FilesystemIncomplete", message=text)
@@ -123,14 +126,20 @@ def _module_problems(names: Sequence[str], wanted: Objects, facts: Facts) -> Ite
 def _plan_modules(names: Sequence[str], facts: Facts) -> ObjectPlan:
     known = _known_modules(facts)
     unknown = facts.cluster is not None and "mgr_modules" in facts.cluster.unanswered
-    off = [] if unknown else [one for one in names if one not in (*known.enabled, *known.always_on)]
+    off = (
+        []
+        if unknown
+        else [name for name in names if name not in (*known.enabled, *known.always_on)]
+    )
     reason = f"the mirroring of filesystems needs it{mgr_modules.RESTARTING}"
     return ObjectPlan(
         changes=tuple(
-            Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, one), reason=reason)
-            for one in off
+            Change(action=Action.ENABLE, subject=Subject(Noun.MGR_MODULE, name), reason=reason)
+            for name in off
         ),
-        roles={changes.ROLE: {"mirroring_modules": [{"name": one} for one in off]}} if off else {},
+        roles={changes.ROLE: {"mirroring_modules": [{"name": name} for name in off]}}
+        if off
+        else {},
     )
 
 

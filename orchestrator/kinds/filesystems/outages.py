@@ -1,4 +1,4 @@
-"""Names what an admin has done to a filesystem, and what only an admin can safely undo."""
+"""Reports filesystems that an admin has closed or removed. Only an admin can safely undo that."""
 
 from collections.abc import Iterator, Sequence
 from shlex import quote
@@ -9,7 +9,10 @@ from orchestrator.model.plan import Reason
 
 
 def closed(filesystem: Filesystem) -> Iterator[Reason]:
-    """Ceph's repair tools need a closed filesystem. An MDS that joins meanwhile would damage it."""
+    """Yield a blocker for each setting with which an admin has closed the filesystem.
+
+    Ceph's repair tools need a closed filesystem. An MDS that joins meanwhile would damage it.
+    """
     for setting in filesystem.reopened_by:
         text = (
             f"filesystem {filesystem.name} was closed by hand, so it does not serve, or will not "

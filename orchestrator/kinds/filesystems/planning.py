@@ -48,53 +48,84 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     children = [child for child in wanted.of(KIND) if not child.deleting]
     if view.cluster is not None and view.cluster.filesystems is None:
         return ObjectPlan(blocked=(UNKNOWN,))
-    found = [_Judged(child, wanted, view) for child in children]
-    due = [one for one in found if one.is_ours or not one.held]
-    own = ObjectPlan(
+    filesystems = [_ComparedFilesystem(child, wanted, view) for child in children]
+    plannable = [
+        filesystem for filesystem in filesystems if filesystem.is_ours or not filesystem.is_blocked
+    ]
+    combined = ObjectPlan(
         changes=(
-            *(change for one in due for change in about(one.key, one.stored.changes)),
-            *(change for one in due for change in about(one.key, one.changes)),
+            *(
+                change
+                for filesystem in plannable
+                for change in about(filesystem.key, filesystem.pool_plan.changes)
+            ),
+            *(
+                change
+                for filesystem in plannable
+                for change in about(filesystem.key, filesystem.changes)
+            ),
         ),
-        roles=_roles(due),
+        roles=_roles(plannable),
         hosts=host_variables(
-            mds_daemons=(work for filesystem in due for work in filesystem.work),
-            mds_removed=(work for filesystem in due for work in filesystem.surplus),
+            mds_daemons=(work for filesystem in plannable for work in filesystem.work),
+            mds_removed=(work for filesystem in plannable for work in filesystem.surplus),
         ),
-        later=tuple(change for one in due for change in about(one.key, one.mds.plan.later)),
-        placement_groups=sum(one.stored.placement_groups for one in due),
+        later=tuple(
+            change
+            for filesystem in plannable
+            for change in about(filesystem.key, filesystem.mds.plan.later)
+        ),
+        placement_groups=sum(filesystem.pool_plan.placement_groups for filesystem in plannable),
         blocked=tuple(
             reason
-            for one in found
-            for reason in about(one.key, one.stored.blocked, one.blocked, one.mds.plan.blocked)
+            for filesystem in filesystems
+            for reason in about(
+                filesystem.key,
+                filesystem.pool_plan.blocked,
+                filesystem.blocked,
+                filesystem.mds.plan.blocked,
+            )
         ),
-        notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
+        notices=tuple(
+            reason
+            for filesystem in filesystems
+            for reason in about(filesystem.key, filesystem.notices)
+        ),
     )
-    usable = (child for child, one in zip(children, found, strict=True) if not one.held)
-    return join((own, *(mirroring.plan(child, wanted, view).about(child.key) for child in usable)))
+    usable = (
+        child
+        for child, filesystem in zip(children, filesystems, strict=True)
+        if not filesystem.is_blocked
+    )
+    return join(
+        (combined, *(mirroring.plan(child, wanted, view).about(child.key) for child in usable))
+    )
 
 
 def usable_filesystem_names(wanted: Objects, view: View) -> frozenset[str]:
     """Return the names of filesystems that exist already, or will exist after this run."""
-    there = view.cluster.filesystems or () if view.cluster else ()
-    found = (_Judged(child, wanted, view) for child in wanted.of(KIND) if not child.deleting)
-    new = (one.name for one in found if not one.held)
-    return frozenset((*(one.name for one in there), *new))
+    existing = view.cluster.filesystems or () if view.cluster else ()
+    compared = (
+        _ComparedFilesystem(child, wanted, view) for child in wanted.of(KIND) if not child.deleting
+    )
+    new = (filesystem.name for filesystem in compared if not filesystem.is_blocked)
+    return frozenset((*(filesystem.name for filesystem in existing), *new))
 
 
 def stalled_daemons(wanted: Objects, view: View) -> Iterator[str]:
     """Yield the MDS that no run touches, because the takeover of their filesystem is refused."""
-    for judged in (_Judged(child, wanted, view) for child in wanted.of(KIND)):
-        reasons = (*judged.blocked, *judged.stored.blocked)
-        if not judged.is_ours and not all(reason.transient for reason in reasons):
-            yield from (f"mds.{name}" for name in judged.mds.wanted)
-            named = by_resource(DaemonType.MDS, "-", view).get(judged.name, ())
+    for filesystem in (_ComparedFilesystem(child, wanted, view) for child in wanted.of(KIND)):
+        reasons = (*filesystem.blocked, *filesystem.pool_plan.blocked)
+        if not filesystem.is_ours and not all(reason.transient for reason in reasons):
+            yield from (f"mds.{name}" for name in filesystem.mds.wanted)
+            named = by_resource(DaemonType.MDS, "-", view).get(filesystem.name, ())
             yield from (daemon.name for _, daemon in named)
 
 
 def is_managed(filesystem: Filesystem, cluster: Cluster) -> bool:
     """Return whether we created the filesystem or took it over.
 
-    This checks the owner tag of its metadata pool, and the takeover record in the mons.
+    This checks the owner tag of its metadata pool, and the takeover marker in the mons.
     """
     tagged = {pool.name for pool in owners.managed_pools(KIND, filesystem.name, cluster)}
     record = takeover.stored_record(f"{KIND}/{filesystem.name}", cluster)
@@ -105,9 +136,9 @@ def was_created_by_others(name: str, cluster: Cluster | None) -> bool:
     """Return whether the filesystem exists and somebody else created its metadata pool."""
     if cluster is None:
         return False
-    own = {pool.name for pool in owners.created_pools(KIND, name, cluster)}
+    created = {pool.name for pool in owners.created_pools(KIND, name, cluster)}
     filesystem = known.filesystems(cluster).get(name)
-    return filesystem is not None and filesystem.metadata_pool not in own
+    return filesystem is not None and filesystem.metadata_pool not in created
 
 
 def _mds(child: Child[FilesystemSpec], wanted: Objects, view: View) -> Daemons:
@@ -126,10 +157,10 @@ def _mds(child: Child[FilesystemSpec], wanted: Objects, view: View) -> Daemons:
     )
 
 
-class _Judged:
+class _ComparedFilesystem:
     """Compares a CephFilesystem with the filesystem of the same name in Ceph, if it exists.
 
-    `held` is true if the filesystem cannot be created or changed now. The MDS daemons of an
+    `is_blocked` is true if the filesystem cannot be created or changed now. The MDS daemons of an
     existing filesystem are still repaired in that case.
     """
 
@@ -137,51 +168,53 @@ class _Judged:
         self.name, self.spec = child.key.name, child.spec
         self.key, self.subject = child.key, Subject(Noun.FILESYSTEM, self.name)
         self.pools = wanted_pools(self.name, self.spec, take_over=takeover.is_allowed(child))
-        self.found = known.filesystems(view.cluster).get(self.name)
-        self.is_ours = bool(self.found and view.cluster and is_managed(self.found, view.cluster))
-        self.renamed = Renamed(self.name, self.pools, self.found, view.cluster)
-        self.stored = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
+        self.existing = known.filesystems(view.cluster).get(self.name)
+        self.is_ours = bool(
+            self.existing and view.cluster and is_managed(self.existing, view.cluster)
+        )
+        self.renamed = Renamed(self.name, self.pools, self.existing, view.cluster)
+        self.pool_plan = self._pool_plan(view.cluster, crush_roots.of_cluster(wanted))
         self.mds = _mds(child, wanted, view)
         self.ranks = RankChange(
             filesystem=self.name,
-            present=self.found.max_mds if self.found else 1,
+            present=self.existing.max_mds if self.existing else 1,
             wanted=1 if self.mds.is_upgrade else self.spec.metadata_server.active_count,
             cluster=view.cluster,
             accepted=self.mds.is_upgrade and health_checks.are_accepted(wanted.cluster.spec),
         )
-        self._refused = () if takeover.is_allowed(child) else self._takeover_refusal()
+        self._refused = () if takeover.is_allowed(child) else self._takeover_blockers()
         self._outages = tuple(
-            outages.closed(self.found)
-            if self.found
+            outages.closed(self.existing)
+            if self.existing
             else outages.removed(self.name, [pool.name for pool in self.pools], view.cluster)
         )
         self.in_pods = view.platform.places_daemons
         self.work = self.mds.plan.work
-        self.held = bool(self.blocked or self.stored.blocked)
-        self.surplus = () if self.held else self.mds.plan.surplus
+        self.is_blocked = bool(self.blocked or self.pool_plan.blocked)
+        self.surplus = () if self.is_blocked else self.mds.plan.surplus
         self.settings = tuple(self.mds.differing())
-        self.differences = () if self.held else tuple(self._differences())
+        self.differences = () if self.is_blocked else tuple(self._differences())
 
     def _pool_plan(self, cluster: Cluster | None, root: str) -> ObjectPlan:
         moved = (
-            refuse_if_reordered(self.pools[1:], self.found, cluster, root)
-            if self.found and cluster
+            refuse_if_reordered(self.pools[1:], self.existing, cluster, root)
+            if self.existing and cluster
             else ()
         )
         if moved:
             return ObjectPlan(blocked=self.renamed.blocked or moved)
         return pools.plan_pools(self.renamed.made(self.pools), cluster, root)
 
-    def _takeover_refusal(self) -> tuple[Reason, ...]:
+    def _takeover_blockers(self) -> tuple[Reason, ...]:
         """Return why we cannot take over an existing filesystem. Empty if it matches the manifest.
 
         Ceph's setting `standby_count_wanted` is not compared. It only controls a health warning,
         and the manifest has no field for it.
         """
-        if self.found is None or self.is_ours:
+        if self.existing is None or self.is_ours:
             return ()
-        changed = self._setting_changes(self.found, "max_mds", "standby_replay")
-        kept = _metadata_pool_notices(self.name, self.pools, self.found)
+        changed = self._setting_changes(self.existing, "max_mds", "standby_replay")
+        kept = _metadata_pool_notices(self.name, self.pools, self.existing)
         return takeover.refuse_if_different(self.subject, changed, kept)
 
     @property
@@ -192,15 +225,17 @@ class _Judged:
         each daemon instead.
         """
         wanted: int = self.entry["max_mds"]
-        return not self.in_pods or self.found is None or len(self.found.active) >= wanted
+        return not self.in_pods or self.existing is None or len(self.existing.active) >= wanted
 
     @property
-    def is_shaken(self) -> bool:
+    def interrupts_mds(self) -> bool:
         """Whether the run must wait until the filesystem has active MDS daemons again.
 
         This is needed if the run starts MDS pods, or restarts an MDS on a host.
         """
-        return bool(self.work) and (self.in_pods or (self.mds.plan.restarts and not self.held))
+        return bool(self.work) and (
+            self.in_pods or (self.mds.plan.restarts and not self.is_blocked)
+        )
 
     @property
     def blocked(self) -> tuple[Reason, ...]:
@@ -217,7 +252,7 @@ class _Judged:
         yield from self.ranks.blocking_reasons()
         active = self.spec.metadata_server.active_count
         placed = len(self.mds.wanted) - self.mds.plan.lacking
-        if self.found is None and not self.spec.data_pools:
+        if self.existing is None and not self.spec.data_pools:
             text = f"filesystem {self.name} is not there, and its manifest names no dataPools to "
             text += "make it with. Add dataPools"
             yield Reason(code="FilesystemImpossible", message=text, dangling=True)
@@ -235,26 +270,26 @@ class _Judged:
 
     @property
     def changes(self) -> Iterator[Change]:
-        yield from (one.change for one in self.work)
+        yield from (work.change for work in self.work)
         for section, name, value in self.settings:
-            if section not in {one.change.subject for one in self.work}:
+            if section not in {work.change.subject for work in self.work}:
                 reason = f"{value}, for filesystem {self.name}"
                 subject = Subject(Noun.OPTION, f"{section}/{name}")
                 yield Change(action=Action.SET, subject=subject, reason=reason)
         yield from self.differences
-        yield from (one.change for one in self.surplus)
+        yield from (removal.change for removal in self.surplus)
 
     def _differences(self) -> Iterator[Change]:
-        subject, found = self.subject, self.found
-        if found is None:
+        subject, existing = self.subject, self.existing
+        if existing is None:
             reason = f"on the pools {', '.join(pool.name for pool in self.pools)}"
             yield Change(action=Action.CREATE, subject=subject, reason=reason)
             return
         if not self.is_ours:
             yield takeover.announcement(subject)
-        yield from self._setting_changes(found, "max_mds", "standby_replay", "standbys_wanted")
+        yield from self._setting_changes(existing, "max_mds", "standby_replay", "standbys_wanted")
         if not self._has_enough_active_mds:
-            reason = f"{len(found.active)} of {self.entry['max_mds']} MDS are active"
+            reason = f"{len(existing.active)} of {self.entry['max_mds']} MDS are active"
             yield Change(action=Action.START, subject=subject, reason=reason)
 
     def _setting_changes(self, existing: Filesystem, *settings: str) -> Iterator[Change]:
@@ -278,8 +313,8 @@ class _Judged:
         server = self.spec.metadata_server
         names = [pool.name for pool in self.pools]
         standbys = server.active_count if server.active_standby else 0
-        if self.found and self.mds.adopted:
-            standbys = self.found.standbys_wanted
+        if self.existing and self.mds.adopted:
+            standbys = self.existing.standbys_wanted
         return {
             "name": self.name,
             "metadata_pool": names[0] if names else "",
@@ -290,7 +325,7 @@ class _Judged:
             **(SINGLE_MDS if self.mds.is_upgrade else {}),
             **({"max_mds": self.ranks.present} if self.ranks.waits else {}),
             **({"confirm_max_mds": True} if self.ranks.confirmed else {}),
-            **({"taken_over": True} if self.found and not self.is_ours else {}),
+            **({"taken_over": True} if self.existing and not self.is_ours else {}),
         }
 
     @property
@@ -300,22 +335,24 @@ class _Judged:
         Empty if there is no upgrade, or if the filesystem already has these settings. A later
         run restores the manifest's settings, when all MDS daemons have the new version.
         """
-        found = self.found
-        several = found and (max(found.max_mds, found.ranks) > 1 or found.standby_replay)
+        existing = self.existing
+        several = existing and (
+            max(existing.max_mds, existing.ranks) > 1 or existing.standby_replay
+        )
         if not (
-            found and several and any(one.change.action is Action.UPGRADE for one in self.work)
+            existing and several and any(work.change.action is Action.UPGRADE for work in self.work)
         ):
             return {}
-        return {**self.entry, **SINGLE_MDS, "data_pools": list(found.data_pools)}
+        return {**self.entry, **SINGLE_MDS, "data_pools": list(existing.data_pools)}
 
     @property
     def notices(self) -> Iterator[Reason]:
-        yield from self.stored.notices
+        yield from self.pool_plan.notices
         yield from self.renamed.notices
         yield from self.mds.notices()
-        if not self.held:
+        if not self.is_blocked:
             yield from self.ranks.notices()
-        yield from _metadata_pool_notices(self.name, self.pools, self.found)
+        yield from _metadata_pool_notices(self.name, self.pools, self.existing)
 
 
 def _metadata_pool_notices(
@@ -359,23 +396,27 @@ def _pool_name(name: str, spec: FilesystemSpec, pool: NamedPool, default_suffix:
     return f"{name}-{pool.name or default_suffix}"
 
 
-def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
+def _roles(filesystems: list[_ComparedFilesystem]) -> dict[str, dict[str, Any]]:
     """Return the Ansible roles to run, in order, with their variables.
 
     Pools and MDS daemons come first, then the filesystem. Surplus MDS daemons are removed last.
     """
     settings = [
         {"section": section, "name": name, "value": value}
-        for one in filesystems
-        for section, name, value in one.settings
+        for filesystem in filesystems
+        for section, name, value in filesystem.settings
     ]
-    changed = [one.entry for one in filesystems if one.differences or one.surplus or one.is_shaken]
-    stored = [pool for one in filesystems for pool in _pool_entries(one)]
+    changed = [
+        filesystem.entry
+        for filesystem in filesystems
+        if filesystem.differences or filesystem.surplus or filesystem.interrupts_mds
+    ]
+    stored = [pool for filesystem in filesystems for pool in _pool_entries(filesystem)]
     roles: dict[str, dict[str, Any]] = {}
     if stored:
         roles[pools.ROLE] = {pools.VARIABLE: stored}
-    if settings or any(one.work for one in filesystems):
-        alone = [one.reduced for one in filesystems if one.reduced]
+    if settings or any(filesystem.work for filesystem in filesystems):
+        alone = [filesystem.reduced for filesystem in filesystems if filesystem.reduced]
         roles["mds"] = {"mds_settings": settings, **({"mds_alone": alone} if alone else {})}
     if changed:
         roles["filesystems"] = {
@@ -386,23 +427,29 @@ def _roles(filesystems: list[_Judged]) -> dict[str, dict[str, Any]]:
     return roles
 
 
-def _mds_pods_variable(filesystems: list[_Judged]) -> dict[str, Any]:
+def _mds_pods_variable(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]:
     """Return the Ansible variable that lists the MDS pods. Empty outside Kubernetes.
 
     If a filesystem does not become active, the Ansible role inspects these pods to find out why.
     """
-    names = [name for one in filesystems if one.in_pods for name in one.mds.wanted]
+    names = [
+        name for filesystem in filesystems if filesystem.in_pods for name in filesystem.mds.wanted
+    ]
     return {"filesystems_mds": [{"type": "mds", "id": name} for name in names]} if names else {}
 
 
-def _pool_entries(filesystem: _Judged) -> list[dict[str, Any]]:
-    made: list[dict[str, Any]] = filesystem.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, [])
+def _pool_entries(filesystem: _ComparedFilesystem) -> list[dict[str, Any]]:
+    made: list[dict[str, Any]] = filesystem.pool_plan.roles.get(pools.ROLE, {}).get(
+        pools.VARIABLE, []
+    )
     return made
 
 
-def _removal_variables(filesystems: list[_Judged]) -> dict[str, Any]:
+def _removal_variables(filesystems: list[_ComparedFilesystem]) -> dict[str, Any]:
     """Return the role variables that remove the Ceph users and options of surplus MDS daemons."""
-    users = [work.change.subject for one in filesystems for work in one.surplus]
-    settings = [setting for one in filesystems for setting in one.mds.left_settings(users)]
-    found = {"mds_removed_users": users, "mds_removed_settings": settings}
-    return {name: value for name, value in found.items() if value}
+    users = [work.change.subject for filesystem in filesystems for work in filesystem.surplus]
+    settings = [
+        setting for filesystem in filesystems for setting in filesystem.mds.left_settings(users)
+    ]
+    variables = {"mds_removed_users": users, "mds_removed_settings": settings}
+    return {name: value for name, value in variables.items() if value}

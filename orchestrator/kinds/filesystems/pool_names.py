@@ -34,18 +34,18 @@ class Renamed:
     ) -> None:
         self._name = name
         names = [pool.name for pool in wanted]
-        there = filesystem.data_pools if filesystem else ()
+        attached = filesystem.data_pools if filesystem else ()
         tagged = (
-            {one.name for one in owners.managed_pools("CephFilesystem", name, cluster)}
+            {pool.name for pool in owners.managed_pools("CephFilesystem", name, cluster)}
             if cluster
             else ()
         )
-        own = [pool for pool in there if pool in tagged or pool.startswith(f"{name}-")]
-        self.left = [pool for pool in own if pool not in names]
+        ours = [pool for pool in attached if pool in tagged or pool.startswith(f"{name}-")]
+        self.left = [pool for pool in ours if pool not in names]
         self.new = (
-            [pool for pool in names[1:] if pool not in there] if filesystem and self.left else []
+            [pool for pool in names[1:] if pool not in attached] if filesystem and self.left else []
         )
-        self._first = there[0] if there else ""
+        self._first = attached[0] if attached else ""
         self._dropped = [] if self.new else [pool for pool in self.left if pool in tagged]
         other_metadata = bool(filesystem and names and filesystem.metadata_pool != names[0])
         self._unmade = {*self.new, *(names[:1] if other_metadata else ())}
@@ -104,20 +104,22 @@ def refuse_if_reordered(
     """
     numbered = re.compile(rf"{re.escape(filesystem.name)}-data\d+")
     by_name = known.pools(cluster)
-    there = [
+    numbered_pools = [
         by_name[name]
         for name in filter(numbered.fullmatch, filesystem.data_pools)
         if name in by_name
     ]
     fitting = {
-        one.name: {
+        entry.name: {
             pool.name
-            for pool in there
-            if not any(differences(resolve(one, pool, cluster, root), pool, cluster))
+            for pool in numbered_pools
+            if not any(differences(resolve(entry, pool, cluster, root), pool, cluster))
         }
-        for one in wanted
+        for entry in wanted
     }
-    named = {one.name for one in wanted if isinstance(one.spec, NamedPool) and one.spec.name}
+    named = {
+        entry.name for entry in wanted if isinstance(entry.spec, NamedPool) and entry.spec.name
+    }
     settled = named | {name for name, pools in fitting.items() if name in pools}
     for name, pools in fitting.items():
         if name not in settled and pools - settled:

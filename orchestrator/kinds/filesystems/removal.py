@@ -42,14 +42,18 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     asked = spec.preserve_filesystem_on_delete or spec.preserve_pools_on_delete
     stays = asked or not spec.data_pools
     data = () if stays else tuple(_storage_to_delete(child, facts, cluster))
-    there = known.filesystems(cluster).get(name)
+    existing = known.filesystems(cluster).get(name)
     work = f"the search for subvolumes before filesystem {name} is deleted"
-    if there and there.active and (held := failed_modules.blocking_reasons(facts, "volumes", work)):
-        return ObjectPlan(blocked=held)
-    if facts.platform.deletes_like_rook and there and not planning.is_managed(there, cluster):
-        return _leave_in_ceph(there, facts, cluster)
+    if (
+        existing
+        and existing.active
+        and (blockers := failed_modules.blocking_reasons(facts, "volumes", work))
+    ):
+        return ObjectPlan(blocked=blockers)
+    if facts.platform.deletes_like_rook and existing and not planning.is_managed(existing, cluster):
+        return _leave_in_ceph(existing, facts, cluster)
     entry: dict[str, Any] = {
-        "name": name if data or there else "",
+        "name": name if data or existing else "",
         "preserve": stays,
         "pools": [subject.name for subject in data if subject.noun is Noun.POOL],
         **({"mirrored": True} if data and mirroring.target_of(child).record(facts) else {}),
@@ -59,22 +63,27 @@ def plan(child: Child[FilesystemSpec], facts: Facts) -> ObjectPlan:
     daemons = (Subject(DaemonType.MDS, daemon["id"]) for daemon in entry["mds"])
     subjects = (*data, *daemons, *(Subject(Noun.PART, entity) for entity in entities))
     changes = tuple(
-        Change(action=Action.REMOVE, subject=one, reason=_reason(one, child, cluster))
-        for one in dict.fromkeys(subjects)
+        Change(action=Action.REMOVE, subject=subject, reason=_reason(subject, child, cluster))
+        for subject in dict.fromkeys(subjects)
     )
     hosts = () if facts.platform.places_daemons else facts.daemons(DaemonType.MDS)
     return ObjectPlan(
         changes=changes,
         checked=mirroring.target_of(child).subject.lineage,
         roles={ROLE: {VARIABLE: [entry]}} if changes else {},
-        hosts={host.name: {} for host, one in hosts if mds.belongs_to_filesystem(name, one.id)}
+        hosts={
+            host.name: {} for host, daemon in hosts if mds.belongs_to_filesystem(name, daemon.id)
+        }
         if changes
         else {},
     )
 
 
 def _leave_in_ceph(filesystem: Filesystem, facts: Facts, cluster: Cluster) -> ObjectPlan:
-    """Kubernetes deletes Rook's MDS with the resource, so subvolumes hold it all the same."""
+    """Plan to leave a filesystem that is not ours in Ceph, after a check for subvolumes.
+
+    Kubernetes deletes Rook's MDS with the resource, so subvolumes block the deletion all the same.
+    """
     name = filesystem.name
     if cluster.made is None:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
@@ -99,17 +108,17 @@ def created_filesystems(facts: Facts) -> Iterator[Child[FilesystemSpec]]:
     The owner tags of the pools show which filesystems these are.
     """
     for name in owners.creator_names(planning.KIND, facts.cluster) if facts.cluster else ():
-        own = owners.created_pools(planning.KIND, name, facts.cluster) if facts.cluster else ()
+        created = owners.created_pools(planning.KIND, name, facts.cluster) if facts.cluster else ()
         if planning.was_created_by_others(name, facts.cluster):
             continue
         copies = Replicated(size=1)
-        pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in own)
+        pools = tuple(NamedPool(name=pool.name, replicated=copies) for pool in created)
         spec = FilesystemSpec(
             metadata_pool=pools[0],
             data_pools=pools,
             metadata_server=MetadataServer(active_count=1),
             preserve_pool_names=True,
-            preserve_filesystem_on_delete=owners.must_preserve(own),
+            preserve_filesystem_on_delete=owners.must_preserve(created),
         )
         child = Child(key=ObjectKey(planning.KIND, facts.namespace, name), spec=spec)
         if plan(child, facts).changes:
@@ -129,13 +138,13 @@ def _storage_to_delete(
     only the filesystem's subvolumes.
     """
     name, spec = child.key.name, child.spec
-    own = known.filesystems(cluster).get(name)
-    if own:
+    existing = known.filesystems(cluster).get(name)
+    if existing:
         yield Subject(Noun.FILESYSTEM, name)
-    named = {*(one.name for one in planning.wanted_pools(name, spec)), *_pools(own)}
+    named = {*(pool.name for pool in planning.wanted_pools(name, spec)), *_pools(existing)}
     owned = owners.managed_pools if facts.platform.deletes_like_rook else owners.created_pools
     for pool in owned(planning.KIND, name, cluster):
-        safe = pool.name in _pools(own) or owners.is_disposable(pool, cluster)
+        safe = pool.name in _pools(existing) or owners.is_disposable(pool, cluster)
         of_others = _filesystems_by_pool(cluster).get(pool.name, set()) - {name}
         if (
             safe
@@ -163,16 +172,16 @@ def _mds_leftovers(name: str, facts: Facts, cluster: Cluster) -> dict[str, list[
     """Return the MDS ids, Ceph users and Ceph options that still exist for a filesystem."""
     prefix = DaemonType.MDS.about.entity("")
     ids = [
-        {"id": one.id}
-        for _, one in facts.daemons(DaemonType.MDS)
-        if mds.belongs_to_filesystem(name, one.id)
+        {"id": daemon.id}
+        for _, daemon in facts.daemons(DaemonType.MDS)
+        if mds.belongs_to_filesystem(name, daemon.id)
     ]
     alike = known.users(f"{prefix}{name}-", cluster)
     users = [entity for entity in alike if _is_mds_entity(name, entity, prefix)]
     settings = [
-        {"section": one.section, "name": one.name}
-        for one in cluster.config
-        if _is_mds_entity(name, one.section, prefix)
+        {"section": option.section, "name": option.name}
+        for option in cluster.config
+        if _is_mds_entity(name, option.section, prefix)
     ]
     return {"mds": ids, "users": users, "settings": settings}
 

@@ -95,12 +95,12 @@ def _warn_mirroring(spec: FilesystemSpec) -> Iterator[Finding]:
         yield Finding(("mirroring",), "has no effect, as it is not enabled", "add enabled: true")
     if not section.enabled and spec.status_check != StatusCheck():
         yield Finding(("statusCheck",), "has no effect, as mirroring is not enabled", "remove it")
-    scheduled = {one["path"] for one in snapshots.schedules(section)}
-    for index, one in enumerate(section.snapshot_retention):
-        if snapshots.normal_path(one.path) not in scheduled:
+    scheduled = {schedule["path"] for schedule in snapshots.schedules(section)}
+    for index, retention in enumerate(section.snapshot_retention):
+        if snapshots.normal_path(retention.path) not in scheduled:
             path = ("mirroring", "snapshotRetention", index)
             message = "has no effect, as no schedule has this path"
-            yield Finding(path, message, "add one to snapshotSchedules", one.path or "/")
+            yield Finding(path, message, "add one to snapshotSchedules", retention.path or "/")
 
 
 _POOLS = ("metadataPool.**", "dataPools.**")

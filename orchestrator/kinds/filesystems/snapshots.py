@@ -16,12 +16,12 @@ def normal_path(path: str) -> str:
 
 
 def schedules(section: FilesystemMirroring) -> list[dict[str, str]]:
-    found = dict.fromkeys(
-        (normal_path(one.path), one.interval, _start(one.start_time))
-        for one in section.snapshot_schedules
-        if one.interval
+    distinct = dict.fromkeys(
+        (normal_path(schedule.path), schedule.interval, _start(schedule.start_time))
+        for schedule in section.snapshot_schedules
+        if schedule.interval
     )
-    return [{"path": path, "interval": every, "start": start} for path, every, start in found]
+    return [{"path": path, "interval": every, "start": start} for path, every, start in distinct]
 
 
 def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
@@ -29,11 +29,11 @@ def retention(section: FilesystemMirroring) -> list[dict[str, Any]]:
 
     Paths without a snapshot schedule are left out, because Ceph has no retention for them.
     """
-    paths = {one["path"] for one in schedules(section)}
+    paths = {schedule["path"] for schedule in schedules(section)}
     counts = {
-        (normal_path(one.path), period): count
-        for one in section.snapshot_retention
-        for period, count in periods(one.duration).items()
+        (normal_path(rule.path), period): count
+        for rule in section.snapshot_retention
+        for period, count in periods(rule.duration).items()
     }
     return [
         {"path": path, "period": period, "count": count}

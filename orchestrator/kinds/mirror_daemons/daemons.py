@@ -53,7 +53,7 @@ def plan_hosts(
         present=present,
         describe=partial(_host_entry, kind, child.spec),
         reason=f"{len(ids)} wanted, {pluralize(len(present), 'exists', 'exist')}",
-        objection=partial(_objection, view),
+        objection=partial(_why_not_working, view),
     )
     plan = HostSet(wanted=wanted, view=view, cluster=cluster, placement=child.spec.placement).plan
     if not plan.lacking:
@@ -69,9 +69,9 @@ def plan_hosts(
 
 def _host_entry(kind: DaemonType, spec: MirrorSpec, daemon_id: str) -> dict[str, Any]:
     amounts = resources.read(spec.resources.limits, spec.resources.requests)
-    record = describe(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
+    config_hash = describe(type=str(kind), id=daemon_id, **resources.config_hash_fields(amounts))
     limits = {"resources": amounts.limits} if amounts.limits else {}
-    return {"id": daemon_id, "record": record, **limits}
+    return {"id": daemon_id, "record": config_hash, **limits}
 
 
 def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan:
@@ -86,15 +86,18 @@ def plan_pods(kind: DaemonType, child: Child[MirrorSpec], view: View) -> SetPlan
         present=[placed for placed in view.daemons(kind) if placed[1].id in ids],
         describe=partial(pod_daemons.describe_daemon, kind, object=owner),
         reason=f"{child.spec.daemons} wanted",
-        objection=partial(_objection, view),
+        objection=partial(_why_not_working, view),
     )
     text = f"no pod of {kind.about.program} runs yet: "
     text += supervisor.pods_command(view.namespace, f"app=rook-ceph-{kind}")
     return in_pods.plan(wanted, view, Reason(code="MirrorStarts", message=text, transient=True))
 
 
-def _objection(facts: Facts, daemon: Daemon) -> str:
-    """Look for the daemon in the service map, where it registers when it has begun its work."""
+def _why_not_working(facts: Facts, daemon: Daemon) -> str:
+    """Return a complaint if Ceph's service map lacks the daemon, or else "".
+
+    A mirror daemon registers there when it has begun its work.
+    """
     service_map = facts.cluster.status.get("servicemap") if facts.cluster else None
     if not service_map:
         return ""

@@ -22,25 +22,29 @@ def plan(kind: DaemonType, wanted: Objects, view: View) -> ObjectPlan:
 
     A cluster can have only one resource of each kind. Additional resources are refused.
     """
-    children = [one for one in wanted.of(KINDS[kind]) if not one.deleting]
-    every = (one for one in wanted.of(KINDS[kind]) if not one.deleting)
-    first = min((one.key.name for one in every), default="")
+    children = [child for child in wanted.of(KINDS[kind]) if not child.deleting]
+    candidates = (child for child in wanted.of(KINDS[kind]) if not child.deleting)
+    first = min((child.key.name for child in candidates), default="")
     refused = tuple(
-        replace(_refusal(one, first), object=one.key) for one in children if one.key.name != first
+        replace(_second_mirror_reason(other, first), object=other.key)
+        for other in children
+        if other.key.name != first
     )
-    child = next((one for one in children if one.key.name == first), None)
+    child = next((candidate for candidate in children if candidate.key.name == first), None)
     if child is None:
         return ObjectPlan(blocked=refused)
     if view.platform.places_daemons:
-        own = daemons.plan_pods(kind, child, view)
+        set_plan = daemons.plan_pods(kind, child, view)
     else:
-        own = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
-    found = _object_plan(kind, own, daemons.daemon_ids(kind, child.spec.daemons)).about(child.key)
+        set_plan = daemons.plan_hosts(kind, child, wanted.cluster.spec, view)
+    object_plan = _object_plan(kind, set_plan, daemons.daemon_ids(kind, child.spec.daemons)).about(
+        child.key
+    )
     unused = daemon_reasons(child, wanted, view) if kind is DaemonType.RBD_MIRROR else ()
-    return replace(found, blocked=(*refused, *found.blocked, *about(child.key, unused)))
+    return replace(object_plan, blocked=(*refused, *object_plan.blocked, *about(child.key, unused)))
 
 
-def _refusal(child: Child[MirrorSpec], first: str) -> Reason:
+def _second_mirror_reason(child: Child[MirrorSpec], first: str) -> Reason:
     text = (
         f"{child.key.kind} {child.key.name} has no effect: a cluster has one {child.key.kind}, "
         f"and that is {first}. Remove one of them"
@@ -48,24 +52,25 @@ def _refusal(child: Child[MirrorSpec], first: str) -> Reason:
     return Reason(code="SecondMirror", message=text)
 
 
-def _object_plan(kind: DaemonType, own: SetPlan, wanted_ids: Sequence[str] = ()) -> ObjectPlan:
+def _object_plan(kind: DaemonType, set_plan: SetPlan, wanted_ids: Sequence[str] = ()) -> ObjectPlan:
     """Turn the plan of the set into input for the role. A daemon that moves keeps its user."""
 
     def typed(listed: Iterable[DaemonChange]) -> Iterator[DaemonChange]:
         return (replace(work, entry={"type": str(kind), **work.entry}) for work in listed)
 
     users = sorted(
-        {kind.about.entity(work.id) for work in own.surplus if work.id not in wanted_ids}
+        {kind.about.entity(work.id) for work in set_plan.surplus if work.id not in wanted_ids}
     )
-    variables = {"mirror_daemons_removed_users": users} if own.surplus else {}
+    variables = {"mirror_daemons_removed_users": users} if set_plan.surplus else {}
     return ObjectPlan(
-        changes=own.changes,
-        roles={ROLE: variables} if own.changes else {},
+        changes=set_plan.changes,
+        roles={ROLE: variables} if set_plan.changes else {},
         hosts=host_variables(
-            mirror_daemons_present=typed(own.work), mirror_daemons_removed=typed(own.surplus)
+            mirror_daemons_present=typed(set_plan.work),
+            mirror_daemons_removed=typed(set_plan.surplus),
         ),
-        later=own.later,
-        blocked=own.blocked,
+        later=set_plan.later,
+        blocked=set_plan.blocked,
     )
 
 

@@ -25,13 +25,13 @@ Entry = Mapping[str, Any]
 _ITEMS: Mapping[str, tuple[Callable[[Any], str], str]] = {
     "directories": (lambda path: f"directory {path}", "its files and snapshots stay"),
     "schedules": (
-        lambda one: " ".join(
-            filter(None, ("schedule", one["interval"], one["start"], one["path"]))
+        lambda schedule: " ".join(
+            filter(None, ("schedule", schedule["interval"], schedule["start"], schedule["path"]))
         ),
         "its snapshots stay",
     ),
     "retention": (
-        lambda one: f"retention {one['count']}{one['period']} {one['path']}",
+        lambda rule: f"retention {rule['count']}{rule['period']} {rule['path']}",
         "it no longer keeps any snapshot",
     ),
 }
@@ -52,11 +52,13 @@ def turn_on(target: Target, entry: Entry, facts: Facts) -> ObjectPlan:
     if facts.cluster and not facts.cluster.requests.are_known:
         return ObjectPlan(blocked=(UNKNOWN,))
     work = f"a snapshot schedule for the {target.subject}"
-    held = failed_modules.blocking_reasons(facts, "rbd_support", work)
-    if held and target.kind == POOL and entry.get("schedules"):
-        return ObjectPlan(blocked=held)
-    if _interrupts(target.record(facts), entry) and (refusal := _images_refusal(target, facts)):
-        return ObjectPlan(blocked=refusal)
+    blockers = failed_modules.blocking_reasons(facts, "rbd_support", work)
+    if blockers and target.kind == POOL and entry.get("schedules"):
+        return ObjectPlan(blocked=blockers)
+    if _interrupts(target.record(facts), entry) and (
+        image_blockers := _mirrored_image_blockers(target, facts)
+    ):
+        return ObjectPlan(blocked=image_blockers)
     changes = (
         *_setting_changes(target, entry, facts),
         *_item_changes(target, entry, facts),
@@ -80,8 +82,8 @@ def turn_off(target: Target, facts: Facts, *, asked: bool) -> ObjectPlan:
         reason = "somebody else turned it on, so it stays as it is"
         change = Change(action=Action.RELEASE, subject=target.subject, reason=reason)
         return _run(target, {"state": "released"}, (change,))
-    if refusal := _images_refusal(target, facts):
-        return ObjectPlan(blocked=refusal)
+    if blockers := _mirrored_image_blockers(target, facts):
+        return ObjectPlan(blocked=blockers)
     reason = (
         "the manifest no longer asks for it; its peers and schedules go too, and all data stays"
     )
@@ -118,7 +120,7 @@ def _interrupts(record: MirroringRecord, entry: Entry) -> bool:
     )
 
 
-def _images_refusal(target: Target, facts: Facts) -> tuple[Reason, ...]:
+def _mirrored_image_blockers(target: Target, facts: Facts) -> tuple[Reason, ...]:
     count = target.state(facts).images
     text = (
         f"the {target.subject} stays as it is: "
@@ -159,13 +161,19 @@ def _item_changes(target: Target, entry: Entry, facts: Facts) -> Iterator[Change
         for action, items, reason in (
             (
                 Action.REMOVE,
-                [one for one in old if one not in new],
+                [setting for setting in old if setting not in new],
                 f"it has left the manifest; {consequence}",
             ),
-            (Action.CREATE, [one for one in new if one not in old], "the manifest names it"),
+            (
+                Action.CREATE,
+                [setting for setting in new if setting not in old],
+                "the manifest names it",
+            ),
         ):
-            subjects = (target.subject.part(name(one), "in the") for one in items)
-            yield from (Change(action=action, subject=one, reason=reason) for one in subjects)
+            subjects = (target.subject.part(name(setting), "in the") for setting in items)
+            yield from (
+                Change(action=action, subject=subject, reason=reason) for subject in subjects
+            )
 
 
 def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator[Change]:
@@ -177,17 +185,17 @@ def _peer_changes(target: Target, wanted: list[Entry], facts: Facts) -> Iterator
             action=action, subject=target.subject.part(f"peer {secret}", "in the"), reason=reason
         )
 
-    for one in wanted:
-        before = old.pop(one["secret"], None)
-        if one["digest"] and (before is None or one["secret"] in lost):
-            yield change(Action.CREATE, one["secret"], "its token is imported")
+    for peer in wanted:
+        before = old.pop(peer["secret"], None)
+        if peer["digest"] and (before is None or peer["secret"] in lost):
+            yield change(Action.CREATE, peer["secret"], "its token is imported")
         elif (
-            one["digest"]
+            peer["digest"]
             and before
-            and (before.digest, before.kept) != (one["digest"], one["kept"])
+            and (before.digest, before.kept) != (peer["digest"], peer["kept"])
         ):
-            yield change(Action.UPDATE, one["secret"], "its token is imported again")
-    for secret, before in old.items() if all(one["digest"] for one in wanted) else ():
+            yield change(Action.UPDATE, peer["secret"], "its token is imported again")
+    for secret, before in old.items() if all(peer["digest"] for peer in wanted) else ():
         if before.kept:
             yield change(Action.RELEASE, secret, "no CephRBDMirror names it; it stays in Ceph")
         else:

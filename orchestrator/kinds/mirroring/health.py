@@ -1,4 +1,4 @@
-"""Judges whether the images of a pool and the directories of a filesystem are being copied."""
+"""Evaluates whether the images of a pool and the directories of a filesystem are being copied."""
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
@@ -16,38 +16,38 @@ _AFTER_FAILOVER = (
     "mirroring.peers instead"
 )
 _RESTART = "restart cephfs-mirror here"
-"""It can go on failing on a snapshot that is gone from the peer."""
+"""A restart is needed because cephfs-mirror can keep failing on a snapshot that the peer lost."""
 _UNDER_WAY = frozenset({"syncing", "starting_replay", "stopping_replay"})
 
 
-class _Verdict(NamedTuple):
+class _Result(NamedTuple):
     health: Health
     why: str = ""
     code: str = ""
 
 
-_FINE = _Verdict(Health.OK)
-_LOST_PEER = _Verdict(Health.STUCK, "Ceph has lost a peer. The next run imports its token again")
+_FINE = _Result(Health.OK)
+_LOST_PEER = _Result(Health.STUCK, "Ceph has lost a peer. The next run imports its token again")
 
 
 def of_images(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
-    """Judge a pool or namespace, unless it has neither a peer nor a mirrored image."""
+    """Yield the health of a pool or namespace, unless it has no peer and no mirrored image."""
     whole = Target(POOL, target.name)
     state, pool = target.state(facts), whole.state(facts)
     has_peer = pool.info.get("peers") or whole.record(facts).peers
     if target.record(facts) and (has_peer or state.images or state.error):
         times = (group.copied for group in state.copies.groups)
-        yield _worst(owner, target.thing, _image_verdicts(target, state, pool), times)
+        yield _worst(owner, target.thing, _image_results(target, state, pool), times)
 
 
-def _image_verdicts(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[_Verdict]:
+def _image_results(target: Target, state: Mirrored, pool: Mirrored) -> Iterator[_Result]:
     if error := state.error or pool.error:
-        yield _Verdict(Health.UNKNOWN, error)
+        yield _Result(Health.UNKNOWN, error)
         return
     if pool.lost_peers:
         yield _LOST_PEER
     if not pool.info.get("peers"):
-        yield _Verdict(Health.STUCK, "it has no peer. Name one in mirroring.peers of the pool")
+        yield _Result(Health.STUCK, "it has no peer. Name one in mirroring.peers of the pool")
     peer_reports = any(group.there != "down" for group in state.copies.groups)
     for answer in (*pool.peers.values(), state.copies):
         # If the peer's daemon reports to us, only the host that asked cannot reach the peer.
@@ -57,29 +57,32 @@ def _image_verdicts(target: Target, state: Mirrored, pool: Mirrored) -> Iterator
     for group in sorted(state.copies.groups, key=lambda group: (not group.error, group.name)):
         yield _of_group(group, details, peer_reports=peer_reports)
     if state.summary.get("daemon_health") == "ERROR":
-        yield _Verdict(Health.STUCK, f"rbd-mirror reports an error. {details}")
+        yield _Result(Health.STUCK, f"rbd-mirror reports an error. {details}")
 
 
-def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Verdict:
-    """A daemon reports its primary image as `stopped`, and `unknown` if no image is primary."""
+def _of_group(group: ImageGroup, details: str, *, peer_reports: bool) -> _Result:
+    """Return the health of a group of images that have the same states here and at the peer.
+
+    rbd-mirror reports its primary image as `stopped`, and `unknown` if no image is primary.
+    """
     states, image = {group.here, group.there}, f"the image {group.name}"
     if "error" in states:
         why = f"{image} fails ({group.error}). {details}"
-        return _Verdict(Health.STUCK, why, code="MirroringFails")
+        return _Result(Health.STUCK, why, code="MirroringFails")
     if "replaying" in states:
-        return _FINE if group.copied else _Verdict(Health.SYNCING, "images are being copied")
+        return _FINE if group.copied else _Result(Health.SYNCING, "images are being copied")
     if states & _UNDER_WAY or (group.there == "down" and peer_reports):
-        return _Verdict(Health.SYNCING, "images are being copied")
+        return _Result(Health.SYNCING, "images are being copied")
     why = {
         ("stopped", "stopped"): f"{image} is primary in both clusters. Demote and resync one",
         ("unknown", "unknown"): f"{image} is primary in neither cluster. Promote one",
         ("stopped", "down"): f"the peer does not fetch {image}. Check its rbd-mirror and its token",
     }.get((group.here, group.there), f"no rbd-mirror copies {image}")
-    return _Verdict(Health.STUCK, f"{why}. {details}")
+    return _Result(Health.STUCK, f"{why}. {details}")
 
 
 def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[Replication]:
-    """Judge each directory that a filesystem sends. The receiver does not know them."""
+    """Yield the health of each directory that a filesystem sends. A receiver cannot list them."""
     state, record = target.state(facts), target.record(facts)
     if not (record.peers or (record and state.peers)):
         return
@@ -88,16 +91,16 @@ def of_directories(owner: ObjectKey, target: Target, facts: Facts) -> Iterator[R
             next((copy.copied for copy in peer.directories if copy.path == path), "")
             for peer in state.peers.values()
         )
-        verdicts = _directory_verdicts(target.name, path, state)
-        yield _worst(owner, f"directory {path} of {target.thing}", verdicts, times)
+        results = _directory_results(target.name, path, state)
+        yield _worst(owner, f"directory {path} of {target.thing}", results, times)
 
 
-def _directory_verdicts(filesystem: str, path: str, state: Mirrored) -> Iterator[_Verdict]:
+def _directory_results(filesystem: str, path: str, state: Mirrored) -> Iterator[_Result]:
     if state.error:
-        yield _Verdict(Health.UNKNOWN, state.error)
+        yield _Result(Health.UNKNOWN, state.error)
         return
     if path not in state.directories:
-        yield _Verdict(Health.STUCK, "Ceph no longer mirrors it. The next run repairs that")
+        yield _Result(Health.STUCK, "Ceph no longer mirrors it. The next run repairs that")
     if state.lost_peers:
         yield _LOST_PEER
     for uuid, peer in state.peers.items():
@@ -106,37 +109,37 @@ def _directory_verdicts(filesystem: str, path: str, state: Mirrored) -> Iterator
                 f"To overwrite its directories, run `ceph fs mirror peer_remove {filesystem} "
                 f"{uuid}` and restart cephfs-mirror. The next run adds the peer again"
             )
-            yield _Verdict(Health.STUCK, f"{peer.message}. {remedy}")
+            yield _Result(Health.STUCK, f"{peer.message}. {remedy}")
         if peer.problem == "refused":
-            yield _Verdict(Health.STUCK, f"{peer.message}. {_AFTER_FAILOVER}")
+            yield _Result(Health.STUCK, f"{peer.message}. {_AFTER_FAILOVER}")
         yield _of_answer(peer)
         yield _of_copy(path, peer, state.checked, fails=_has_failures(uuid, state))
     if not state.daemons:
-        yield _Verdict(Health.STUCK, "no cephfs-mirror runs. Add or repair a CephFilesystemMirror")
+        yield _Result(Health.STUCK, "no cephfs-mirror runs. Add or repair a CephFilesystemMirror")
     copies = (copy for peer in state.peers.values() for copy in peer.directories)
     if any(copy.is_missing and copy.path == path for copy in copies):
-        yield _Verdict(Health.STUCK, "there is no such directory. Create it, or correct its path")
+        yield _Result(Health.STUCK, "there is no such directory. Create it, or correct its path")
 
 
-def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Verdict:
+def _of_copy(path: str, peer: Copies, checked: str, *, fails: bool) -> _Result:
     copy = next((copy for copy in peer.directories if copy.path == path), None)
     if copy is None:
         return _FINE
     if copy.foreign:
         why = f"the peer has a snapshot of its own, {copy.foreign}"
-        return _Verdict(Health.STUCK, f"{why}. Remove it there, and {_RESTART}. {_AFTER_FAILOVER}")
+        return _Result(Health.STUCK, f"{why}. Remove it there, and {_RESTART}. {_AFTER_FAILOVER}")
     if not copy.waiting:
-        return _FINE if copy.copied else _Verdict(Health.SYNCING, "it has no snapshot yet")
+        return _FINE if copy.copied else _Result(Health.SYNCING, "it has no snapshot yet")
     if fails:
         why = "a snapshot waits, and cephfs-mirror fails"
-        return _Verdict(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART}")
+        return _Result(Health.STUCK, f"{why}. See its log, mend the cause, and {_RESTART}")
     # A directory may have to wait for its turn, so progress in any of them counts.
     moved = max(copy.waiting, *(other.written for other in peer.directories))
     idle = datetime.fromisoformat(checked) - datetime.fromisoformat(moved)
     if idle > timedelta(minutes=_IDLE_MINUTES):
         why = f"a snapshot waits, and nothing has arrived for {_IDLE_MINUTES} minutes"
-        return _Verdict(Health.STUCK, f"{why}. See the log of cephfs-mirror, or restart it")
-    return _Verdict(Health.SYNCING, "a snapshot is being copied")
+        return _Result(Health.STUCK, f"{why}. See the log of cephfs-mirror, or restart it")
+    return _Result(Health.SYNCING, "a snapshot is being copied")
 
 
 def _has_failures(uuid: str, state: Mirrored) -> bool:
@@ -150,16 +153,16 @@ def _has_failures(uuid: str, state: Mirrored) -> bool:
     return any(count.get("failure_count", 0) > count.get("recovery_count", 0) for count in counts)
 
 
-def _of_answer(answer: Copies) -> _Verdict:
+def _of_answer(answer: Copies) -> _Result:
     health = Health.UNKNOWN if answer.problem == "silent" else Health.STUCK
-    return _Verdict(health, answer.message) if answer.problem else _FINE
+    return _Result(health, answer.message) if answer.problem else _FINE
 
 
 def _worst(
-    owner: ObjectKey, subject: str, verdicts: Iterable[_Verdict], times: Iterable[str]
+    owner: ObjectKey, subject: str, results: Iterable[_Result], times: Iterable[str]
 ) -> Replication:
-    """Take the first of the worst verdicts, and the oldest time. An unknown time is the oldest."""
-    health, why, code = max(verdicts, key=lambda verdict: verdict.health.rank, default=_FINE)
+    """Return the first of the worst results, with the oldest time. An unknown time is oldest."""
+    health, why, code = max(results, key=lambda result: result.health.rank, default=_FINE)
     oldest = min(times, default="")
     return Replication(
         object=owner, subject=subject, health=health, last_copy=oldest, why=why, code=code

@@ -64,9 +64,9 @@ def daemon_reasons(child: Child[Any], wanted: Objects, facts: Facts) -> Iterator
     with mirroring enabled.
     """
     pools = [
-        one.spec.name or one.key.name
-        for one in wanted.of("CephBlockPool")
-        if one.spec.mirroring.enabled
+        pool.spec.name or pool.key.name
+        for pool in wanted.of("CephBlockPool")
+        if pool.spec.mirroring.enabled
     ]
     for name in daemon_secrets(child):
         if not _digest(name, facts):
@@ -88,9 +88,9 @@ def missing_tokens(
     """
     imported = {peer.secret for peer in target.record(facts).peers}
     working = imported - set(target.state(facts).lost_peers)
-    for one in peers:
-        if not one["digest"] and one["secret"] not in working:
-            yield _missing(target.subject, one["secret"], facts)
+    for peer in peers:
+        if not peer["digest"] and peer["secret"] not in working:
+            yield _missing(target.subject, peer["secret"], facts)
 
 
 def _missing(subject: str, name: str, facts: Facts) -> Reason:
@@ -112,5 +112,5 @@ def _digest(name: str, facts: Facts) -> str:
 
 
 def _is_for_pool(name: str, pool: str, facts: Facts) -> bool:
-    found = _values(name, facts).get("pool")
-    return bool(found) and option_values.are_equivalent(str(found), pool)
+    pool_digest = _values(name, facts).get("pool")
+    return bool(pool_digest) and option_values.are_equivalent(str(pool_digest), pool)

@@ -25,8 +25,8 @@ def of_images(target: Target, facts: Facts) -> dict[str, Any]:
     state = target.state(facts)
     info = _only(state.info, "mode", "site_name")
     names = ("uuid", "direction", "site_name", "client_name", "mirror_uuid")
-    peers = [_only(one, *names) for one in state.info.get("peers") or ()]
-    items = [_only(one, "interval", "start_time") for one in state.schedules]
+    peers = [_only(peer, *names) for peer in state.info.get("peers") or ()]
+    items = [_only(schedule, "interval", "start_time") for schedule in state.schedules]
     scheduled = {"pool": target.name, "namespace": target.namespace or "-", "image": "-"}
     summary = _only(state.summary, "health", "daemon_health", "image_health", "states")
     return _checked(
@@ -43,8 +43,11 @@ def of_images(target: Target, facts: Facts) -> dict[str, Any]:
 def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
     state = target.state(facts)
     daemons = [
-        {"daemon_id": one.get("daemon_id"), "filesystems": list(_own_filesystems(one, target))}
-        for one in state.daemons
+        {
+            "daemon_id": daemon.get("daemon_id"),
+            "filesystems": list(_own_filesystems(daemon, target)),
+        }
+        for daemon in state.daemons
     ]
     names = ("fs", "path", "rel_path", "schedule", "retention")
     return _checked(
@@ -52,7 +55,7 @@ def of_filesystem(target: Target, facts: Facts) -> dict[str, Any]:
         facts,
         mirroringStatus={"daemonsStatus": daemons},
         snapshotScheduleStatus={
-            "snapshotSchedules": [_only(one, *names) for one in state.schedules]
+            "snapshotSchedules": [_only(schedule, *names) for schedule in state.schedules]
         },
     )
 
@@ -73,10 +76,10 @@ def _has_daemon(target: Target, state: Mirrored, facts: Facts) -> bool:
 
 
 def _own_filesystems(daemon: Mapping[str, Any], target: Target) -> Iterator[dict[str, Any]]:
-    for one in daemon.get("filesystems") or ():
-        if one.get("name") == target.name:
-            peers = [_peer(peer) for peer in one.get("peers") or ()]
-            yield {**_only(one, "filesystem_id", "name", "directory_count"), "peers": peers}
+    for filesystem in daemon.get("filesystems") or ():
+        if filesystem.get("name") == target.name:
+            peers = [_peer(peer) for peer in filesystem.get("peers") or ()]
+            yield {**_only(filesystem, "filesystem_id", "name", "directory_count"), "peers": peers}
 
 
 def _peer(peer: Mapping[str, Any]) -> dict[str, Any]:

@@ -49,8 +49,8 @@ class Target:
         if facts.cluster is None:
             return None
         listed = facts.cluster.pools if self.kind == POOL else facts.cluster.filesystems
-        return next((one.id for one in listed or () if one.name == self.name), None)
+        return next((parent.id for parent in listed or () if parent.name == self.name), None)
 
     def state(self, facts: Facts) -> Mirrored:
-        found = facts.cluster.mirroring.get(self.key) if facts.cluster else None
-        return found or Mirrored(error="Ceph did not tell")
+        mirrored = facts.cluster.mirroring.get(self.key) if facts.cluster else None
+        return mirrored or Mirrored(error="Ceph did not tell")

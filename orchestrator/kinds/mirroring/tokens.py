@@ -24,7 +24,9 @@ def secret_name(child: Child[Any]) -> str:
 
 
 def has_secret(child: Child[Any], facts: Facts) -> bool:
-    return any(one.name == secret_name(child) for one in user_secrets.owned_secrets(child, facts))
+    return any(
+        secret.name == secret_name(child) for secret in user_secrets.owned_secrets(child, facts)
+    )
 
 
 def cluster_as_owner(wanted: Objects) -> Child[None]:

@@ -11,7 +11,9 @@ from orchestrator.shared.ips import bracket_ipv6
 
 
 def describe(child: Child[NfsSpec], _wanted: Objects, facts: Facts) -> Access:
-    hosts = [host for host, one in servers.existing(child.key.name, facts).values() if one.serves]
+    hosts = [
+        host for host, daemon in servers.existing(child.key.name, facts).values() if daemon.serves
+    ]
     if not hosts:
         return Access(problem="none of its servers runs; `orchestrator run` starts them")
     virtual, port = addon_requests.address(child.annotations), child.spec.server.port

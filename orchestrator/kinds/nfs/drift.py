@@ -14,7 +14,7 @@ _MOST_NAMES = 5
 
 
 class InCeph:
-    """What Ceph has of one CephNFS. What could not be read differs in nothing."""
+    """What Ceph has of one CephNFS. Whatever could not be read counts as unchanged."""
 
     def __init__(self, name: str, facts: Facts) -> None:
         self._name, self._cluster = name, facts.cluster
@@ -66,7 +66,7 @@ class InCeph:
         return self._tree(export.filesystem_name).lacks(export.path)
 
     def notices(self, wanted: Collection[Export], ours: Collection[str]) -> Iterator[Reason]:
-        """`ours` has the pseudo paths for which we have a record."""
+        """Yield warnings about the exports. `ours` has the pseudo paths of those that we manage."""
         used = sorted({export.filesystem_name for export in wanted} & {*self._files.tree_errors})
         errors = [f"filesystem {name}: {self._files.tree_errors[name]}" for name in used]
         if why := self._files.nfs_error or "; ".join(errors):

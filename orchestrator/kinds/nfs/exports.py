@@ -1,7 +1,7 @@
 """Plans the exports of a CephNFS.
 
-When we create an export from a manifest, we store a record of it in the mons. We change an
-export only if it has such a record, or if it is in the manifest.
+When we create an export from a manifest, we store its config hash in the mons. We change an
+export only if it has such a hash, or if it is in the manifest.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -30,12 +30,12 @@ class ExportChange:
 
 
 def records(name: str, facts: Facts) -> dict[str, str]:
-    """Return our records of a CephNFS's exports. The keys are the exports' pseudo paths.
+    """Return the config hashes of a CephNFS's exports, by pseudo path.
 
-    The records are stored in the mons.
+    The hashes are in the mons' config-key store.
     """
-    found = known.records(f"{NFS_EXPORT}/{name}", facts.cluster)
-    return {f"/{path}": text for path, text in found.items()}
+    entries = known.records(f"{NFS_EXPORT}/{name}", facts.cluster)
+    return {f"/{path}": text for path, text in entries.items()}
 
 
 def to_write(
@@ -69,12 +69,15 @@ def to_write(
 
 
 def _content(export: Export) -> str:
-    outlook = "" if export.path == "/" else ", which is created if it is missing"
-    return f"{export.path} of filesystem {export.filesystem_name}{outlook}"
+    remark = "" if export.path == "/" else ", which is created if it is missing"
+    return f"{export.path} of filesystem {export.filesystem_name}{remark}"
 
 
 def awaits_new(child: Child[NfsSpec], facts: Facts, filesystems: Collection[str]) -> bool:
-    """Return whether a new export cannot be made. One that it may replace must stay so long."""
+    """Return whether a new export waits for its filesystem.
+
+    No export is removed meanwhile, because the new one may be meant to replace it.
+    """
     stored = records(child.key.name, facts)
     return any(
         export.pseudo_path not in stored and export.filesystem_name not in filesystems

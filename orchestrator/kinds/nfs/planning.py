@@ -52,34 +52,36 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     pool = shared_pool.plan(wanted, view)
     if pool.blocked:
         return pool
-    children = [one for one in wanted.of(KIND) if not one.deleting]
-    refused = [one for one in children if not _NAME.fullmatch(one.key.name)]
-    found = list(_compare([one for one in children if one not in refused], wanted, view))
-    due = [one for one in found if one.is_possible]
-    module = tuple(_module_changes(wanted, view)) if due else ()
-    own = (change for nfs in due for change in about(nfs.key, nfs.changes))
-    changes = (*(pool.changes if due else ()), *module, *own)
+    children = [child for child in wanted.of(KIND) if not child.deleting]
+    refused = [child for child in children if not _NAME.fullmatch(child.key.name)]
+    compared = list(_compare([child for child in children if child not in refused], wanted, view))
+    possible = [nfs for nfs in compared if nfs.is_possible]
+    module = tuple(_module_changes(wanted, view)) if possible else ()
+    nfs_changes = (change for nfs in possible for change in about(nfs.key, nfs.changes))
+    changes = (*(pool.changes if possible else ()), *module, *nfs_changes)
     variables = {
         "nfs_create_pool": bool(pool.changes),
         "nfs_enable_module": bool(module),
-        "nfs_clusters": [one.entry for one in due if one.changes],
-        "nfs_exports": [dict(work.entry) for one in due for work in one.exports],
-        "nfs_former_servers": [name for one in due for name in one.former],
-        "nfs_evict_dead_sessions": [one.key.name for one in due if one.may_evict_sessions],
+        "nfs_clusters": [nfs.entry for nfs in possible if nfs.changes],
+        "nfs_exports": [dict(work.entry) for nfs in possible for work in nfs.exports],
+        "nfs_former_servers": [name for nfs in possible for name in nfs.former],
+        "nfs_evict_dead_sessions": [nfs.key.name for nfs in possible if nfs.may_evict_sessions],
     }
     return ObjectPlan(
         changes=changes,
-        roles={ROLE: {name: one for name, one in variables.items() if one}} if changes else {},
+        roles={ROLE: {name: value for name, value in variables.items() if value}}
+        if changes
+        else {},
         hosts=host_variables(
-            nfs_servers=(work for one in due for work in one.servers.work),
-            nfs_removed=(work for one in due for work in one.servers.surplus),
+            nfs_servers=(work for nfs in possible for work in nfs.servers.work),
+            nfs_removed=(work for nfs in possible for work in nfs.servers.surplus),
         ),
         blocked=(
-            *(replace(_name_refusal(child), object=child.key) for child in refused),
-            *(one for nfs in found for one in about(nfs.key, nfs.blocked())),
+            *(replace(_invalid_name_reason(child), object=child.key) for child in refused),
+            *(reason for nfs in compared for reason in about(nfs.key, nfs.blocked())),
         ),
-        notices=tuple(one for nfs in found for one in about(nfs.key, nfs.notices())),
-        later=tuple(change for nfs in due for change in about(nfs.key, nfs.servers.later)),
+        notices=tuple(notice for nfs in compared for notice in about(nfs.key, nfs.notices())),
+        later=tuple(change for nfs in possible for change in about(nfs.key, nfs.servers.later)),
     )
 
 
@@ -88,7 +90,7 @@ def user_removal(server_id: str) -> Change:
     return Change(action=Action.REMOVE, subject=subject, reason="its server is gone")
 
 
-def _name_refusal(child: Child[NfsSpec]) -> Reason:
+def _invalid_name_reason(child: Child[NfsSpec]) -> Reason:
     text = f"CephNFS {child.key.name}: metadata.name may have up to 46 small letters, digits and "
     return Reason(code="NfsName", message=f"{text}dashes. Choose another name")
 
@@ -119,9 +121,9 @@ def _compare(children: Sequence[Child[NfsSpec]], wanted: Objects, view: View) ->
         if view.platform.places_daemons:
             yield _Nfs(child, servers.plan_pods(child, view), wanted, view, filesystems)
             continue
-        own = servers.host_set(child, wanted.cluster.spec, view)
-        yield _Nfs(child, own.plan, wanted, view, filesystems)
-        view = own.view_with_ports
+        host_set = servers.host_set(child, wanted.cluster.spec, view)
+        yield _Nfs(child, host_set.plan, wanted, view, filesystems)
+        view = host_set.view_with_ports
 
 
 class _Nfs:
@@ -130,19 +132,19 @@ class _Nfs:
     def __init__(
         self,
         child: Child[NfsSpec],
-        own: SetPlan,
+        server_plan: SetPlan,
         wanted: Objects,
         facts: Facts,
         filesystems: Collection[str],
     ) -> None:
         self._child, self._name, self._facts = child, child.key.name, facts
-        self.key, self.servers, self._filesystems = child.key, own, filesystems
+        self.key, self.servers, self._filesystems = child.key, server_plan, filesystems
         self._forbidden = _is_module_forbidden(wanted)
         self._in_ceph = InCeph(self._name, facts)
         # A server that is about to start or to go says nothing about an export.
         record = takeover.stored_record(f"{KIND}/{self._name}", facts.cluster)
         has_pool = known.valid_text(record, shared_pool.existing(facts)) is not None
-        is_settled = has_pool and not own.changes and not own.later
+        is_settled = has_pool and not server_plan.changes and not server_plan.later
         serving = servers.count_serving(child, facts) if is_settled else 0
         self._pending = tuple(exports.to_write(child, facts, filesystems, serving))
         if not exports.awaits_new(child, facts, filesystems):
@@ -150,20 +152,24 @@ class _Nfs:
         work = f"each export of CephNFS {self._name}"
         self._unloaded = failed_modules.blocking_reasons(facts, MODULE, work)
         self.exports = () if self._forbidden or self._unloaded else self._pending
-        leaving = [one.id for one in own.surplus]
-        ids = {*servers.existing(self._name, facts), *(one.id for one in own.work)}
+        leaving = [removal.id for removal in server_plan.surplus]
+        ids = {*servers.existing(self._name, facts), *(server.id for server in server_plan.work)}
         self._members = sorted(ids - set(leaving))
-        placed = {*ids, *own.unseen}
+        placed = {*ids, *server_plan.unseen}
         self.is_possible = bool(placed)
-        self._gone = [one for one in servers.recorded(self._name, facts) if one not in placed]
+        self._gone = [
+            server_id
+            for server_id in servers.recorded(self._name, facts)
+            if server_id not in placed
+        ]
         self.former = [*leaving, *self._gone]
 
     @property
     def entry(self) -> dict[str, Any]:
         """The CephNFS as input for the module `ceph_nfs`."""
         principal = self._child.spec.principal
-        own = {"name": self._name, "servers": self._members, "principal": principal}
-        return {**own, "record": config_hash(principal=principal)}
+        fields = {"name": self._name, "servers": self._members, "principal": principal}
+        return {**fields, "record": config_hash(principal=principal)}
 
     @property
     def may_evict_sessions(self) -> bool:
@@ -174,7 +180,9 @@ class _Nfs:
         present = servers.existing(self._name, self._facts)
         changed = {work.id for work in self.servers.work} & set(present)
         down = {
-            name for name, (host, one) in present.items() if not (host.reachable and one.serves)
+            name
+            for name, (host, daemon) in present.items()
+            if not (host.reachable and daemon.serves)
         }
         if self._facts.platform.places_daemons:
             down |= changed  # a run does not wait for the new pod
@@ -185,7 +193,7 @@ class _Nfs:
     def changes(self) -> tuple[Change, ...]:
         return (
             *self._object_changes(),
-            *(one.change for one in self.exports),
+            *(export.change for export in self.exports),
             *self.servers.changes,
             *map(user_removal, self._gone),
         )
@@ -193,10 +201,10 @@ class _Nfs:
     def _object_changes(self) -> Iterator[Change]:
         subject = Subject(Noun.NFS_CLUSTER, self._name)
         present = servers.existing(self._name, self._facts)
-        found = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
-        if found != shared_pool.record(self.entry["record"], self._facts):
+        stored = takeover.stored_record(f"{KIND}/{self._name}", self._facts.cluster)
+        if stored != shared_pool.record(self.entry["record"], self._facts):
             reason = f"its settings are in the pool {shared_pool.NAME}; existing exports stay"
-            action = Action.UPDATE if found else Action.CREATE
+            action = Action.UPDATE if stored else Action.CREATE
             yield Change(action=action, subject=subject, reason=reason)
         elif why := self._in_ceph.damage(present.keys() & self._members):
             yield Change(action=Action.REPAIR, subject=subject, reason=why)

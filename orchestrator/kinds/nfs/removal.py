@@ -26,20 +26,20 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
         text = f"{child.key} is not deleted while {', '.join(unseen)} may be on an unreachable host"
         return ObjectPlan(blocked=(Reason(code="NfsUnknown", message=text),))
     present = servers.existing(name, facts)
-    work = [servers.removal(one, host, reason) for one, (host, _) in present.items()]
+    work = [servers.removal(server_id, host, reason) for server_id, (host, _) in present.items()]
     if facts.platform.places_daemons:
-        work = [replace(one, host=pod_daemons.ansible_host(facts)) for one in work]
-    gone = [one for one in servers.recorded(name, facts) if one not in present]
+        work = [replace(removal, host=pod_daemons.ansible_host(facts)) for removal in work]
+    former = [server_id for server_id in servers.recorded(name, facts) if server_id not in present]
     exported = list(exports.to_remove(name, (), facts))
-    changes = [*(one.change for one in exported), *(one.change for one in work)]
-    changes += map(planning.user_removal, gone)
+    changes = [*(export.change for export in exported), *(removal.change for removal in work)]
+    changes += map(planning.user_removal, former)
     if takeover.stored_record(f"{KIND}/{name}", facts.cluster):
         stays = "Ceph keeps the exports that were created with `ceph nfs export`"
         subject = Subject(Noun.NFS_CLUSTER, name)
         changes.append(Change(action=Action.REMOVE, subject=subject, reason=stays))
     variables = {
-        "nfs_exports": [dict(one.entry) for one in exported],
-        "nfs_former_servers": [*present, *gone],
+        "nfs_exports": [dict(export.entry) for export in exported],
+        "nfs_former_servers": [*present, *former],
         "nfs_former_clusters": [name],
         "nfs_evict_dead_sessions": [name],
     }
@@ -51,7 +51,7 @@ def plan(child: Child[NfsSpec], facts: Facts) -> ObjectPlan:
 
 
 def created(facts: Facts) -> Iterator[Child[NfsSpec]]:
-    """Yield a CephNFS for each NFS cluster that we manage, based on our records in the mons."""
+    """Yield a CephNFS for each NFS cluster that the mons' config-key store marks as ours."""
     for name in known.records(KIND, facts.cluster):
         spec = NfsSpec(server=Server(active=1))
         yield Child(key=ObjectKey(KIND, facts.namespace, name), spec=spec)

@@ -27,7 +27,7 @@ def _check_paths(spec: NfsSpec) -> Iterator[Finding]:
                 yield Finding(
                     ("exports", index, name), "contains . or ..", "write the plain path", path
                 )
-        if export.pseudo_path in (one.pseudo_path for one in spec.exports[:index]):
+        if export.pseudo_path in (earlier.pseudo_path for earlier in spec.exports[:index]):
             message, remedy = "belongs to an earlier export", "give each export its own pseudoPath"
             yield Finding(("exports", index, "pseudoPath"), message, remedy, export.pseudo_path)
 
@@ -61,7 +61,9 @@ def _check_sssd(spec: NfsSpec) -> Iterator[Finding]:
     sssd = spec.security.sssd
     if sssd and not sssd.sidecar:
         yield Finding(_SIDECAR, "is required", "add it with an image, or remove sssd")
-    names = [one.sub_path for one in sssd.sidecar.additional_files] if sssd and sssd.sidecar else []
+    names = (
+        [files.sub_path for files in sssd.sidecar.additional_files] if sssd and sssd.sidecar else []
+    )
     for index, name in enumerate(names):
         path = (*_SIDECAR, "additionalFiles", index, "subPath")
         if name in names[:index]:
@@ -76,8 +78,8 @@ def _volume_sources(spec: NfsSpec) -> Iterator[tuple[Path, VolumeSource | None]]
         yield ("security", "kerberos", "keytabFile"), kerberos.keytab_file.volume_source
     if spec.security.sssd and (sidecar := spec.security.sssd.sidecar):
         yield (*_SIDECAR, "sssdConfigFile"), sidecar.sssd_config_file.volume_source
-        for index, one in enumerate(sidecar.additional_files):
-            yield (*_SIDECAR, "additionalFiles", index), one.volume_source
+        for index, files in enumerate(sidecar.additional_files):
+            yield (*_SIDECAR, "additionalFiles", index), files.volume_source
 
 
 def _check_volume_sources(spec: NfsSpec) -> Iterator[Finding]:

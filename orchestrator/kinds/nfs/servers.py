@@ -35,23 +35,23 @@ def belongs_to(name: str, server_id: str) -> bool:
 
 def existing(name: str, facts: Facts) -> dict[str, tuple[Host, Daemon]]:
     """Return the servers of a CephNFS by id, in the order a, b … z, aa."""
-    found = (
+    placed = (
         pair for pair in by_resource(NFS, ".", facts).get(name, ()) if belongs_to(name, pair[1].id)
     )
-    ordered = sorted(found, key=lambda pair: (len(pair[1].id), pair[1].id))
-    return {one.id: (host, one) for host, one in ordered}
+    ordered = sorted(placed, key=lambda pair: (len(pair[1].id), pair[1].id))
+    return {server.id: (host, server) for host, server in ordered}
 
 
 def with_keys(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers for which Ceph has a user and its key."""
     ids = on_hosts.ids_with_keys(NFS, f"{name}.", facts)
-    return [one for one in ids if belongs_to(name, one)]
+    return [server_id for server_id in ids if belongs_to(name, server_id)]
 
 
 def recorded(name: str, facts: Facts) -> list[str]:
     """Return the ids of the servers that we have set up. Each must still have its Ceph user."""
     made = known.records("NfsServer", facts.cluster)
-    return [one for one in with_keys(name, facts) if one in made]
+    return [server_id for server_id in with_keys(name, facts) if server_id in made]
 
 
 def unseen(name: str, facts: Facts) -> list[str]:
@@ -70,10 +70,13 @@ def count_serving(child: Child[NfsSpec], facts: Facts) -> int:
 
 
 def _has_failover(child: Child[NfsSpec], facts: Facts) -> bool:
-    """Only once the address is set up: with one that is refused, all servers would stand by."""
-    found = (addon.name for host in facts.hosts.values() for addon in host.addons)
+    """Return whether the CephNFS has a virtual address, and keepalived is set up for it.
+
+    The annotation alone is not enough: if its address were refused, all servers would stand by.
+    """
+    addon_names = (addon.name for host in facts.hosts.values() for addon in host.addons)
     is_asked = bool(addon_requests.address(child.annotations))
-    return is_asked and f"keepalived.nfs.{child.key.name}" in found
+    return is_asked and f"keepalived.nfs.{child.key.name}" in addon_names
 
 
 def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
@@ -82,9 +85,9 @@ def settings(name: str, spec: NfsSpec, facts: Facts) -> dict[str, Any]:
     `remount` changes with what running servers cannot follow, such as a filesystem made again.
     """
     level = spec.server.log_level or "NIV_INFO"
-    own = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
+    of_spec = {"port": spec.server.port, "log_level": level, "principal": spec.principal}
     remount = known.records("NfsRemount", facts.cluster).get(name)
-    return {"cluster": name, **own, **({"remount": remount} if remount else {})}
+    return {"cluster": name, **of_spec, **({"remount": remount} if remount else {})}
 
 
 def removal(server_id: str, host: Host, reason: str) -> DaemonChange:
@@ -124,13 +127,15 @@ def _free_ids(name: str, used: Collection[str]) -> Iterator[str]:
 
 
 def _host_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
-    given, own = child.spec.server.resources, settings(child.key.name, child.spec, facts)
+    given, start_settings = child.spec.server.resources, settings(child.key.name, child.spec, facts)
     if _has_failover(child, facts):
-        own["mode"] = "failover"
+        start_settings["mode"] = "failover"
     amounts = resources.read(given.limits, given.requests)
-    record = describe(type=str(NFS), id=server_id, **own, **resources.config_hash_fields(amounts))
+    record = describe(
+        type=str(NFS), id=server_id, **start_settings, **resources.config_hash_fields(amounts)
+    )
     limits = {"resources": amounts.limits} if amounts.limits else {}
-    return {"id": server_id, "record": record, **own, **limits}
+    return {"id": server_id, "record": record, **start_settings, **limits}
 
 
 def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
@@ -152,13 +157,13 @@ def plan_pods(child: Child[NfsSpec], view: View) -> SetPlan:
 
 def _pod_entry(child: Child[NfsSpec], facts: Facts, server_id: str) -> dict[str, Any]:
     spec = child.spec
-    own = settings(child.key.name, spec, facts)
+    start_settings = settings(child.key.name, spec, facts)
     pod = {
-        **own,
+        **start_settings,
         "host_network": spec.server.host_network,
         "image": spec.server.image,
         "image_pull_policy": spec.server.image_pull_policy,
         "security": spec.security.model_dump(mode="json", by_alias=True, exclude_unset=True),
     }
     owner = {**pod_daemons.describe_owner(child, spec.server, 0), "server": pod}
-    return pod_daemons.describe_daemon(NFS, server_id, object=owner, **own)
+    return pod_daemons.describe_daemon(NFS, server_id, object=owner, **start_settings)

@@ -17,9 +17,9 @@ def existing(facts: Facts) -> Pool | None:
 
 
 def record(settings_hash: str, facts: Facts) -> str:
-    """Return `<settings hash>-<pool id>`, our record of one RADOS object in the pool `.nfs`.
+    """Return `<settings hash>-<pool id>`, which marks one RADOS object in `.nfs` as written.
 
-    We store this record in the mons. A re-created pool has a new id, so the old record no longer
+    We store this text in the mons. A re-created pool has a new id, so the old text no longer
     matches. We then know that the RADOS object must be written again.
     """
     pool = existing(facts)
@@ -35,7 +35,7 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
         return ObjectPlan()
     if facts.cluster and not any(osd.up and osd.in_ for osd in facts.cluster.osds):
         return ObjectPlan(blocked=(pools.NO_OSDS,))
-    described = tuple(one for one in wanted.of(pools.KIND) if pools.pool_name(one) == NAME)
+    described = tuple(pool for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == NAME)
     if not described:
         reason = f"with Ceph's defaults; a CephBlockPool with `name: {NAME}` chooses other settings"
         change = Change(action=Action.CREATE, subject=Subject(Noun.POOL, NAME), reason=reason)

@@ -35,9 +35,9 @@ def _cluster_of_notification(raw: Raw, around: Surroundings) -> str:
     handled the notification yet, we choose `rook-ceph`. That cluster then reports the problem.
     """
     namespace, name = text_at(raw, "metadata", "namespace"), text_at(raw, "spec", "topic")
-    found = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
+    cluster_namespace = _cluster_of_topic(around.get(records.TOPIC, namespace, name), around)
     new = around.platform.stores_objects and not value_at(raw, "metadata", "finalizers")
-    return found or (_USUAL_CLUSTER if new else "")
+    return cluster_namespace or (_USUAL_CLUSTER if new else "")
 
 
 TOPIC = Kind(
@@ -53,8 +53,8 @@ TOPIC = Kind(
             *("objectStoreName", "objectStoreNamespace", "opaqueData", "persistent"),
             *(
                 f"endpoint.{section}.{name}"
-                for section, own in _OF_ENDPOINTS.items()
-                for name in ("disableVerifySSL", "uri", *own)
+                for section, own_fields in _OF_ENDPOINTS.items()
+                for name in ("disableVerifySSL", "uri", *own_fields)
             ),
         )
     ),

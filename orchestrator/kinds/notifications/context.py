@@ -11,7 +11,7 @@ from orchestrator.model.manifest.surroundings import Surroundings
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
-    """`relaxed_names` is the store's value of `rgw_relaxed_topic_names`, if it sets one."""
+    """A topic's login Secrets, and its store's value of `rgw_relaxed_topic_names`, if any."""
 
     secrets: Mapping[str, given_secrets.Seen]
     relaxed_names: str
@@ -20,7 +20,9 @@ class Context:
 def read(raw: Raw, around: Surroundings) -> Context:
     namespace, name = (text_at(raw, "spec", f"objectStore{part}") for part in ("Namespace", "Name"))
     store = around.get("CephObjectStore", namespace, name) if namespace else None
-    options = (texts_at(store, "spec", "gateway", one) for one in ("rgwConfig", "rgwCommandFlags"))
+    options = (
+        texts_at(store, "spec", "gateway", field) for field in ("rgwConfig", "rgwCommandFlags")
+    )
     return Context(
         secrets=logins.read_secrets(raw, around), relaxed_names=topic_names.relaxation(*options)
     )

@@ -10,7 +10,7 @@ from orchestrator.model.applications.store_contents import Notification
 
 _DEFAULT_EVENTS = ("s3:ObjectCreated:*", "s3:ObjectRemoved:*")
 _GARBLED = ("s3:ObjectLifecycle:Expiration:Abort", "s3:UnknownEvent")
-"""Ceph stores this event under a name that it cannot read back."""
+"""The two names of one event that is not compared, because Ceph cannot read its name back."""
 
 
 def of_topic(
@@ -48,5 +48,5 @@ def of_notification(spec: NotificationSpec, namesakes: Sequence[Notification]) -
 
 
 def _events(names: Sequence[str]) -> set[str]:
-    """Releases differ in `NonCurrent` and `Noncurrent`."""
+    """Return the event names in lower case, since releases write `NonCurrent` or `Noncurrent`."""
     return {name.lower() for name in names or _DEFAULT_EVENTS if not name.startswith(_GARBLED)}

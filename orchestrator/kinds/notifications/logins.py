@@ -22,9 +22,9 @@ def read_secrets(raw: Raw, around: Surroundings) -> Mapping[str, Seen]:
     """Read the topic's login Secrets from the topic's namespace. Empty outside Kubernetes."""
     kafka = mapping_at(raw, "spec", "endpoint", "kafka")
     return {
-        part: seen
+        part: secret_value
         for part in _PARTS
-        if (seen := given_secrets.read(raw, mapping_at(kafka, f"{part}SecretRef"), around))
+        if (secret_value := given_secrets.read(raw, mapping_at(kafka, f"{part}SecretRef"), around))
     }
 
 
@@ -35,13 +35,13 @@ def _secrets_of(topic: Child[TopicSpec]) -> Mapping[str, Seen]:
 def references(spec: TopicSpec) -> dict[str, SecretValue]:
     kafka = spec.endpoint.kafka
     named = (kafka.user_secret_ref, kafka.password_secret_ref) if kafka else ()
-    return {part: one for part, one in zip(_PARTS, named, strict=False) if one}
+    return {part: reference for part, reference in zip(_PARTS, named, strict=False) if reference}
 
 
 def digests(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
     """Return the digests of the topic's user name and password. Missing values are left out."""
     if facts.platform.has_secrets:
-        return {part: seen.digest for part, seen in _secrets_of(topic).items()}
+        return {part: secret_value.digest for part, secret_value in _secrets_of(topic).items()}
     return {
         part: digest
         for part, source in references(topic.spec).items()
@@ -57,9 +57,9 @@ def refusal(topic: Child[TopicSpec], part: str, user: str, facts: Facts) -> Reas
 
 
 def digests_in_ceph(topic: Child[TopicSpec], facts: Facts) -> dict[str, str]:
-    """Return the digests that a look reports if the topic has this user name and password."""
+    """Return the digests that the facts show if the topic has this user name and password."""
     if facts.platform.has_secrets:
-        return {part: seen.in_ceph for part, seen in _secrets_of(topic).items()}
+        return {part: secret_value.in_ceph for part, secret_value in _secrets_of(topic).items()}
     return digests(topic, facts)
 
 

@@ -27,28 +27,38 @@ from orchestrator.planning.options.records import config_hash
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     if records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    every = [
-        _Notification(child=one, neighbours=_neighbours(wanted)[one.key.namespace], facts=facts)
-        for one in wanted.of(NOTIFICATION)
-        if not one.deleting
+    notifications = [
+        _Notification(child=child, neighbours=_neighbours(wanted)[child.key.namespace], facts=facts)
+        for child in wanted.of(NOTIFICATION)
+        if not child.deleting
     ]
-    found = work.to_plan(
-        (found for one in every for found in work.of(one.child, one.removals(), one.additions())),
-        (notice for one in every for notice in about(one.child.key, one.notices())),
+    merged = work.to_plan(
+        (
+            step
+            for notification in notifications
+            for step in work.of(
+                notification.child, notification.removals(), notification.additions()
+            )
+        ),
+        (
+            notice
+            for notification in notifications
+            for notice in about(notification.child.key, notification.notices())
+        ),
     )
-    return found if facts.platform.objects_may_follow else _without_waiting(found)
+    return merged if facts.platform.objects_may_follow else _without_waiting(merged)
 
 
-def _without_waiting(found: ObjectPlan) -> ObjectPlan:
+def _without_waiting(merged: ObjectPlan) -> ObjectPlan:
     """Change the plan so that it does not wait for a missing topic or bucket.
 
     Each temporary reason in `blocked` becomes a notice. Outside Kubernetes there is no need to
     wait, because `orchestrator run` also creates the topic and the bucket, or reports an error.
     """
     return replace(
-        found,
-        blocked=tuple(one for one in found.blocked if not one.transient),
-        notices=(*found.notices, *(one for one in found.blocked if one.transient)),
+        merged,
+        blocked=tuple(reason for reason in merged.blocked if not reason.transient),
+        notices=(*merged.notices, *(reason for reason in merged.blocked if reason.transient)),
     )
 
 
@@ -83,7 +93,9 @@ def _buckets(claims: Sequence[Claim], facts: Facts) -> set[tuple[str, str]]:
 
 @derived
 def _claimed_buckets(facts: Facts) -> frozenset[tuple[str, str]]:
-    return frozenset((one.store, one.bucket) for _, _, one in bindings.all_recorded(facts))
+    return frozenset(
+        (binding.store, binding.bucket) for _, _, binding in bindings.all_recorded(facts)
+    )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -100,8 +112,8 @@ class _Notification:
 
     @cached_property
     def _records(self) -> Mapping[tuple[str, str, str], NotificationRecord]:
-        own = records.of_resource(self.child.key, self.facts)
-        return {(record.store, record.topic, record.bucket): record for record in own}
+        stored = records.of_resource(self.child.key, self.facts)
+        return {(record.store, record.topic, record.bucket): record for record in stored}
 
     @property
     def _labelled(self) -> Sequence[Claim]:
@@ -109,7 +121,9 @@ class _Notification:
 
     @cached_property
     def _joined(self) -> list[Claim]:
-        return [one for one in self._labelled if one.labels[self._label] == self.child.key.name]
+        return [
+            claim for claim in self._labelled if claim.labels[self._label] == self.child.key.name
+        ]
 
     @cached_property
     def _topic(self) -> topics.Topic | None:
@@ -117,12 +131,12 @@ class _Notification:
 
     @cached_property
     def _ready_topic(self) -> NotificationRecord | None:
-        """Our record of the notification's topic, or None if the topic is not up to date."""
+        """The stored entry of the notification's topic, or None if the topic is not up to date."""
         if self._topic is None or topics.is_gone(self._topic, self.facts):
             return None
-        found = topics.recorded(self._topic, self.facts)
+        stored = topics.recorded(self._topic, self.facts)
         settings = topics.wanted_record(self._topic, self.facts).settings
-        return found if found and found.settings == settings else None
+        return stored if stored and stored.settings == settings else None
 
     def additions(self) -> Iterator[NotificationChange | Reason]:
         name = self.child.spec.topic
@@ -149,12 +163,17 @@ class _Notification:
             yield from self._plan_bucket(claim, bound, topic)
 
     def _misfits(self, claim: Claim, topic_store: str) -> Iterator[Reason]:
-        """Say why the claim's bucket cannot notify. Until it is bound, its class tells that."""
-        name, asked = claim.key.name, claim.context.storage_class
+        """Yield why the claim's bucket cannot send events to the topic.
+
+        For a claim that is not bound yet, its StorageClass tells the store and the bucket.
+        """
+        name, storage_class = claim.key.name, claim.context.storage_class
         if bound := bindings.bound(claim, self.facts):
             store, foreign_bucket = bound.store, bound.bucket if bound.granted else ""
         else:
-            store, foreign_bucket = (asked.store, asked.bucket) if asked else (topic_store, "")
+            store, foreign_bucket = (
+                (storage_class.store, storage_class.bucket) if storage_class else (topic_store, "")
+            )
         if store != topic_store:
             stores = f"is in object store {store}, and the topic is in {topic_store}"
             yield self._impossible(f"the bucket of OBC {name} {stores}; use one store")
@@ -176,19 +195,19 @@ class _Notification:
         )
         before = self._records.get((after.store, after.topic, after.bucket))
         entry = {**after.module_input(self.facts), **settings}
-        due = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
+        write = work.writing(self.child, before, after, entry, f"events go to topic {topic.name}")
         bucket = self._buckets_in(bound.store).get(bound.bucket)
         namesakes = (
-            [one for one in bucket.notifications if one.name == after.name] if bucket else []
+            [other for other in bucket.notifications if other.name == after.name] if bucket else []
         )
         differing = drift.of_notification(self.child.spec, namesakes) if namesakes else []
         if before is None or before.settings != after.settings:
-            is_edit = differing and due.change.action is Action.UPDATE
-            yield due.because(Action.UPDATE, contents.edited(differing)) if is_edit else due
+            is_edit = differing and write.change.action is Action.UPDATE
+            yield write.because(Action.UPDATE, contents.edited(differing)) if is_edit else write
         elif bucket and not namesakes:
-            yield due.because(Action.CREATE, contents.GONE)
+            yield write.because(Action.CREATE, contents.GONE)
         elif differing:
-            yield due.because(Action.UPDATE, contents.differs(differing))
+            yield write.because(Action.UPDATE, contents.differs(differing))
 
     def _buckets_in(self, store: str) -> Mapping[str, Bucket | None]:
         return contents.of_store(store, self.facts).buckets

@@ -1,8 +1,8 @@
-"""Reads our records of the bucket topics and notifications that we have set up.
+"""Reads which bucket topics and notifications we have set up.
 
-The records are stored in the mons. The topics and notifications themselves are stored
-in the metadata pool of their object store. If that pool was deleted, they are lost, so
-their records are ignored.
+Each has an entry in the mons' config-key store. The topics and notifications themselves are in the
+metadata pool of their object store. If that pool was deleted, they are lost, so their entries are
+ignored.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -30,7 +30,7 @@ UNKNOWN = Reason(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NotificationRecord:
-    """Our record of one topic or one bucket notification, from the mons' config-key store.
+    """Our entry for one topic or one bucket notification in the mons' config-key store.
 
     - `settings`: a hash of the settings, or `new` while the creation is unfinished
     - `zonegroup`: needed to build a topic's ARN
@@ -72,7 +72,7 @@ def are_unknown(facts: Facts) -> bool:
 
 
 def named(kind: str, name: str, facts: Facts) -> Sequence[NotificationRecord]:
-    """Return the records with this name, from all stores and namespaces."""
+    """Return the entries with this name, from all stores and namespaces."""
     return _by_name(kind, facts).get(name, ())
 
 

@@ -25,22 +25,23 @@ def plan_topic(topic: topics.Topic, facts: Facts) -> ObjectPlan:
     """
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
-    found = topics.recorded(topic, facts)
-    if found is None:
+    stored_topic = topics.recorded(topic, facts)
+    if stored_topic is None:
         return takeover.leave_in_ceph(Subject(Noun.TOPIC, topic.key.name))
     users = (
-        work.removal(one, _NO_EVENTS, facts)
-        for one in records.read(NOTIFICATION, facts)
-        if (one.store, one.topic) == (found.store, found.name)
+        work.removal(notification, _NO_EVENTS, facts)
+        for notification in records.read(NOTIFICATION, facts)
+        if (notification.store, notification.topic) == (stored_topic.store, stored_topic.name)
     )
-    return work.to_plan((*users, work.removal(found, "events in its queue are lost", facts)))
+    return work.to_plan((*users, work.removal(stored_topic, "events in its queue are lost", facts)))
 
 
 def plan_notification(child: Child[NotificationSpec], facts: Facts) -> ObjectPlan:
     if facts.cluster is None or records.are_unknown(facts):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     return work.to_plan(
-        work.removal(one, _NO_EVENTS, facts) for one in records.of_resource(child.key, facts)
+        work.removal(notification, _NO_EVENTS, facts)
+        for notification in records.of_resource(child.key, facts)
     )
 
 
@@ -53,12 +54,14 @@ def notification_name(child: Child[Any]) -> str:
 
 
 def created_topics(facts: Facts) -> Iterator[topics.Topic]:
-    for one in records.read(TOPIC, facts):
+    for topic in records.read(TOPIC, facts):
         spec = TopicSpec(
-            endpoint=Endpoint(), object_store_name=one.store, object_store_namespace=facts.namespace
+            endpoint=Endpoint(),
+            object_store_name=topic.store,
+            object_store_namespace=facts.namespace,
         )
-        if not one.taken:
-            yield Child(key=ObjectKey(TOPIC, one.namespace, one.name), spec=spec)
+        if not topic.taken:
+            yield Child(key=ObjectKey(TOPIC, topic.namespace, topic.name), spec=spec)
 
 
 def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
@@ -68,8 +71,11 @@ def created_notifications(facts: Facts) -> Iterator[Child[NotificationSpec]]:
     even for an adopted notification, because no data is lost. Users can already delete a
     notification from a bucket by removing a label from the ObjectBucketClaim.
     """
-    found = {(one.namespace, one.name): one.topic for one in records.read(NOTIFICATION, facts)}
-    for (namespace, name), topic in found.items():
+    topic_by_notification = {
+        (notification.namespace, notification.name): notification.topic
+        for notification in records.read(NOTIFICATION, facts)
+    }
+    for (namespace, name), topic in topic_by_notification.items():
         yield Child(
             key=ObjectKey(NOTIFICATION, namespace, name), spec=NotificationSpec(topic=topic)
         )

@@ -28,7 +28,7 @@ def _check_endpoint(spec: TopicSpec) -> Iterator[Finding]:
     for name, target in spec.endpoint.targets.items():
         path, parts = ("endpoint", name, "uri"), _split(target.uri)
         if parts is None or parts.scheme not in _SCHEMES[name]:
-            forms = " or ".join(f"{one}://HOST:PORT" for one in _SCHEMES[name])
+            forms = " or ".join(f"{scheme}://HOST:PORT" for scheme in _SCHEMES[name])
             yield Finding(path, f"is not a URI for {name}", f"write {forms}")
             continue
         given = logins.references(spec)
@@ -63,7 +63,7 @@ def _check_secret_names(spec: TopicSpec) -> Iterator[Finding]:
 
 def _check_repeated_filters(spec: NotificationSpec) -> Iterator[Finding]:
     for field, filters in spec.filter.model_dump(by_alias=True).items():
-        names = [one["name"] for one in filters]
+        names = [rule["name"] for rule in filters]
         for index, name in enumerate(names):
             if name in names[:index]:
                 yield Finding(("filter", field, index, "name"), "comes twice", "keep one", name)
@@ -75,11 +75,11 @@ def _check_regex(spec: NotificationSpec) -> Iterator[Finding]:
     The gateway does not check a pattern in advance. It compiles the pattern only when an
     object arrives.
     """
-    for index, one in enumerate(spec.filter.key_filters):
-        if one.name == "regex" and not _is_ecmascript(one.value):
+    for index, key_filter in enumerate(spec.filter.key_filters):
+        if key_filter.name == "regex" and not _is_ecmascript(key_filter.value):
             path = ("filter", "keyFilters", index, "value")
             message = "is not a regular expression of the RGW (ECMAScript)"
-            yield Finding(path, message, "correct the pattern", one.value)
+            yield Finding(path, message, "correct the pattern", key_filter.value)
 
 
 def _is_ecmascript(pattern: str) -> bool:
@@ -97,11 +97,11 @@ def _is_ecmascript(pattern: str) -> bool:
 
 
 def _warn_metadata_names(spec: NotificationSpec) -> Iterator[Finding]:
-    for index, one in enumerate(spec.filter.metadata_filters):
-        if not _METADATA.fullmatch(one.name):
+    for index, metadata_filter in enumerate(spec.filter.metadata_filters):
+        if not _METADATA.fullmatch(metadata_filter.name):
             path = ("filter", "metadataFilters", index, "name")
             remedy = "write it in lower case, with x-amz-meta- in front"
-            yield Finding(path, "matches no object", remedy, one.name)
+            yield Finding(path, "matches no object", remedy, metadata_filter.name)
 
 
 TOPIC_REFUSALS: tuple[Rule[TopicSpec], ...] = (

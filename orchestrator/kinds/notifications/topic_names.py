@@ -27,12 +27,20 @@ def check(topic: Child[TopicSpec], cluster: CephClusterSpec) -> Iterator[Finding
 
 def relaxation(*sections: Mapping[str, str]) -> str:
     """Return the value of the option in the last of these sections that sets it, or ""."""
-    options = {with_underscores(name): text for one in sections for name, text in one.items()}
+    options = {
+        with_underscores(name): text for section in sections for name, text in section.items()
+    }
     return options.get(RELAXED, "")
 
 
 def _is_relaxed(topic: Child[TopicSpec], cluster: CephClusterSpec) -> bool:
     config = cluster.ceph_config
-    sections = ("global", "client", *sorted(one for one in config if one.startswith("client.rgw")))
-    value = topic.context.relaxed_names or relaxation(*(config.get(one, {}) for one in sections))
+    sections = (
+        "global",
+        "client",
+        *sorted(section for section in config if section.startswith("client.rgw")),
+    )
+    value = topic.context.relaxed_names or relaxation(
+        *(config.get(section, {}) for section in sections)
+    )
     return value.lower() in {"true", "1"}

@@ -27,9 +27,11 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
     if records.are_unknown(view):
         return ObjectPlan(blocked=(records.UNKNOWN,))
     usable = stores.usability_by_store(wanted, view)
-    topics = (one for one in wanted.of(TOPIC) if not one.deleting)
+    topics = (topic for topic in wanted.of(TOPIC) if not topic.deleting)
     return work.to_plan(
-        found for one in topics for found in work.of(one, _plan_topic(one, usable, wanted, view))
+        step
+        for topic in topics
+        for step in work.of(topic, _plan_topic(topic, usable, wanted, view))
     )
 
 
@@ -43,21 +45,24 @@ def _plan_topic(
     applied = before is not None and before.settings == after.settings
     if applied and not gone and not differing:
         return []
-    obstacles = [*_store_obstacles(topic, usable, wanted, facts), *_rivals(topic, wanted, facts)]
+    blockers = [
+        *_store_blockers(topic, usable, wanted, facts),
+        *_name_conflicts(topic, wanted, facts),
+    ]
     entry = {**after.module_input(facts, wanted), **_settings(topic, facts)}
     purpose = f"events go to {_public_address(topic.spec)}"
     if facts.platform.has_tenants and topic.key.namespace != wanted.cluster.key.namespace:
         topic = replace(topic, annotations={})  # a tenant cannot allow a takeover
-    due = work.writing(topic, before, after, entry, purpose)
-    if gone and due.change.action is Action.UPDATE:
-        due = due.because(Action.CREATE, f"{contents.GONE}; {purpose}")
+    write = work.writing(topic, before, after, entry, purpose)
+    if gone and write.change.action is Action.UPDATE:
+        write = write.because(Action.CREATE, f"{contents.GONE}; {purpose}")
         if topic.spec.persistent:
-            due = replace(due, change=losses.mark(due.change, "queued events are lost"))
+            write = replace(write, change=losses.mark(write.change, "queued events are lost"))
     elif applied:
-        due = due.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
-    elif due.change.action is Action.UPDATE:
-        due = due.because(Action.UPDATE, f"{contents.edited(differing)}; {purpose}")
-    return obstacles or [due]
+        write = write.because(Action.UPDATE, f"{contents.differs(differing)}; {purpose}")
+    elif write.change.action is Action.UPDATE:
+        write = write.because(Action.UPDATE, f"{contents.edited(differing)}; {purpose}")
+    return blockers or [write]
 
 
 def is_gone(topic: Topic, facts: Facts) -> bool:
@@ -78,8 +83,8 @@ def identity(topic: Topic) -> NotificationRecord:
 
 
 def recorded(topic: Topic, facts: Facts) -> NotificationRecord | None:
-    own = records.of_resource(topic.key, facts)
-    return next((one for one in own if one.store == topic.spec.object_store_name), None)
+    stored = records.of_resource(topic.key, facts)
+    return next((entry for entry in stored if entry.store == topic.spec.object_store_name), None)
 
 
 def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
@@ -89,7 +94,7 @@ def wanted_record(topic: Topic, facts: Facts) -> NotificationRecord:
 
 def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
     (target,) = topic.spec.endpoint.targets.values()
-    there = logins.digests(topic, facts)
+    digests = logins.digests(topic, facts)
     sources = logins.references(topic.spec).items()
     return {
         "uri": target.uri,
@@ -97,7 +102,9 @@ def _settings(topic: Topic, facts: Facts) -> dict[str, Any]:
         "opaque_data": topic.spec.opaque_data,
         "attributes": {"verify-ssl": _flag(not target.disable_verify_ssl), **_attributes(target)},
         "login_from": {
-            part: {"name": one.name, "key": one.key} for part, one in sources if part in there
+            part: {"name": source.name, "key": source.key}
+            for part, source in sources
+            if part in digests
         },
     }
 
@@ -131,12 +138,12 @@ def _public_address(spec: TopicSpec) -> str:
 
 
 def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
-    there = logins.digests(topic, facts)
+    digests = logins.digests(topic, facts)
     place = facts.platform.place_of_secrets(f"the namespace {topic.key.namespace}")
     for part, source in logins.references(topic.spec).items():
         if refused := logins.refusal(topic, part, identity(topic).subject, facts):
             yield refused
-        elif part not in there and not source.optional:
+        elif part not in digests and not source.optional:
             text = f"{identity(topic).subject} takes its {part} from the key {source.key} of "
             text += f"{source.name}, and {place} does not have it"
             yield Reason(
@@ -144,7 +151,7 @@ def _missing_secrets(topic: Topic, facts: Facts) -> Iterator[Reason]:
             )
 
 
-def _store_obstacles(
+def _store_blockers(
     topic: Topic, usable: Mapping[str, Usability], wanted: Objects, facts: Facts
 ) -> Iterator[Reason]:
     name = topic.spec.object_store_name
@@ -165,18 +172,21 @@ def _store_obstacles(
         )
 
 
-def _rivals(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Reason]:
+def _name_conflicts(topic: Topic, wanted: Objects, facts: Facts) -> Iterator[Reason]:
     """Refuse a topic if its name is already used in the object store.
 
     Two CephBucketTopics in different Kubernetes namespaces can have the same name. In Ceph they
     would be one topic, so one namespace would receive the events of the other.
     """
-    own = identity(topic)
-    known, every = records.named(TOPIC, own.name, facts), wanted.named(TOPIC, own.name)
-    for candidates in (known, map(identity, every)):
-        same = [one.namespace for one in candidates if one.store == own.store]
+    this_topic = identity(topic)
+    stored, described = (
+        records.named(TOPIC, this_topic.name, facts),
+        wanted.named(TOPIC, this_topic.name),
+    )
+    for candidates in (stored, map(identity, described)):
+        same = [other.namespace for other in candidates if other.store == this_topic.store]
         if same:
-            if min(same) != own.namespace:
+            if min(same) != this_topic.namespace:
                 yield _impossible(topic, "another namespace has this name; choose another name")
             return
 
@@ -186,8 +196,10 @@ def _impossible(topic: Topic, text: str) -> Reason:
 
 
 def status_fields(topic: Topic, facts: Facts) -> Mapping[str, Any]:
-    found = recorded(topic, facts)
+    stored = recorded(topic, facts)
     arn = (
-        {"ARN": f"arn:aws:sns:{found.zonegroup}::{found.name}"} if found and found.zonegroup else {}
+        {"ARN": f"arn:aws:sns:{stored.zonegroup}::{stored.name}"}
+        if stored and stored.zonegroup
+        else {}
     )
     return {**arn, "secrets": logins.for_status(topic)}

@@ -50,7 +50,7 @@ def removal(record: NotificationRecord, reason: str, facts: Facts) -> Notificati
 def of(
     child: Child[Any], *groups: Iterable[NotificationChange | Reason]
 ) -> Iterator[NotificationChange | Reason]:
-    """Yield work and reasons as those of one resource."""
+    """Yield the changes and reasons, each marked as belonging to the resource `child`."""
     for item in chain(*groups):
         if isinstance(item, NotificationChange):
             yield replace(item, change=replace(item.change, object=child.key))
@@ -59,17 +59,17 @@ def of(
 
 
 def to_plan(
-    found: Iterable[NotificationChange | Reason], notices: Iterable[Reason] = ()
+    changes_and_reasons: Iterable[NotificationChange | Reason], notices: Iterable[Reason] = ()
 ) -> ObjectPlan:
-    every = list(found)
-    due = [one for one in every if isinstance(one, NotificationChange)]
+    listed = list(changes_and_reasons)
+    pending = [step for step in listed if isinstance(step, NotificationChange)]
     variables = {
-        "notifications_topics": [one.entry for one in due if "bucket" not in one.entry],
-        "notifications_wanted": [one.entry for one in due if "bucket" in one.entry],
+        "notifications_topics": [step.entry for step in pending if "bucket" not in step.entry],
+        "notifications_wanted": [step.entry for step in pending if "bucket" in step.entry],
     }
     return ObjectPlan(
-        changes=tuple(one.change for one in due),
-        roles={"notifications": variables} if due else {},
-        blocked=tuple(one for one in every if isinstance(one, Reason)),
+        changes=tuple(step.change for step in pending),
+        roles={"notifications": variables} if pending else {},
+        blocked=tuple(reason for reason in listed if isinstance(reason, Reason)),
         notices=tuple(notices),
     )

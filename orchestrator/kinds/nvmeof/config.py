@@ -43,14 +43,14 @@ def _line(name: str, value: object) -> str:
 
 
 def text(gateway: str, spec: NvmeofGatewaySpec) -> str:
-    own: Sections = {
+    from_spec: Sections = {
         "gateway": {"name": gateway, "group": spec.group, "port": spec.ports.gateway_port},
         "discovery": {"port": spec.ports.discovery_port},
         "ceph": {"pool": spec.pool},
         "monitor": {"port": spec.ports.monitor_port},
     }
     merged: Sections = {}
-    for layer in (_FIXED, own, spec.nvmeof_config):
+    for layer in (_FIXED, from_spec, spec.nvmeof_config):
         for section, options in layer.items():
             # The gateway treats option names as case-insensitive, and refuses duplicate names.
             merged.setdefault(section, {}).update({key.lower(): options[key] for key in options})

@@ -66,7 +66,11 @@ def _cluster_settings(spec: NvmeofGatewaySpec, wanted: Objects, facts: Facts) ->
         cluster.ceph_version.image,
         cluster.ceph_version.image_pull_policy,
         cluster.network.provider == "host" or cluster.network.host_network,
-        [one.value for one in options if one.name == NVMEOF_IMAGE_OPTION and not spec.image],
+        [
+            option.value
+            for option in options
+            if option.name == NVMEOF_IMAGE_OPTION and not spec.image
+        ],
     )
 
 

@@ -22,10 +22,12 @@ def _check_group(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
 
 
 def _check_ports(spec: NvmeofGatewaySpec) -> Iterator[Finding]:
-    seen: dict[int, str] = {}
+    name_by_port: dict[int, str] = {}
     for name, port in spec.ports.model_dump(by_alias=True).items():
-        if seen.setdefault(port, name) != name:
-            yield Finding(("ports", name), f"is also the {seen[port]}", "use another port", port)
+        if name_by_port.setdefault(port, name) != name:
+            yield Finding(
+                ("ports", name), f"is also the {name_by_port[port]}", "use another port", port
+            )
 
 
 def _check_options(spec: NvmeofGatewaySpec) -> Iterator[Finding]:

@@ -37,8 +37,8 @@ def account_access(child: accounts.Account, wanted: Objects, facts: Facts) -> Ac
 
 
 def _access(name: str, store: str, wanted: Objects, facts: Facts) -> Access:
-    found = (one for one in wanted.of(planning.KIND) if one.key.name == store)
-    endpoint = next((_endpoint(child, facts) for child in found), "")
+    described = (child for child in wanted.of(planning.KIND) if child.key.name == store)
+    endpoint = next((_endpoint(child, facts) for child in described), "")
     if not endpoint:
         text = f"no RGW of object store {store} runs; `orchestrator run` starts them"
         return Access(problem=text)
@@ -54,13 +54,13 @@ def _endpoint(child: Child[ObjectStoreSpec], facts: Facts) -> str:
     store, spec = child.key.name, child.spec
     if spec.gateway.external_rgw_endpoints:
         return secrets.endpoint(child)
-    if told := addresses.advertised(spec) or addresses.virtual(child, facts):
-        return told
-    for found in found_gateways.find_gateways(facts):
-        if found.zone == store and found.daemon.running:
-            scheme = "https" if found.has_only_tls else "http"
+    if url := addresses.advertised(spec) or addresses.virtual(child, facts):
+        return url
+    for adopted in found_gateways.find_gateways(facts):
+        if adopted.zone == store and adopted.daemon.running:
+            scheme = "https" if adopted.has_only_tls else "http"
             return addresses.url(
-                scheme, found.bound_address or addresses.of_host(found.host), found.ports[0]
+                scheme, adopted.bound_address or addresses.of_host(adopted.host), adopted.ports[0]
             )
-    hosts = (host for host, one in gateways.existing_gateways(store, facts) if one.running)
+    hosts = (host for host, gateway in gateways.existing_gateways(store, facts) if gateway.running)
     return next((addresses.of_gateway(host, spec) for host in hosts), "")

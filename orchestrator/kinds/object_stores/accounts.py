@@ -44,7 +44,7 @@ def qualified_name(account: Account) -> str:
 def records(cluster: Cluster | None) -> Mapping[str, SiteRecord]:
     """Return what we have saved in the mons about each RGW account, by `<store>/<name>`.
 
-    Each record has three parts: a hash, the account's id, and the root user's id.
+    Each entry has three parts: a config hash, the account's id, and the root user's id.
     """
     return {
         name: SiteRecord(tuple(text.split("/")), taken=taken)
@@ -70,15 +70,18 @@ def ids(account: Account, facts: Facts) -> tuple[str, str]:
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreAccounts."""
     usable = planning.usability_by_store(wanted, view)
-    children = [one for one in wanted.of(KIND) if not one.deleting]
-    blocked = {one.key: about(one.key, blocking_reasons(one, usable, view)) for one in children}
+    children = [account for account in wanted.of(KIND) if not account.deleting]
+    blocked = {
+        account.key: about(account.key, blocking_reasons(account, usable, view))
+        for account in children
+    }
     changes: list[Change] = []
     variables: dict[str, list[Any]] = {}
-    for account in (one for one in children if not blocked[one.key]):
-        own, more = _plan_account(account, wanted, view)
-        changes += about(account.key, own)
-        for name in filter(more.get, more):
-            variables.setdefault(name, []).extend(more[name])
+    for account in (child for child in children if not blocked[child.key]):
+        account_changes, account_variables = _plan_account(account, wanted, view)
+        changes += about(account.key, account_changes)
+        for name in filter(account_variables.get, account_variables):
+            variables.setdefault(name, []).extend(account_variables[name])
     return ObjectPlan(
         changes=tuple(changes),
         roles={ROLE: variables} if variables else {},

@@ -10,8 +10,12 @@ from orchestrator.shared.ips import bracket_ipv6
 
 def advertised(spec: ObjectStoreSpec) -> str:
     """Return the URL in `advertiseEndpoint`. Empty if the store has none."""
-    told = spec.hosting and spec.hosting.advertise_endpoint
-    return f"http{'s' if told.use_tls else ''}://{told.dns_name}:{told.port}" if told else ""
+    endpoint = spec.hosting and spec.hosting.advertise_endpoint
+    return (
+        f"http{'s' if endpoint.use_tls else ''}://{endpoint.dns_name}:{endpoint.port}"
+        if endpoint
+        else ""
+    )
 
 
 def virtual(store: Child[ObjectStoreSpec], facts: Facts) -> str:

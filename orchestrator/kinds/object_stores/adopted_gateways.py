@@ -46,12 +46,12 @@ class AdoptedGateways(Gateways):
 
     @cached_property
     def _adopted(self) -> list[FoundGateway]:
-        found = found_gateways.find_gateways(self.view)
-        return [one for one in found if one.daemon.id in self.ids]
+        foreign = found_gateways.find_gateways(self.view)
+        return [gateway for gateway in foreign if gateway.daemon.id in self.ids]
 
     @property
     def _grows(self) -> bool:
-        return not any(self._obstacles())
+        return not any(self._growth_blockers())
 
     @property
     def _conf_options(self) -> dict[str, str]:
@@ -78,25 +78,25 @@ class AdoptedGateways(Gateways):
         return entry
 
     def shortfall(self) -> Iterator[Reason]:
-        obstacles = list(self._obstacles()) if self.lacking else []
-        for text in (*obstacles[:1], *self._fields_without_effect()):
+        blockers = list(self._growth_blockers()) if self.lacking else []
+        for text in (*blockers[:1], *self._fields_without_effect()):
             yield Reason(code="AdoptedStore", message=f"object store {self.store}: {text}")
-        if not obstacles:
+        if not blockers:
             yield from super().shortfall()
 
-    def _obstacles(self) -> Iterator[str]:
+    def _growth_blockers(self) -> Iterator[str]:
         """Yield the reasons why no gateway may be added to the adopted store."""
-        if missing := sorted({*self.ids} - {one.id for _, one in self.present}):
+        if missing := sorted({*self.ids} - {daemon.id for _, daemon in self.present}):
             yield (
                 f"no reachable host has {', '.join(missing)}; check {adoption.DAEMONS} "
                 "against `orchestrator daemons`"
             )
-        for one in self._adopted:
-            if one.zone != self.store:
-                yield f"no RGW is added, because {one.daemon.name} has no rgw_zone {self.store}"
-            if names := ", ".join(self._lacking_options(one)):
+        for adopted in self._adopted:
+            if adopted.zone != self.store:
+                yield f"no RGW is added, because {adopted.daemon.name} has no rgw_zone {self.store}"
+            if names := ", ".join(self._lacking_options(adopted)):
                 yield (
-                    f"no RGW is added, because it would differ from {one.daemon.name} in "
+                    f"no RGW is added, because it would differ from {adopted.daemon.name} in "
                     f"{names}; give the values in gateway.rgwConfig, but move secrets to the "
                     "section client.rgw of `ceph config`"
                 )
@@ -124,9 +124,9 @@ class AdoptedGateways(Gateways):
                 "gateway.instances removes no adopted RGW; remove it by hand, and from the "
                 f"annotation {adoption.DAEMONS}"
             )
-        if self._adopted and not any(gateway.port in one.ports for one in self._adopted):
+        if self._adopted and not any(gateway.port in adopted.ports for adopted in self._adopted):
             yield "gateway.port has no effect on adopted RGWs; change their rgw_frontends"
         given = options.given_options(self.spec) if self.count == len(self._adopted) else {}
         for name, value in given.items():
-            if all(one.options.get(name) != value for one in self._adopted):
+            if all(adopted.options.get(name) != value for adopted in self._adopted):
                 yield f"{name} has no effect on adopted RGWs; change it there by hand"

@@ -60,12 +60,12 @@ class ComparedStore:
         self.key, self.subject = child.key, Subject(Noun.OBJECT_STORE, self.name)
         zone = self.spec.zone.name
         self.site = sites.of_zone(zone, view.cluster, wanted) if zone else None
-        own = iter(()) if zone else self._own_pools(root=root)
+        own_pools = iter(()) if zone else self._own_pools(root=root)
         self._has_own_zone = not (zone or self.adopted)
         self._layout = StoreLayout(self.name, self.spec.shared_pools, view.cluster)
         self.wanted_pools = [
             replace(pool, take_over=takeover.is_allowed(child))
-            for pool in (_adopted_pools(own, self.spec, view) if self.adopted else own)
+            for pool in (_adopted_pools(own_pools, self.spec, view) if self.adopted else own_pools)
         ]
         self.stored = pools.plan_pools(
             self.wanted_pools, view.cluster, crush_roots.of_cluster(wanted)
@@ -73,8 +73,10 @@ class ComparedStore:
         self._platform = view.platform
         self.gateways = self._gateways(self.spec)
         self.refused_pools: tuple[Reason, ...] = ()
-        whole = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
-        if self.stored.blocked and self.gateways.present and whole:  # its clients need no change
+        all_pools_exist = all(pool.name in known.pools(view.cluster) for pool in self.wanted_pools)
+        if (
+            self.stored.blocked and self.gateways.present and all_pools_exist
+        ):  # its clients need no change
             self.refused_pools, self.stored = self.stored.blocked, ObjectPlan()
         self._withheld = self._withhold_later_fields()
         self.secrets = GatewaySecrets(self.name, self.gateways.spec, view)
@@ -90,7 +92,9 @@ class ComparedStore:
         return Gateways(store=self.name, spec=spec, cluster=cluster, view=facts, site=self.site)
 
     def _withhold_later_fields(self) -> list[str]:
-        """Keep a newer orchestrator from restarting gateways only because it knows more fields.
+        """Drop the fields that would restart gateways only because this release knows them.
+
+        Return the paths of the dropped fields.
 
         Earlier releases stored no settings beside a daemon's hash, and refused stores with Vault.
         """
@@ -133,7 +137,7 @@ class ComparedStore:
             text += "zone" if self.spec.zone.name else "sharedPools"
             yield Reason(code="ObjectStoreImpossible", message=text)
         if self._has_own_zone:
-            yield from self._own_zone_obstacles()
+            yield from self._own_zone_blockers()
         yield from self.secrets.missing()
         yield from self.secrets.lost_names(consent.names_to_lose(self._child.annotations))
         if self.gateways.plan.work:  # else an expired certificate would also hold up new users
@@ -141,7 +145,7 @@ class ComparedStore:
         if self.gateways.lacking >= self.gateways.count:
             yield from self.gateways.shortfall()
 
-    def _own_zone_obstacles(self) -> Iterator[Reason]:
+    def _own_zone_blockers(self) -> Iterator[Reason]:
         if not self.gateways.present:
             yield from found_gateways.new_realm_obstacles(f"object store {self.name}", self._facts)
         yield from list(self._layout.refusals()) or zone_obstacles.pool_obstacles(
@@ -154,8 +158,8 @@ class ComparedStore:
         return (*self.stored.changes, *self._creation(), *gateways)
 
     def _creation(self) -> Iterator[Change]:
-        on_silent_hosts = self.gateways.all_ids and not self.gateways.plan.changes
-        if not (self.gateways.present or on_silent_hosts):
+        on_unreachable_hosts = self.gateways.all_ids and not self.gateways.plan.changes
+        if not (self.gateways.present or on_unreachable_hosts):
             gateway = self.spec.gateway
             reason = f"served on port {gateway.port or gateway.secure_port}"
             yield Change(action=Action.CREATE, subject=self.subject, reason=reason)
@@ -184,8 +188,8 @@ class ComparedStore:
         """The URLs at which other zones reach the gateways. None if that is not sure yet."""
         if isinstance(self.gateways, PodGateways):
             return [secrets.endpoint(self._child)]
-        if told := addresses.advertised(self.spec):
-            return [told]
+        if advertised := addresses.advertised(self.spec):
+            return [advertised]
         urls = [addresses.of_gateway(host, self.spec) for host in self.gateways.hosts]
         return None if self.gateways.plan.unseen or self.gateways.plan.ports_taken else urls
 
@@ -237,13 +241,13 @@ class ComparedStore:
 
 
 def _adopted_pools(
-    own: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
+    own_pools: Iterator[WantedPool], spec: ObjectStoreSpec, facts: Facts
 ) -> Iterator[WantedPool]:
     """Yield the existing pools of an adopted object store.
 
     These pools get only the settings in the manifest, without our default for `pg_num_min`.
     """
-    there = known.pools(facts.cluster)
-    for pool in own:
-        if pool.name in there:
+    existing = known.pools(facts.cluster)
+    for pool in own_pools:
+        if pool.name in existing:
             yield pool if pool.name.endswith(DATA) else replace(pool, spec=spec.metadata_pool)

@@ -48,7 +48,7 @@ def differs(fields: list[str]) -> str:
 
 
 def is_same_size(present: int, wanted: int) -> bool:
-    """`radosgw-admin` rounds a quota up to whole KiB."""
+    """Return whether a size quota is as wanted. `radosgw-admin` rounds it up to whole KiB."""
     return present in ({wanted, wanted + -wanted % _KIB} if wanted >= 0 else {-1})
 
 
@@ -76,7 +76,10 @@ def user_differences(wanted: Mapping[str, Any], user: User) -> tuple[Delta, ...]
 
 
 def suspension_notices(name: str, store: str, facts: Facts) -> Iterator[Reason]:
-    """No manifest speaks of this, and an admin who locks a user out has a reason."""
+    """Yield a notice if the user is suspended.
+
+    We do not undo that: no manifest has a field for it, and the admin had a reason.
+    """
     user = of_store(store, facts).users.get(name)
     if user and user.suspended:
         text = f"user {name} of object store {store} is suspended, so its requests are refused; "

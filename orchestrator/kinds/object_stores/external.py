@@ -49,7 +49,11 @@ def plan(store: Store, facts: Facts) -> ObjectPlan:
 
 
 def is_usable(store: Store, facts: Facts) -> bool:
-    """Applications keep their address until the gateways have answered at a new one."""
+    """Return whether users and buckets can be made in the store, now or after this run.
+
+    It is not usable while a change is pending, so that applications keep their address until the
+    gateways have answered at the new one.
+    """
     return sites.is_external(store.key.name, facts.cluster) != bool(plan(store, facts).changes)
 
 

@@ -85,10 +85,10 @@ def realm_input(store: str, facts: Facts, wanted: Objects | None = None) -> dict
         will_share and f"{store}{_META}" not in known.pools(facts.cluster)
     ):
         return sites.Site(store, store, store).as_input
-    found = next((one for one in find_gateways(facts) if one.zone == store), None)
-    if found is None:
+    adopted = next((gateway for gateway in find_gateways(facts) if gateway.zone == store), None)
+    if adopted is None:
         return {}
-    return {name.removeprefix("rgw_"): found.options.get(name, "") for name in REALM_OPTIONS}
+    return {name.removeprefix("rgw_"): adopted.options.get(name, "") for name in REALM_OPTIONS}
 
 
 def is_realm_unknown(store: Child[Any], facts: Facts) -> bool:
@@ -107,8 +107,14 @@ def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
     gateway would switch to the new realm at its next restart. A new object store is refused
     too, because it needs a new realm.
     """
-    running = (one for one in find_gateways(facts) if one.daemon.running or one.daemon.enabled)
-    if names := [one.daemon.name for one in running if not one.options.get("rgw_realm")]:
+    running = (
+        gateway
+        for gateway in find_gateways(facts)
+        if gateway.daemon.running or gateway.daemon.enabled
+    )
+    if names := [
+        gateway.daemon.name for gateway in running if not gateway.options.get("rgw_realm")
+    ]:
         text = (
             f"{subject} needs a new realm, which {', '.join(names)} could serve instead "
             "of the present buckets after a restart; first put the present zone into a realm, and "
@@ -119,14 +125,14 @@ def new_realm_obstacles(subject: str, facts: Facts) -> Iterator[Reason]:
 
 def is_made_here(daemon: Daemon) -> bool:
     store = daemon.id.rpartition(".")[0]
-    ours = daemon.record or not daemon.running  # an interrupted creation leaves no record
+    ours = daemon.record or not daemon.running  # an interrupted creation leaves no config hash
     return bool(store and ours and belongs_to_store(store, daemon.id))
 
 
 def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
     sections = file_options.sections_of(daemon)
     shared = _stored_options(cluster, *_SHARED_SECTIONS)
-    own = _stored_options(
+    own_options = _stored_options(
         cluster,
         *(
             who
@@ -135,16 +141,22 @@ def read_gateway(host: Host, daemon: Daemon, cluster: Cluster) -> FoundGateway:
         ),
     )
     for section in reversed(sections):
-        own |= host.conf.sections.get(section, {})
+        own_options |= host.conf.sections.get(section, {})
     running = host.running_options.get(daemon.name, {})
-    own |= {name: one.value for name, one in running.items() if one.source != "override"}
-    options = {name: value for name, value in (shared | own).items() if name.startswith("rgw_")}
+    own_options |= {
+        name: option.value for name, option in running.items() if option.source != "override"
+    }
+    options = {
+        name: value for name, value in (shared | own_options).items() if name.startswith("rgw_")
+    }
     return FoundGateway(
         host=host,
         daemon=daemon,
         zone=options.get("rgw_zone") or _only_zone(cluster),
         options=options,
-        own_options={name: own[name] for name in sorted({*options} & {*own} - _NOT_INHERITED)},
+        own_options={
+            name: own_options[name] for name in sorted({*options} & {*own_options} - _NOT_INHERITED)
+        },
     )
 
 
@@ -153,7 +165,12 @@ def _stored_options(cluster: Cluster, *sections: str) -> dict[str, str]:
 
     A later section overrides an earlier one.
     """
-    return {one.name: one.value for who in sections for one in cluster.config if one.who == who}
+    return {
+        option.name: option.value
+        for who in sections
+        for option in cluster.config
+        if option.who == who
+    }
 
 
 def zones_with_pools(cluster: Cluster | None) -> list[str]:

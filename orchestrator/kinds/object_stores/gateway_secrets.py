@@ -28,8 +28,10 @@ def names(store: Child[ObjectStoreSpec]) -> tuple[str, ...]:
     if store.spec.gateway.external_rgw_endpoints:
         return external.secret_names(store)
     sources = options.secret_options(store.spec) | _files_everywhere(store.spec)
-    own = options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
-    return tuple(sorted({own, *(source.name for source in sources.values())} - {""}))
+    certificate = (
+        options.certificate_secret_name(store.spec) if store.spec.gateway.secure_port else ""
+    )
+    return tuple(sorted({certificate, *(source.name for source in sources.values())} - {""}))
 
 
 def _files_everywhere(spec: ObjectStoreSpec) -> dict[str, SecretValue]:
@@ -67,7 +69,7 @@ class GatewaySecrets:
 
     @cached_property
     def _files(self) -> dict[str, SecretValue]:
-        """By their names. A name that is a path says where a gateway on a host sees the file."""
+        """The files from Secrets, by name. A name that is a path is where a host's RGW sees it."""
         files = _files_everywhere(self.spec)
         if not self.facts.platform.has_secrets:
             files |= self._certificate()
@@ -101,9 +103,10 @@ class GatewaySecrets:
 
     @property
     def environment(self) -> dict[str, str]:
-        """Gateways read these values at their start, so new ones must change their process.
+        """A variable with a hash of the Secrets, so that gateways restart when a value changes.
 
-        The hash is short, so that many guesses match it. Another form would restart all of them.
+        The hash is short, so that it does not help to guess a secret. Changing its format would
+        restart all gateways.
         """
         values = {name: self._digest(at) for name, at in (self._options | self._files).items()}
         if self._first_certificate and self._first_certificate != self._mounted_certificate:
@@ -127,7 +130,7 @@ class GatewaySecrets:
 
     @property
     def _noted(self) -> CertificateNote:
-        """What the mons know of the certificates of pods, whose files no look reads."""
+        """What the mons have stored about the pods' certificate. The facts lack the pods' files."""
         note = self.facts.requests.certificates.get(self.store)
         return note if note and self._certificate_name else CertificateNote()
 
@@ -136,15 +139,15 @@ class GatewaySecrets:
         return self._noted.digest
 
     def plan_certificate_note(self, *, is_served: bool) -> ObjectPlan:
-        """Note the first certificate of the pods, and the names that they serve.
+        """Plan to store the digest of the pods' first certificate, and the names that they serve.
 
-        Only a later one changes the pods. So those of Rook or of 0.1 need no restart.
+        Only a later certificate changes the pods. So those of Rook or of 0.1 need no restart.
         """
         names = certificates.by_secret(self.facts).get(self._certificate_name, Certificate()).names
         note = {"digest": self._first_certificate or self._mounted_certificate}
         note |= {"names": " ".join(names)} if names else {}
-        is_due = not self._first_certificate or (is_served and note != self._noted.document)
-        if not (is_due and self._mounted_certificate):
+        needs_note = not self._first_certificate or (is_served and note != self._noted.document)
+        if not (needs_note and self._mounted_certificate):
             return ObjectPlan()
         subject = Subject(Noun.OBJECT_STORE, self.store).part("certificate")
         why = "it is noted, so that a renewed one restarts the RGWs"

@@ -182,11 +182,11 @@ class Gateways:
         """Return one gateway as input for the Ansible role `rgw`."""
         limits = self._limits.limits
         settings = self._conf_options
-        own: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
-        own |= self._given(name)
-        if ports := [held.port for held in self._ports]:
-            own |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
-        return {**own, "resources": limits} if limits else own
+        fields: dict[str, Any] = {"id": name, "record": self.record(name), "settings": settings}
+        fields |= self._given(name)
+        if ports := [listener.port for listener in self._ports]:
+            fields |= {"port": ports[0], **({"more_ports": ports[1:]} if ports[1:] else {})}
+        return {**fields, "resources": limits} if limits else fields
 
     def shortfall(self) -> Iterator[Reason]:
         """Report why gateways are missing or unreachable: too few hosts, or a closed port."""

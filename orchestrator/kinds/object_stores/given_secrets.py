@@ -17,7 +17,10 @@ from orchestrator.shared.kube_names import NAME_LIMIT
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seen:
-    """A value in a Secret of Kubernetes. `digest` is for our record, `in_ceph` for a look."""
+    """The digests of a value in a Kubernetes Secret.
+
+    `digest` goes into our config hash. `in_ceph` is the digest that the facts show for this value.
+    """
 
     secret: str
     digest: str
@@ -41,7 +44,10 @@ def beside(resource: Raw, name: str, around: Surroundings) -> Raw | None:
 
 
 def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
-    """`reference` has a `name` and a `key`. On hosts the values are in the inventory instead."""
+    """Read the value that `reference` names with its `name` and `key`.
+
+    Return None if it is missing, and on hosts, where the values are in the inventory.
+    """
     name = text_at(reference, "name")
     secret = beside(resource, name, around)
     if not (value := text_at(secret, "data", text_at(reference, "key"))):
@@ -56,18 +62,25 @@ def read(resource: Raw, reference: Raw, around: Surroundings) -> Seen | None:
     )
 
 
-def refusal(name: str, seen: Seen | None, user: str, facts: Facts) -> Reason | None:
+def refusal(name: str, secret_value: Seen | None, user: str, facts: Facts) -> Reason | None:
     """Return why `user` cannot have a value that exists, in its namespace or in the inventory."""
     if not facts.platform.has_secrets:
         return unreadable_secrets.refusal(name, user, facts)
-    if seen and seen.encrypted:
-        unreadable = UnreadableSecret(problem=seen.encrypted, encrypted=True)
+    if secret_value and secret_value.encrypted:
+        unreadable = UnreadableSecret(problem=secret_value.encrypted, encrypted=True)
         return unreadable_secrets.reason(name, user, unreadable)
     return None
 
 
 def for_status(values: Iterable[Seen], namespace: str) -> list[dict[str, str]]:
     return [
-        {"name": name, "namespace": namespace, "resourceVersion": seen.version, "uid": seen.uid}
-        for name, seen in sorted({seen.secret: seen for seen in values}.items())
+        {
+            "name": name,
+            "namespace": namespace,
+            "resourceVersion": secret_value.version,
+            "uid": secret_value.uid,
+        }
+        for name, secret_value in sorted(
+            {secret_value.secret: secret_value for secret_value in values}.items()
+        )
     ]

@@ -24,8 +24,8 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     site = served_site(child, cluster)
     if not site and sites.kind_with_name(store, cluster):
         return ObjectPlan()  # the realm, zone and pools of this name belong to other resources
-    own = () if site else owners.created_pools(planning.KIND, store, cluster)
-    names = [pool.name for pool in own if pool.name != RGW_ROOT_POOL]  # all stores share it
+    created = () if site else owners.created_pools(planning.KIND, store, cluster)
+    names = [pool.name for pool in created if pool.name != RGW_ROOT_POOL]  # all stores share it
     pools = [] if spec.preserve_pools_on_delete else names
     running = {daemon.id: host.name for host, daemon in gateways.existing_gateways(store, facts)}
     ids = sorted({*running, *_gateway_ids_with_keys(store, cluster)})
@@ -39,7 +39,7 @@ def plan(child: Child[ObjectStoreSpec], facts: Facts, cluster: Cluster) -> Objec
     entry: dict[str, Any] = {
         "name": store,
         "pools": pools,
-        "gateways": [{"id": one, "settings": settings} for one in ids],
+        "gateways": [{"id": gateway_id, "settings": settings} for gateway_id in ids],
         **(site.as_input if site else {}),
         **({"shared_pool": shared} if shared else {}),
     }
@@ -79,7 +79,7 @@ def _gateway_removals(store: str, running: dict[str, HostName]) -> Iterator[Chan
 def created_stores(facts: Facts) -> Iterator[Child[ObjectStoreSpec]]:
     """Yield each CephObjectStore that we created.
 
-    We find these stores by the records in the mons and by the owner tags of the pools.
+    We find these stores by our entries in the mons and by the owner tags of the pools.
     """
     if facts.cluster is None:
         return

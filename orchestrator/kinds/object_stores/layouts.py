@@ -13,7 +13,10 @@ from orchestrator.shared.stored import STORE_LAYOUT
 
 
 class StoreLayout:
-    """Placements and storage classes are only added, because Ceph moves no data between pools."""
+    """Compares the layout that a store wants with the layout of its zone.
+
+    Placements and storage classes are only added, because Ceph moves no data between pools.
+    """
 
     def __init__(self, store: str, shared: SharedPools, cluster: Cluster | None) -> None:
         self._store, self._cluster = store, cluster

@@ -18,7 +18,7 @@ FRONTENDS = rgw_frontends.OPTION
 SERVING_CERTIFICATE = "service.beta.openshift.io/serving-cert-secret-name"
 """If a Service has this annotation, OpenShift creates a Secret with a certificate for it."""
 
-_RECORDED = {
+_LOGGING = {
     "rgw_enable_usage_log": "true",
     "rgw_log_nonexistent_bucket": "true",
     "rgw_log_object_name_utc": "true",
@@ -172,7 +172,7 @@ def mon_config_options(spec: ObjectStoreSpec) -> dict[str, str]:
     """Return the options that gateways in Kubernetes read from the mon config database."""
     # Rook stores this option too, and its `false` would stay in effect if we said nothing.
     sync = {"rgw_run_sync_thread": "true", **_sync_options(spec)}
-    usual = {**_RECORDED, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
+    usual = {**_LOGGING, **sync, **dict(_swift_options(spec)), **keystone_options(spec)}
     secret = secret_options(spec)
     return {name: usual[name] for name in usual if name not in secret} | _plain_config(spec)
 

@@ -9,15 +9,19 @@ from orchestrator.model.facts import Facts
 from orchestrator.model.objects import Child
 
 NAME = "[a-zA-Z0-9._-]+"
-"""As in Rook. Ceph reads a slash as the start of the class, and trims spaces in a header."""
+"""The pattern for the name of a placement or storage class, as in Rook.
+
+Ceph reads a slash as the start of the class, and trims spaces in a header.
+"""
 
 
 def obstacles(
     placement: str, storage_class: str, store: Child[ObjectStoreSpec], facts: Facts
 ) -> Iterator[tuple[str, bool]]:
-    """Say if the store's zone lacks this pair, and whether the manifest is about to add it.
+    """Yield (message, is coming) if the store's zone lacks this placement or storage class.
 
-    An empty name fits all. If the zone was not read, the gateway decides.
+    "Is coming" means that the manifest is about to add it. An empty name fits all. If the zone was
+    not read, yield nothing, and the gateway decides.
     """
     if not (placement or storage_class) or is_external(store.spec):
         return

@@ -30,25 +30,25 @@ ROLE = "object_stores"
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStores."""
-    found = list(_compare_stores(wanted, view))
-    due = [one for one in found if one.changes and not one.blocked]
-    own = ObjectPlan(
-        changes=tuple(change for one in due for change in about(one.key, one.changes)),
-        roles=_roles(due),
+    compared = list(_compare_stores(wanted, view))
+    changed = [store for store in compared if store.changes and not store.blocked]
+    store_plan = ObjectPlan(
+        changes=tuple(change for store in changed for change in about(store.key, store.changes)),
+        roles=_roles(changed),
         hosts=host_variables(
-            rgw_daemons=(work for store in due for work in store.gateways.plan.work),
-            rgw_removed=(work for store in due for work in store.gateways.plan.surplus),
+            rgw_daemons=(work for store in changed for work in store.gateways.plan.work),
+            rgw_removed=(work for store in changed for work in store.gateways.plan.surplus),
         ),
         later=tuple(
             change
-            for store in found
+            for store in compared
             if not store.blocked
             for change in about(store.key, store.gateways.plan.later)
         ),
-        placement_groups=sum(one.stored.placement_groups for one in due),
+        placement_groups=sum(store.stored.placement_groups for store in changed),
         blocked=tuple(
             reason
-            for store in found
+            for store in compared
             for reason in about(
                 store.key,
                 store.refused_pools,
@@ -57,20 +57,22 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
                 store.secrets.certificate_refusals(),
             )
         ),
-        notices=tuple(reason for one in found for reason in about(one.key, one.notices)),
+        notices=tuple(reason for store in compared for reason in about(store.key, store.notices)),
     )
-    local = {store.key for store in found}
+    local = {store.key for store in compared}
     others = (store for store in wanted.of(KIND) if not store.deleting and store.key not in local)
     noted = (
-        one.secrets.plan_certificate_note(is_served=not one.gateways.plan.work).about(one.key)
-        for one in found
-        if not one.blocked and not any(one.secrets.certificate_refusals())
+        store.secrets.plan_certificate_note(is_served=not store.gateways.plan.work).about(store.key)
+        for store in compared
+        if not store.blocked and not any(store.secrets.certificate_refusals())
     )
-    return joined([own, *noted, *(external.plan(store, view).about(store.key) for store in others)])
+    return joined(
+        [store_plan, *noted, *(external.plan(store, view).about(store.key) for store in others)]
+    )
 
 
 class Usability(Enum):
-    """A run waits for a store that is coming, and not for one that is refused."""
+    """Whether a store can get users and buckets. A run waits for COMING, but not for REFUSED."""
 
     USABLE = auto()
     COMING = auto()
@@ -87,11 +89,14 @@ def usability_by_store(wanted: Objects, view: View) -> Mapping[str, Usability]:
         for store in wanted.of(KIND)
         if is_external(store.spec) and not store.deleting
     }
-    return elsewhere | {one.name: _usability(one) for one in _compare_stores(wanted, view)}
+    return elsewhere | {store.name: _usability(store) for store in _compare_stores(wanted, view)}
 
 
 def _usability(store: ComparedStore) -> Usability:
-    """Users and buckets need none of the Secrets of a store whose gateways are there."""
+    """Return whether a store can get users and buckets.
+
+    If its gateways exist, a problem with their Secrets does not count.
+    """
     blocked = [
         reason
         for reason in store.blocked
@@ -99,7 +104,7 @@ def _usability(store: ComparedStore) -> Usability:
     ]
     if not blocked:
         return Usability.USABLE
-    return Usability.COMING if any(one.transient for one in blocked) else Usability.REFUSED
+    return Usability.COMING if any(reason.transient for reason in blocked) else Usability.REFUSED
 
 
 def _concerns_only_gateways(reason: Reason) -> bool:
@@ -110,7 +115,10 @@ def waiting_text(subject: str, store: Child[ObjectStoreSpec], facts: Facts) -> s
     """Say what a user or a claim waits for. An external store is Ready without its Secret."""
     lacks = external.plan(store, facts).notices if is_external(store.spec) else ()
     return "; ".join(
-        (f"{subject} waits for its object store {store.key.name}", *(one.message for one in lacks))
+        (
+            f"{subject} waits for its object store {store.key.name}",
+            *(notice.message for notice in lacks),
+        )
     )
 
 
@@ -144,7 +152,7 @@ def _compare_stores(wanted: Objects, view: View) -> Iterator[ComparedStore]:
     This also prevents port conflicts. For example, if store A uses port 80 on a host, and store B
     needs port 80 too, then B's new gateways go to other hosts.
     """
-    children = [one for one in wanted.of(KIND) if not one.deleting]
+    children = [child for child in wanted.of(KIND) if not child.deleting]
     named = {RGW_ROOT_POOL} & zone_obstacles.block_pools(wanted)
     if zone_pools.has_root(view) or wanted.of(sites.REALM):  # the plan of a realm creates it
         named.add(RGW_ROOT_POOL)
@@ -171,19 +179,19 @@ def _roles(stores: list[ComparedStore]) -> Mapping[str, Mapping[str, Any]]:
     """
     stored = [
         pool
-        for one in stores
-        for pool in one.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
+        for store in stores
+        for pool in store.stored.roles.get(pools.ROLE, {}).get(pools.VARIABLE, ())
     ]
     roles: dict[str, Mapping[str, Any]] = {pools.ROLE: {pools.VARIABLE: stored}} if stored else {}
-    if zones := [one.entry for one in stores if not one.adopted]:
+    if zones := [store.entry for store in stores if not store.adopted]:
         roles[ROLE] = {"object_stores_wanted": zones}
     if hidden := [setting for store in stores for setting in store.secret_settings.values()]:
         roles[ROLE] = {**roles[ROLE], "object_stores_secret_settings": hidden}
-    if any(one.gateways.plan.changes for one in stores):
+    if any(store.gateways.plan.changes for store in stores):
         settings = [
             {"section": section, "name": name, "value": value}
-            for one in stores
-            for section, name, value in one.gateways.settings
+            for store in stores
+            for section, name, value in store.gateways.settings
         ]
         roles["rgw"] = {"rgw_settings": settings} if settings else {}
     return roles

@@ -83,16 +83,16 @@ class PodGateways:
             reason=f"{self.count} wanted for {owner}",
         )
         plan = in_pods.plan(wanted, self.view, self._starting)
-        # The role also writes the Deployment, which must not get a new image before its turn.
-        held = any(self.view.turn(host, daemon).held for host, daemon in self.present)
+        # The role also writes the Deployment, which gets a new image only when an upgrade says so.
+        pinned = any(self.view.turn(host, daemon).held for host, daemon in self.present)
         names = [*(name for _, name, _ in self.settings), *self._dropped_options()]
-        if plan.work or held or turns.is_image_ahead(self.view) or not names:
+        if plan.work or pinned or turns.is_image_ahead(self.view) or not names:
             return plan
         reason = f"options {', '.join(names)}"
         change = Change(action=Action.UPDATE, subject=Subject(RGW, self._id), reason=reason)
-        place = pod_daemons.ansible_host(self.view)
+        ansible_host = pod_daemons.ansible_host(self.view)
         return replace(
-            plan, work=(DaemonChange(change=change, host=place, entry=self.entry(self._id)),)
+            plan, work=(DaemonChange(change=change, host=ansible_host, entry=self.entry(self._id)),)
         )
 
     @cached_property
@@ -100,11 +100,15 @@ class PodGateways:
         """The options to set in the mon config database, each as (section, name, value)."""
         section = RGW.about.entity(self._id)
         config = self.view.cluster.config if self.view.cluster else ()
-        known = {one.name: one.value for one in config if one.section == section and not one.mask}
+        stored = {
+            option.name: option.value
+            for option in config
+            if option.section == section and not option.mask
+        }
         return tuple(
             (section, name, value)
             for name, value in options.mon_config_options(self.spec).items()
-            if not option_values.are_equivalent(known.get(name, ""), value)
+            if not option_values.are_equivalent(stored.get(name, ""), value)
         )
 
     @property

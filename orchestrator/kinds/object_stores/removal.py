@@ -64,8 +64,8 @@ def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
     if metadata_pool(spec.shared_pools) and _has_leftovers(store, [], cluster):
         return _leave_in_ceph(child, cluster)
     described = planning.manifest_pool_names(store, spec)
-    there = any(pool.name in described for pool in cluster.pools or ())
-    if there and not owners.managed_pools(planning.KIND, store, cluster):
+    has_pools = any(pool.name in described for pool in cluster.pools or ())
+    if has_pools and not owners.managed_pools(planning.KIND, store, cluster):
         return _leave_in_ceph(child, cluster)
     pools = [] if spec.preserve_pools_on_delete else _pools_to_delete(store, described, cluster)
     if not _has_leftovers(store, pools, cluster):
@@ -76,7 +76,10 @@ def _with_own_zone(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPla
 
 
 def _leave_in_ceph(child: Child[ObjectStoreSpec], cluster: Cluster) -> ObjectPlan:
-    """Kubernetes deletes Rook's gateways with the resource, so buckets hold it all the same."""
+    """Plan to leave a store that is not ours in Ceph, after a check for buckets.
+
+    Kubernetes deletes Rook's gateways with the resource, so buckets block the deletion anyway.
+    """
     store, spec = child.key.name, child.spec
     if cluster.made is None:
         return ObjectPlan(blocked=(UNKNOWN,))
@@ -98,9 +101,9 @@ def _removal(child: Child[ObjectStoreSpec], what: dict[str, Any], cluster: Clust
         **what,
         "gateways": [{"id": daemon_id(store)}],
         "settings": [
-            {"section": one.section, "name": one.name}
-            for one in cluster.config
-            if one.section == user
+            {"section": option.section, "name": option.name}
+            for option in cluster.config
+            if option.section == user
         ],
     }
     return ObjectPlan(changes=(change,), roles={planning.ROLE: {"object_stores_removed": [entry]}})
@@ -117,13 +120,13 @@ def _pools_to_delete(store: str, manifest_pools: list[str], cluster: Cluster) ->
     - We adopted the pool, and `<store>.rgw.meta` exists. That metadata pool lets us check for
       buckets before we delete anything.
     """
-    there = {pool.name for pool in cluster.pools or ()}
-    own = {
+    existing = {pool.name for pool in cluster.pools or ()}
+    deletable = {
         pool.name
         for pool in owners.managed_pools(planning.KIND, store, cluster)
-        if f"{store}.rgw.meta" in there or owners.is_disposable(pool, cluster)
+        if f"{store}.rgw.meta" in existing or owners.is_disposable(pool, cluster)
     }
-    return [name for name in manifest_pools if name in own or name not in there]
+    return [name for name in manifest_pools if name in deletable or name not in existing]
 
 
 def _unsupported_store_reason(store: str) -> Reason:
@@ -146,5 +149,7 @@ def _has_leftovers(store: str, pools: list[str], cluster: Cluster) -> bool:
     The user is deleted last. So if the user exists, the store's removal is unfinished.
     """
     user = RGW.about.entity(daemon_id(store))
-    there = {pool.name for pool in cluster.pools or ()}
-    return any(one.entity == user for one in cluster.auth) or not there.isdisjoint(pools)
+    existing = {pool.name for pool in cluster.pools or ()}
+    return any(ceph_user.entity == user for ceph_user in cluster.auth) or not existing.isdisjoint(
+        pools
+    )

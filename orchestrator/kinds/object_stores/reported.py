@@ -17,9 +17,9 @@ def status_fields(child: Child[ObjectStoreSpec], facts: Facts) -> Mapping[str, A
     They are the endpoints, plus `replicas` and `selector` for the scale subresource.
     """
     plain, secure = endpoints(child)
-    told = {"endpoint": plain, "secureEndpoint": secure}
+    urls = {"endpoint": plain, "secureEndpoint": secure}
     return {
-        "info": {name: listed[0] for name, listed in told.items() if listed},
+        "info": {name: listed[0] for name, listed in urls.items() if listed},
         "endpoints": {"insecure": plain, "secure": secure},
         "replicas": 0 if is_external(child.spec) else max(1, child.spec.gateway.instances),
         "selector": "" if is_external(child.spec) else _selector(child),
@@ -34,15 +34,15 @@ def endpoints(child: Child[ObjectStoreSpec]) -> tuple[list[str], list[str]]:
     `externalRgwEndpoints`.
     """
     gateway = child.spec.gateway
-    others = [one.hostname or one.ip for one in gateway.external_rgw_endpoints]
-    names = [bracket_ipv6(one) for one in others] or [options.service_dns_name(child.key)]
+    others = [endpoint.hostname or endpoint.ip for endpoint in gateway.external_rgw_endpoints]
+    names = [bracket_ipv6(address) for address in others] or [options.service_dns_name(child.key)]
     plain = [f"http://{name}:{gateway.port}" for name in names if gateway.port]
     secure = [f"https://{name}:{gateway.secure_port}" for name in names if gateway.secure_port]
-    told = child.spec.hosting and child.spec.hosting.advertise_endpoint
-    if told and told.use_tls:
-        return plain, [f"https://{told.dns_name}:{told.port}", *secure]
-    if told:
-        return [f"http://{told.dns_name}:{told.port}", *plain], secure
+    advertised = child.spec.hosting and child.spec.hosting.advertise_endpoint
+    if advertised and advertised.use_tls:
+        return plain, [f"https://{advertised.dns_name}:{advertised.port}", *secure]
+    if advertised:
+        return [f"http://{advertised.dns_name}:{advertised.port}", *plain], secure
     return plain, secure
 
 

@@ -51,16 +51,18 @@ def _check_shared_names(spec: WithPools) -> Iterator[Finding]:
 
 def _check_placements(spec: WithPools) -> Iterator[Finding]:
     placements = spec.shared_pools.pool_placements
-    for index, one in enumerate(placements):
+    for index, placement in enumerate(placements):
         path, earlier = ("sharedPools", "poolPlacements", index), placements[:index]
-        if any(other.name == one.name for other in earlier):
-            yield Finding((*path, "name"), "names a second placement", "keep one", one.name)
-        if one.default and any(other.default for other in earlier):
+        if any(other.name == placement.name for other in earlier):
+            yield Finding((*path, "name"), "names a second placement", "keep one", placement.name)
+        if placement.default and any(other.default for other in earlier):
             yield Finding((*path, "default"), "is true for a second placement", "keep one default")
-        if one.name == shared_pools.DEFAULT and not one.default:
-            yield Finding((*path, "name"), "is only for the default", "add default: true", one.name)
+        if placement.name == shared_pools.DEFAULT and not placement.default:
+            yield Finding(
+                (*path, "name"), "is only for the default", "add default: true", placement.name
+            )
         names = [shared_pools.STANDARD]
-        for number, storage in enumerate(one.storage_classes):
+        for number, storage in enumerate(placement.storage_classes):
             if storage.name in names:
                 where = (*path, "storageClasses", number, "name")
                 yield Finding(where, "is taken", "use another name", storage.name)

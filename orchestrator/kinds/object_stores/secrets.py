@@ -29,7 +29,7 @@ def _present(owner: Child[Any], facts: Facts) -> tuple[UserSecret, ...]:
 
 
 def key_names(store: str, user: str) -> dict[str, str]:
-    """Two stores may each have a user of this name."""
+    """Return the ids of a user's two keys. They name the store, as users are unique only there."""
     return {"AccessKey": f"{store}/{user}/access_key", "SecretKey": f"{store}/{user}/secret_key"}
 
 
@@ -86,14 +86,14 @@ def endpoint(store: Child[ObjectStoreSpec]) -> str:
     Prefer `advertiseEndpoint`, then HTTPS, then HTTP.
     """
     plain, secure = reported.endpoints(store)
-    told = store.spec.hosting and store.spec.hosting.advertise_endpoint
-    ordered = (*plain, *secure) if told and not told.use_tls else (*secure, *plain)
+    advertised = store.spec.hosting and store.spec.hosting.advertise_endpoint
+    ordered = (*plain, *secure) if advertised and not advertised.use_tls else (*secure, *plain)
     return next(iter(ordered), "")
 
 
 def status_fields(user: Child[ObjectStoreUserSpec], facts: Facts) -> Mapping[str, Any]:
     """Return the fields of the status that only CephObjectStoreUsers have."""
     name = secret_name(user)
-    there = any(one.name == name for one in _present(user, facts))
+    exists = any(secret.name == name for secret in _present(user, facts))
     keys = given_secrets.for_status(user_context.of(user).given.values(), user.key.namespace)
-    return {"info": {"secretName": name} if there else {}, "keys": keys}
+    return {"info": {"secretName": name} if exists else {}, "keys": keys}

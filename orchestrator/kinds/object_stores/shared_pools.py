@@ -36,7 +36,7 @@ _METADATA = {
 
 
 def _default_placement(shared: SharedPools) -> PoolPlacement | None:
-    return next((one for one in shared.pool_placements if one.default), None)
+    return next((placement for placement in shared.pool_placements if placement.default), None)
 
 
 def metadata_pool(shared: SharedPools) -> str:
@@ -51,9 +51,13 @@ def metadata_pool(shared: SharedPools) -> str:
 def pool_names(shared: SharedPools) -> list[str]:
     """Return all shared pools that the zone uses."""
     names = [shared.metadata_pool_name, shared.data_pool_name]
-    for one in shared.pool_placements:
-        names += [one.metadata_pool_name, one.data_pool_name, one.data_non_ec_pool_name]
-        names += [storage.data_pool_name for storage in one.storage_classes]
+    for placement in shared.pool_placements:
+        names += [
+            placement.metadata_pool_name,
+            placement.data_pool_name,
+            placement.data_non_ec_pool_name,
+        ]
+        names += [storage.data_pool_name for storage in placement.storage_classes]
     return sorted(set(filter(None, names)))
 
 
@@ -70,18 +74,20 @@ def layout(zone: str, shared: SharedPools) -> dict[str, Any]:
 
     The result is empty without shared pools.
     """
-    placements = {one.name: _placement(zone, one) for one in shared.pool_placements}
+    placements = {
+        placement.name: _placement(zone, placement) for placement in shared.pool_placements
+    }
     pool, default = metadata_pool(shared), _default_placement(shared)
     if shared.metadata_pool_name:
         placements.setdefault(DEFAULT, _plain_placement(zone, shared))
     elif default:  # Ceph always wants a placement of this name
         placements.setdefault(DEFAULT, placements[default.name])
-    found = {
+    zone_layout = {
         "pools": {field: f"{pool}:{zone}.{name}" for field, name in _METADATA.items() if pool},
         "placements": placements,
         "default": default.name if default else "",
     }
-    return found if placements else {}
+    return zone_layout if placements else {}
 
 
 def _plain_placement(zone: str, shared: SharedPools) -> dict[str, Any]:
@@ -93,12 +99,13 @@ def _plain_placement(zone: str, shared: SharedPools) -> dict[str, Any]:
 
 
 def _placement(zone: str, placement: PoolPlacement) -> dict[str, Any]:
-    own, index = f"{zone}.{placement.name}", placement.metadata_pool_name
+    prefix, index = f"{zone}.{placement.name}", placement.metadata_pool_name
     more = {
-        one.name: f"{one.data_pool_name}:{zone}.{one.name}" for one in placement.storage_classes
+        storage.name: f"{storage.data_pool_name}:{zone}.{storage.name}"
+        for storage in placement.storage_classes
     }
     return {
-        "index_pool": f"{index}:{own}.index",
-        "data_extra_pool": f"{placement.data_non_ec_pool_name or index}:{own}.data.non-ec",
-        "classes": {STANDARD: f"{placement.data_pool_name}:{own}.data", **more},
+        "index_pool": f"{index}:{prefix}.index",
+        "data_extra_pool": f"{placement.data_non_ec_pool_name or index}:{prefix}.data.non-ec",
+        "classes": {STANDARD: f"{placement.data_pool_name}:{prefix}.data", **more},
     }

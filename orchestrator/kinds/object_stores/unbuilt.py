@@ -72,7 +72,7 @@ def ignored_field_notices(
 
 
 def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectStoreSpec:
-    """Take out what adopted gateways do not get, and what earlier releases gave to none."""
+    """Return the spec without the fields that neither adopted nor older gateways have got."""
     fields = {section: set(names) for section, names in _LATER_FIELDS.items()}
     fields["gateway"] |= set() if platform.has_secrets else {"ssl_certificate_ref"}
     sections = {
@@ -86,8 +86,8 @@ def without_later_fields(spec: ObjectStoreSpec, platform: Platform) -> ObjectSto
 def later_fields(spec: ObjectStoreSpec, platform: Platform) -> list[str]:
     """Return the paths of the fields that `without_later_fields` takes out."""
     new, old = (
-        one.model_dump(by_alias=True, include=set(_LATER_FIELDS))
-        for one in (spec, without_later_fields(spec, platform))
+        variant.model_dump(by_alias=True, include=set(_LATER_FIELDS))
+        for variant in (spec, without_later_fields(spec, platform))
     )
     return [
         f"spec.{section}.{name}"

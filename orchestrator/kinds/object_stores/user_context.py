@@ -14,14 +14,14 @@ from orchestrator.model.manifest.surroundings import Surroundings
 from orchestrator.model.objects import Child
 
 MOST_KEYS = 16
-"""Each key costs the operator two requests in every pass."""
+"""The most items in `spec.keys`. Each key costs the operator two requests in every pass."""
 MOST_FIELDS = 64
-"""We write far fewer into a Secret. A tenant can add thousands, and each would stay in memory."""
+"""The most fields that we read of a Secret. A tenant could add thousands to fill our memory."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Context:
-    """Empty on hosts.
+    """The Secrets that concern a CephObjectStoreUser in Kubernetes. Empty on hosts.
 
     - `given`: the values of `spec.keys`, by the Secret's name and key
     - `tenant`: the user's namespace, if it is not the cluster's
@@ -49,14 +49,14 @@ def read(raw: Raw, around: Surroundings) -> Context:
     pairs = _items(raw, "spec", "keys")[:MOST_KEYS]
     sources = (mapping_at(pair, f"{part}KeyRef") for pair in pairs for part in ("access", "secret"))
     given = {
-        (seen.secret, text_at(source, "key")): seen
+        (secret_value.secret, text_at(source, "key")): secret_value
         for source in sources
-        if (seen := given_secrets.read(raw, source, around))
+        if (secret_value := given_secrets.read(raw, source, around))
     }
-    own = text_at(raw, "metadata", "namespace")
-    if not around.platform.has_tenants or own == cluster_namespace(raw, around):
+    namespace = text_at(raw, "metadata", "namespace")
+    if not around.platform.has_tenants or namespace == cluster_namespace(raw, around):
         return Context(given=given)
-    return Context(given=given, tenant=own, delivered=_delivered(raw, around))
+    return Context(given=given, tenant=namespace, delivered=_delivered(raw, around))
 
 
 def _items(raw: Raw | None, *path: str) -> list[Raw]:
@@ -73,12 +73,12 @@ def _delivered(user: Raw, around: Surroundings) -> tuple[UserSecret, ...]:
         return ()
     fields = islice(texts_at(secret, "data").items(), MOST_FIELDS)
     values = {key: contents.digest_of_data(text) for key, text in fields}
-    record = text_at(secret, "metadata", "annotations", "orchestrator.ceph.io/record")
-    intact = record == _digest(texts_at(secret, "data"))
+    written_digest = text_at(secret, "metadata", "annotations", "orchestrator.ceph.io/record")
+    intact = written_digest == _digest(texts_at(secret, "data"))
     return (UserSecret(name=name, owner=uid, values=values, intact=intact),)
 
 
 def _digest(data: Mapping[str, str]) -> str:
-    """The module `ceph_kubernetes_secret` notes this on each Secret that it writes."""
+    """Return the digest that the module `ceph_kubernetes_secret` notes on each of its Secrets."""
     texts = {key: base64.b64decode(text).decode(errors="replace") for key, text in data.items()}
     return contents.digest(json.dumps(texts, sort_keys=True))

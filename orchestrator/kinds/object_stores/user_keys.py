@@ -24,8 +24,8 @@ def _pairs(user: User) -> Iterator[tuple[SecretValue, SecretValue]]:
 def _digest(user: User, source: SecretValue, facts: Facts) -> str:
     if not facts.platform.has_secrets:
         return known.secrets(facts).get(source.name, {}).get(source.key, "")
-    seen = user_context.of(user).given.get((source.name, source.key))
-    return seen.in_ceph if seen else ""
+    secret_value = user_context.of(user).given.get((source.name, source.key))
+    return secret_value.in_ceph if secret_value else ""
 
 
 def digests(user: User, facts: Facts) -> dict[str, str]:
@@ -48,8 +48,10 @@ def missing(user: User, facts: Facts) -> Iterator[Reason]:
         facts.platform.objects_may_follow,
     )
     for source in (source for pair in _pairs(user) for source in pair):
-        seen = user_context.of(user).given.get((source.name, source.key))
-        if refused := given_secrets.refusal(source.name, seen, f"user {user.key.name}", facts):
+        secret_value = user_context.of(user).given.get((source.name, source.key))
+        if refused := given_secrets.refusal(
+            source.name, secret_value, f"user {user.key.name}", facts
+        ):
             yield refused
         elif not _digest(user, source, facts):
             text = f"user {user.key.name} needs the Secret {source.name} with the key {source.key}"

@@ -23,7 +23,7 @@ def _name(user: User) -> str:
 
 @derived
 def _owners(cluster: Cluster | None) -> Mapping[str, str]:
-    """Return the tenant of each recorded user; "" stands for the cluster's namespace."""
+    """Return the tenant of each user that we manage; "" stands for the cluster's namespace."""
     tenants = known.records("UserNamespace", cluster)
     return {
         name: tenants.get(name, "")

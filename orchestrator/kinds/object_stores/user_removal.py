@@ -38,7 +38,10 @@ def plan(child: Child[ObjectStoreUserSpec], facts: Facts) -> ObjectPlan:
 
 
 def qualified_name(child: Child[ObjectStoreUserSpec]) -> str:
-    """Return `<store>/<user>`. A tenant's differs, or its object would keep another's user."""
+    """Return `<store>/<user>`, with `<tenant>:` in front for a user of another namespace.
+
+    Without the prefix, a tenant's resource could keep another namespace's user from being deleted.
+    """
     name, tenant = f"{child.spec.store}/{child.key.name}", user_context.of(child).tenant
     return f"{tenant}:{name}" if tenant else name
 

@@ -70,31 +70,39 @@ REFUSALS = (
 
 def plan(wanted: Objects, view: View) -> ObjectPlan:
     """Return the plan for all CephObjectStoreUsers."""
-    children = [one for one in wanted.of(KIND) if not one.deleting]
+    children = [user for user in wanted.of(KIND) if not user.deleting]
     if view.cluster is not None and view.cluster.made is None and children:
         return ObjectPlan(blocked=(UNKNOWN,))
-    known = stored_records(view.cluster) if view.cluster else {}
+    stored_hashes = stored_records(view.cluster) if view.cluster else {}
     usable = planning.usability_by_store(wanted, view)
-    stores = {one.key.name: one for one in wanted.of(planning.KIND) if not one.deleting}
+    stores = {store.key.name: store for store in wanted.of(planning.KIND) if not store.deleting}
     blocked = {
-        one.key: about(
-            one.key,
-            _blocking_reasons(one, stores.get(one.spec.store), usable, wanted, view),
-            _account_obstacles(one, wanted, usable, view),
+        user.key: about(
+            user.key,
+            _blocking_reasons(user, stores.get(user.spec.store), usable, wanted, view),
+            _account_blockers(user, wanted, usable, view),
         )
-        for one in children
+        for user in children
     }
-    free = [one for one in children if not blocked[one.key]]
-    changes = {user.key: _change(user, _entry(user, wanted, view), known, view) for user in free}
-    due = [user for user in free if changes[user.key]]
-    renewed = {one.key for one in due}
+    unblocked = [user for user in children if not blocked[user.key]]
+    changes = {
+        user.key: _change(user, _entry(user, wanted, view), stored_hashes, view)
+        for user in unblocked
+    }
+    changed = [user for user in unblocked if changes[user.key]]
+    changed_keys = {user.key for user in changed}
     work = [
-        (one, secrets.plan_secret(one, stores[one.spec.store], view, renewed=one.key in renewed))
-        for one in free
+        (
+            user,
+            secrets.plan_secret(
+                user, stores[user.spec.store], view, renewed=user.key in changed_keys
+            ),
+        )
+        for user in unblocked
         # A tenant gets keys only after the mons have recorded that the user is the tenant's.
-        if not (user_context.of(one).tenant and one.key in renewed)
+        if not (user_context.of(user).tenant and user.key in changed_keys)
     ]
-    variables = _variables(due, work, wanted, view)
+    variables = _variables(changed, work, wanted, view)
     return ObjectPlan(
         changes=(
             *(replace(change, object=key) for key, change in changes.items() if change),
@@ -102,7 +110,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
         ),
         roles={"object_users": variables} if variables else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
-        notices=tuple(notice for user in free for notice in about(user.key, _notices(user, view))),
+        notices=tuple(
+            notice for user in unblocked for notice in about(user.key, _notices(user, view))
+        ),
     )
 
 
@@ -116,18 +126,18 @@ def _variables(
 
     They list the users and the Secrets to create or update.
     """
-    entries = [entry for _, one in secret_changes for entry in one.entries]
+    entries = [entry for _, secret in secret_changes for entry in secret.entries]
     shown = [
         {"name": user.key.name, "store": user.spec.store}
         | found_gateways.realm_input(user.spec.store, facts, objects)
-        for user, one in secret_changes
-        if one.entries
+        for user, secret in secret_changes
+        if secret.entries
     ]
     wanted = [
-        _entry(one, objects, facts)
-        | _rights(one, objects, facts)
-        | found_gateways.realm_input(one.spec.store, facts, objects)
-        for one in changed_users
+        _entry(user, objects, facts)
+        | _rights(user, objects, facts)
+        | found_gateways.realm_input(user.spec.store, facts, objects)
+        for user in changed_users
     ]
     return {
         **({"object_users_wanted": wanted} if wanted else {}),
@@ -136,7 +146,7 @@ def _variables(
 
 
 def _rights(user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts) -> dict[str, Any]:
-    """Tell the module whose Secrets it reads, and what it may do with a user that exists."""
+    """Return the module options that say whose Secrets to read, and when to take a user over."""
     store, tenant = objects.named(planning.KIND, user.spec.store)[0], user_context.of(user).tenant
     given = {
         "namespace": facts.platform.has_secrets and user.spec.keys and user.key.namespace,
@@ -144,13 +154,15 @@ def _rights(user: Child[ObjectStoreUserSpec], objects: Objects, facts: Facts) ->
         "tenant": tenant,
     }
     restricted = user_namespaces.is_restricted(user, store)
-    consent = {"proof": secrets.secret_name(user)} if restricted else takeover.module_option(user)
-    return {**{name: value for name, value in given.items() if value}, **consent}
+    takeover_options = (
+        {"proof": secrets.secret_name(user)} if restricted else takeover.module_option(user)
+    )
+    return {**{name: value for name, value in given.items() if value}, **takeover_options}
 
 
 @derived
 def stored_records(cluster: Cluster) -> Mapping[str, str]:
-    """Return our records of the RGW users that we created or took over.
+    """Return the config hashes of the RGW users that we created or took over.
 
     The result maps `<kind>/<store>/<user>` to a hash of the user's settings. While a user is
     still being created, the value is `new`.
@@ -252,7 +264,7 @@ def _account_of(child: Child[ObjectStoreUserSpec], wanted: Objects) -> accounts.
     return sites.find(accounts.KIND, named.name, wanted) if named else None
 
 
-def _account_obstacles(
+def _account_blockers(
     child: Child[ObjectStoreUserSpec],
     wanted: Objects,
     usable: Mapping[str, Usability],
@@ -268,9 +280,9 @@ def _account_obstacles(
     elif not re.fullmatch(IAM_NAME, spec.display_name or child.key.name, re.ASCII):
         text = f"{user}: in an account, displayName may only have letters, digits and _ + = , . @ -"
         yield Reason(code="ObjectUserImpossible", message=text)
-    elif found := list(accounts.blocking_reasons(account, usable, facts)):
+    elif account_blockers := list(accounts.blocking_reasons(account, usable, facts)):
         text = f"{user} waits for its account {account.key.name}"
-        yield Reason(code="ObjectUserWaits", message=text, transient=found[0].transient)
+        yield Reason(code="ObjectUserWaits", message=text, transient=account_blockers[0].transient)
 
 
 def _entry(child: Child[ObjectStoreUserSpec], wanted: Objects, facts: Facts) -> dict[str, Any]:
@@ -291,9 +303,9 @@ def module_input(child: Child[ObjectStoreUserSpec], account_id: str = "") -> dic
         "display_name": spec.display_name or child.key.name,
         "caps": {CAP_NAMES.get(name, name): right for name, right in caps.items()},
         "operations": ", ".join(
-            one
-            for one in ("read", "write", "delete")
-            if spec.op_mask is None or one in spec.op_mask
+            operation
+            for operation in ("read", "write", "delete")
+            if spec.op_mask is None or operation in spec.op_mask
         ),
         "max_buckets": MOST_BUCKETS if quotas.max_buckets is None else quotas.max_buckets,
         "max_size": NO_LIMIT if size is None else quantities.whole(size),

@@ -20,7 +20,7 @@ _CERTIFICATES = {
 
 @dataclass(frozen=True, slots=True)
 class Vault:
-    """`field` is `kms` or `s3`."""
+    """One use of Vault by an object store. `field` is `kms` or `s3`."""
 
     field: str
     spec: KeyManagement
@@ -47,18 +47,22 @@ class Vault:
 
     @property
     def options(self) -> dict[str, str]:
-        """Rook passes no namespace, and no path for transit. With them, its keys would be lost."""
+        """The Ceph options for this use of Vault.
+
+        Like Rook, we pass no namespace, and no path for transit. Otherwise the gateways would no
+        longer find the keys that they used under Rook.
+        """
         details = self._details
         engine = details.get(_ENGINE, "")
         path = f"{details.get(_PATH, '')}/data" if engine == "kv" else engine
-        own = {
+        values = {
             "addr": details.get("VAULT_ADDR", ""),
             "auth": details.get(_METHOD, "token"),
             "prefix": posixpath.normpath(f"/v1/{path}"),
             "secret_engine": engine,
         }
         backend = "rgw_crypt_s3_kms_backend" if self.field == "kms" else "rgw_crypt_sse_s3_backend"
-        return {backend: "vault"} | {f"{self._prefix}{name}": own[name] for name in own}
+        return {backend: "vault"} | {f"{self._prefix}{name}": values[name] for name in values}
 
     def mistakes(self) -> Iterator[Finding]:
         details, path = self._details, ("security", self.field, "connectionDetails")

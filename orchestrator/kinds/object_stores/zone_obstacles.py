@@ -41,20 +41,20 @@ def given_keys(realm: Child[Any], facts: Facts) -> Mapping[str, str]:
     the Secret ourselves.
     """
     name = secret_name(realm.key.name)
-    ours = any(one.name == name for one in user_secrets.owned_secrets(realm, facts))
-    found = known.secrets(facts).get(name, {})
-    return {} if ours and not realm.spec.pull.endpoint else found
+    ours = any(secret.name == name for secret in user_secrets.owned_secrets(realm, facts))
+    digests = known.secrets(facts).get(name, {})
+    return {} if ours and not realm.spec.pull.endpoint else digests
 
 
 def described_pools(zone: Child[Any]) -> list[WantedPool]:
-    own = zone_pools.wanted_pools(zone.key.kind, zone.key.name, zone.spec)
-    return [replace(pool, take_over=takeover.is_allowed(zone)) for pool in own]
+    own_pools = zone_pools.wanted_pools(zone.key.kind, zone.key.name, zone.spec)
+    return [replace(pool, take_over=takeover.is_allowed(zone)) for pool in own_pools]
 
 
 def needed_pools(zone: Child[Any]) -> list[str]:
     shared = zone.spec.shared_pools
-    own = [] if shared_pools.metadata_pool(shared) else zone_pools.pool_names(zone.key.name)
-    return [*own, *shared_pools.pool_names(shared)]
+    own_pools = [] if shared_pools.metadata_pool(shared) else zone_pools.pool_names(zone.key.name)
+    return [*own_pools, *shared_pools.pool_names(shared)]
 
 
 def of_realm(realm: Child[Any], _wanted: Objects, facts: Facts) -> Iterator[Reason]:
@@ -101,12 +101,14 @@ def pool_obstacles(
         if present.erasure_coded if present else any(spec.is_erasure_coded for spec in given):
             text = f"{subject}: the pool {name} is erasure coded, so it cannot hold metadata. "
             yield Reason(code=code, message=f"{text}Name a replicated pool in spec.sharedPools")
-    there = (
+    available = (
         known.pools(facts.cluster),
         {pool.name for pool in described_pools(zone)},
         block_pools(wanted),
     )
-    if missing := [name for name in needed_pools(zone) if not any(name in one for one in there)]:
+    if missing := [
+        name for name in needed_pools(zone) if not any(name in names for names in available)
+    ]:
         shared = bool(set(missing) & set(shared_pools.pool_names(zone.spec.shared_pools)))
         text = (
             f"{subject}: the pools {', '.join(missing)} are not there, and no manifest describes "
@@ -154,9 +156,11 @@ def wait_for(subject: str, kind: str, name: str, wanted: Objects, facts: Facts) 
         )
         return
     check = {REALM: of_realm, GROUP: of_group, ZONE: of_zone}[kind]
-    if found := list(check(parent, wanted, facts)):
+    if blockers := list(check(parent, wanted, facts)):
         text = f"{subject} waits for its {Subject(NOUNS[kind], name)}"
-        yield Reason(code="ZoneWaits", message=text, transient=all(one.transient for one in found))
+        yield Reason(
+            code="ZoneWaits", message=text, transient=all(reason.transient for reason in blockers)
+        )
 
 
 def of_store(store: Child[Any], wanted: Objects, facts: Facts) -> Iterator[Reason]:
@@ -183,7 +187,7 @@ def _served_zone(store: str, facts: Facts) -> str:
     """Return the zone that the store serves now. Empty for a new store."""
     if site := sites.of_store(store, facts.cluster):
         return site.zone
-    own = f"{store}.rgw.meta" in known.pools(facts.cluster) or sites.shared_pool(
+    has_own_zone = f"{store}.rgw.meta" in known.pools(facts.cluster) or sites.shared_pool(
         store, facts.cluster
     )
-    return store if own and store not in sites.records(ZONE, facts.cluster) else ""
+    return store if has_own_zone and store not in sites.records(ZONE, facts.cluster) else ""

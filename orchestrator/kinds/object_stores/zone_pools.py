@@ -94,10 +94,10 @@ def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
     Use the first `metadataPool` of a zone or store, or its shared pool for metadata. Without
     any, use Ceph's default pool size.
     """
-    for one in (*wanted.of(sites.ZONE), *wanted.of("CephObjectStore")):
-        if described := dict(pools_in_spec(one.spec)).get("metadataPool"):
+    for child in (*wanted.of(sites.ZONE), *wanted.of("CephObjectStore")):
+        if described := dict(pools_in_spec(child.spec)).get("metadataPool"):
             return described
-        shared = shared_pools.metadata_pool(one.spec.shared_pools)
+        shared = shared_pools.metadata_pool(child.spec.shared_pools)
         for pool in (pool for pool in wanted.of(pools.KIND) if pools.pool_name(pool) == shared):
             return PoolSpec(**{name: getattr(pool.spec, name) for name in _PLACE_OF_COPIES})
     if facts.cluster is None:
@@ -111,5 +111,5 @@ def root_settings(wanted: Objects, facts: Facts) -> PoolSpec:
 def _default_size(cluster: Cluster) -> int:
     if cluster.tiebreaker:
         return 2 * stretch.COPIES_IN_ZONE
-    sizes = (one.value for one in cluster.config if one.name == "osd_pool_default_size")
-    return next((int(one) for one in sizes if is_whole(one) and int(one)), _COPIES)
+    sizes = (option.value for option in cluster.config if option.name == "osd_pool_default_size")
+    return next((int(size) for size in sizes if is_whole(size) and int(size)), _COPIES)

@@ -204,12 +204,12 @@ def _object_quota_text(objects: int) -> str:
 
 
 def unapplied_setting_notices(
-    name: str, spec: PoolSpec, found: Pool, cluster: Cluster
+    name: str, spec: PoolSpec, existing: Pool, cluster: Cluster
 ) -> Iterator[Reason]:
     """Report the settings of the manifest that will not be applied to the existing pool."""
-    if why := why_never_like(spec, found):
+    if why := why_never_like(spec, existing):
         yield _difference_notice(name, why)
-    rule, can_move = _rule_of(found, cluster), not found.erasure_coded
+    rule, can_move = _rule_of(existing, cluster), not existing.erasure_coded
     if rule and not _rule_matches_spec(spec, rule) and not (can_move and spec.enable_crush_updates):
         disks = f", class {rule.device_class}" if rule.device_class else ""
         remedy = ". Set spec.enableCrushUpdates to true to move them" if can_move else ""
@@ -220,13 +220,13 @@ def unapplied_setting_notices(
         )
 
 
-def why_never_like(spec: PoolSpec, found: Pool) -> str:
-    if spec.is_erasure_coded != found.erasure_coded:
-        now = "erasure coded" if found.erasure_coded else "replicated"
+def why_never_like(spec: PoolSpec, existing: Pool) -> str:
+    if spec.is_erasure_coded != existing.erasure_coded:
+        now = "erasure coded" if existing.erasure_coded else "replicated"
         return f"it is {now}, and Ceph cannot convert a pool. Create a new one and copy the data"
     chunks = spec.erasure_coded.data_chunks + spec.erasure_coded.coding_chunks
-    differs = found.erasure_coded and chunks != found.size
-    return f"it has {found.size} chunks, and their number never changes" if differs else ""
+    differs = existing.erasure_coded and chunks != existing.size
+    return f"it has {existing.size} chunks, and their number never changes" if differs else ""
 
 
 def autoscaler_notice(pool: Pool) -> Reason:

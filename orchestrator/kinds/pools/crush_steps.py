@@ -47,7 +47,10 @@ def in_stretch_mode(spec: PoolSpec, cluster: Cluster | None) -> PoolSpec:
     work alone. If the cluster is not a stretch cluster, the spec is returned unchanged.
     """
     rules = cluster.crush_rules if cluster and cluster.tiebreaker else ()
-    rule = next((one for one in rules if one.name == stretch.RULE and one.steps), None)
+    rule = next(
+        (candidate for candidate in rules if candidate.name == stretch.RULE and candidate.steps),
+        None,
+    )
     if rule is None:
         return spec
     in_zone = {

@@ -23,11 +23,11 @@ def check_pool(name: str, spec: PoolSpec, cluster: Cluster) -> tuple[Reasons, Re
 
     Returns two tuples of reasons: why the pool cannot work, and why it would be undersized.
     """
-    never, late = zip(
+    impossible, undersized = zip(
         *(_check_failure_domains(name, part, cluster) for part in _split_by_device_class(spec)),
         strict=True,
     )
-    return tuple(dict.fromkeys(chain(*never))), tuple(dict.fromkeys(chain(*late)))
+    return tuple(dict.fromkeys(chain(*impossible))), tuple(dict.fromkeys(chain(*undersized)))
 
 
 def _split_by_device_class(spec: PoolSpec) -> Iterator[PoolSpec]:
@@ -98,14 +98,14 @@ def _usable_domains(spec: PoolSpec, cluster: Cluster) -> frozenset[str]:
     """
     each = spec.replicated.replicas_per_failure_domain or 1
     below = spec.replicated.sub_failure_domain if each > 1 else OSD
-    found = {
+    domain_pairs = {
         (_domain(osd, spec.failure_domain, cluster), _domain(osd, below, cluster))
         for osd in cluster.osds
         if osd.in_
         and (not spec.device_class or osd.device_class == spec.device_class)
         and cluster.crush_hosts.get(osd.host, {}).get(ROOT) == spec.crush_root
     }
-    counts = Counter(name for name, _ in found if name)
+    counts = Counter(name for name, _ in domain_pairs if name)
     return frozenset(name for name, count in counts.items() if count >= each)
 
 

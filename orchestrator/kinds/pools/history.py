@@ -1,4 +1,4 @@
-"""What our record of a pool adds to its plan: that it was lost, and which settings go back."""
+"""Uses what the mons store about a pool to find lost pools, and settings that must be restored."""
 
 from dataclasses import replace
 
@@ -15,7 +15,7 @@ from orchestrator.shared import pool_parameters
 from orchestrator.shared.stored import POOL_QUOTAS
 
 _SCOPE = "pool/"
-_WORDS = (
+_TEXT_PARAMETERS = (
     *("compression_mode", "compression_algorithm", "csum_type"),
     *("fingerprint_algorithm", "dedup_chunk_algorithm"),
 )
@@ -25,7 +25,7 @@ _WORDS = (
 def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
     """Mark the creation of a pool if Ceph has had this pool before."""
     pool_id = earlier_values.record(f"{_SCOPE}{name}", cluster).pool_id
-    if pool_id is None and name not in _lost_without_record(cluster):
+    if pool_id is None and name not in _lost_unlisted_pools(cluster):
         return creation
     if renamed := next((pool.name for pool in cluster.pools or () if pool.id == pool_id), ""):
         return losses.mark(creation, f"its data is in the pool now named {renamed}")
@@ -33,8 +33,11 @@ def mark_if_lost(creation: Change, name: str, cluster: Cluster) -> Change:
 
 
 @derived
-def _lost_without_record(cluster: Cluster) -> frozenset[str]:
-    """Earlier versions recorded no pools. But a lost pool leaves the CRUSH rule of its name."""
+def _lost_unlisted_pools(cluster: Cluster) -> frozenset[str]:
+    """Return the names of lost pools in a cluster of an earlier release, which stored no pool ids.
+
+    A lost pool leaves an unused CRUSH rule of its name.
+    """
     requests = cluster.requests
     if not requests.are_known or any(scope.startswith(_SCOPE) for scope in requests.earlier_values):
         return frozenset()
@@ -87,11 +90,14 @@ def _value_to_restore(name: str, before: str, spec: PoolSpec, pool: Pool, cluste
         option = "osd_pool_default_pg_autoscale_mode"
         modes = {setting.who: setting.value for setting in cluster.config if setting.name == option}
         return modes.get("mon", modes.get("global", "on"))
-    return before or (pool_parameters.UNSET if name in _WORDS else "0")
+    return before or (pool_parameters.UNSET if name in _TEXT_PARAMETERS else "0")
 
 
 def _min_size(before: str, spec: PoolSpec, pool: Pool, cluster: Cluster) -> int:
-    """The earlier `min_size` of a replicated pool may be that of another size, and unsafe now."""
+    """Return the `min_size` to restore.
+
+    A replicated pool gets Ceph's default, because its earlier value may be unsafe for its new size.
+    """
     if not pool.erasure_coded:
         return safety.default_min_size(spec.replicated.size or pool.size, cluster)
     return int(before) if before else min(pool.data_chunks + 1, pool.size - 1)

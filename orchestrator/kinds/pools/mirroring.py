@@ -46,15 +46,18 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
     `children` are the pools that will exist after this run.
     """
     on = [child for child in children if is_mirrored(child)]
-    found = [_turn_on(child, wanted, facts).about(child.key) for child in on]
-    key = peer_key.plan(wanted, facts, needed=any(one.changes for one in found))
-    yield from (key, *found)
-    for child, own in zip(on, found, strict=True):
-        renewed = bool(own.changes or key.changes)
+    pool_plans = [_turn_on(child, wanted, facts).about(child.key) for child in on]
+    key = peer_key.plan(wanted, facts, needed=any(pool_plan.changes for pool_plan in pool_plans))
+    yield from (key, *pool_plans)
+    for child, pool_plan in zip(on, pool_plans, strict=True):
+        renewed = bool(pool_plan.changes or key.changes)
         yield tokens.plan_secret(child, pool_target(child), facts, renewed=renewed).about(child.key)
         yield ObjectPlan(notices=about(child.key, reported.notices(pool_target(child), facts)))
     if on:
-        owner, renewed = tokens.cluster_as_owner(wanted), any(one.changes for one in (key, *found))
+        owner, renewed = (
+            tokens.cluster_as_owner(wanted),
+            any(part.changes for part in (key, *pool_plans)),
+        )
         yield tokens.plan_secret(owner, pool_target(on[0]), facts, renewed=renewed).about(on[0].key)
     shared = _mirrored_pools(wanted)
     for child in children:
@@ -64,20 +67,25 @@ def plan_pools(children: Sequence[Pool], wanted: Objects, facts: Facts) -> Itera
 
 def _turn_on(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     target, section = pool_target(child), child.spec.mirroring
-    own = peers.secret_names(child)[:1]
-    older = () if own else peers.from_daemons(target, wanted, facts)[:1]
+    peer_secrets = peers.secret_names(child)[:1]
+    daemon_secrets = () if peer_secrets else peers.from_daemons(target, wanted, facts)[:1]
     entry: dict[str, Any] = {
         "mode": section.mode,
         "remote_namespace": "",
         "cluster_namespace": child.key.namespace,
         "schedules": _schedules(section.snapshot_schedules),
-        "peers": [*peers.entries(own, facts), *peers.entries(older, facts, kept=True)],
+        "peers": [
+            *peers.entries(peer_secrets, facts),
+            *peers.entries(daemon_secrets, facts, kept=True),
+        ],
         **takeover.module_option(child),
     }
-    for one in _mirrored_namespaces(wanted).get(target.name, ()):
-        if namespace_target(one) == target and _fits(one, child):
-            unnamed = _namespace_entry(one)
-            more = [each for each in unnamed["schedules"] if each not in entry["schedules"]]
+    for namespace in _mirrored_namespaces(wanted).get(target.name, ()):
+        if namespace_target(namespace) == target and _fits(namespace, child):
+            unnamed = _namespace_entry(namespace)
+            more = [
+                schedule for schedule in unnamed["schedules"] if schedule not in entry["schedules"]
+            ]
             entry |= {**unnamed, "schedules": [*entry["schedules"], *more]}
     return changes.turn_on(target, entry, facts)
 
@@ -91,15 +99,17 @@ def _mirrored_namespaces(wanted: Objects) -> Mapping[str, Sequence[Namespace]]:
 
 def _turn_off(child: Pool, wanted: Objects, facts: Facts) -> ObjectPlan:
     target = pool_target(child)
-    found = changes.turn_off(
+    off_plan = changes.turn_off(
         target, facts, asked="enabled" in child.spec.mirroring.model_fields_set
     )
-    mirrored = _mirrored_namespaces(wanted).get(target.name, ()) if found.changes else ()
-    if names := [one.key.name for one in mirrored]:
+    mirrored = _mirrored_namespaces(wanted).get(target.name, ()) if off_plan.changes else ()
+    if names := [namespace.key.name for namespace in mirrored]:
         text = f"the {target.subject} stays: its namespaces {', '.join(names)} ask for mirroring"
         return ObjectPlan(blocked=(Reason(code="MirroringImpossible", message=text),))
     return (
-        found if found.blocked else changes.join((found, tokens.plan_secret_removal(child, facts)))
+        off_plan
+        if off_plan.blocked
+        else changes.join((off_plan, tokens.plan_secret_removal(child, facts)))
     )
 
 
@@ -116,18 +126,18 @@ def plan_namespaces(
         if not child.spec.mirroring:
             if target.namespace and target not in first:
                 yield changes.turn_off(target, facts, asked=False).about(child.key)
-        elif why := _obstacle(
+        elif why := _namespace_blocker(
             child, first[target], wanted.named(_POOLS, child.spec.block_pool_name)[0]
         ):
             text = f"{child.key} is not mirrored as it asks: {why}"
-            refusal = Reason(code="MirroringImpossible", message=text, object=child.key)
-            yield ObjectPlan(blocked=(refusal,))
+            blocker = Reason(code="MirroringImpossible", message=text, object=child.key)
+            yield ObjectPlan(blocked=(blocker,))
         elif target.namespace and first[target].key == child.key:
             yield changes.turn_on(target, _namespace_entry(child), facts).about(child.key)
             yield ObjectPlan(notices=about(child.key, reported.notices(target, facts)))
 
 
-def _obstacle(child: Namespace, first: Namespace, pool: Pool) -> str:
+def _namespace_blocker(child: Namespace, first: Namespace, pool: Pool) -> str:
     if not is_mirrored(pool):
         return f"its pool is not mirrored. Set mirroring.enabled in {pool.key}"
     if first.spec.mirroring != child.spec.mirroring:
@@ -156,7 +166,9 @@ def _namespace_entry(child: Namespace) -> dict[str, Any]:
 
 
 def _schedules(listed: Iterable[SnapshotSchedule]) -> list[dict[str, str]]:
-    pairs = dict.fromkeys((one.interval, one.start_time) for one in listed if one.interval)
+    pairs = dict.fromkeys(
+        (schedule.interval, schedule.start_time) for schedule in listed if schedule.interval
+    )
     return [{"path": "", "interval": interval, "start": start} for interval, start in pairs]
 
 
@@ -171,7 +183,9 @@ def _mirrored_pools(wanted: Objects) -> frozenset[Target]:
 def _first_mirrored_namespaces(wanted: Objects) -> Mapping[Target, Namespace]:
     return {
         namespace_target(child): child
-        for child in sorted(wanted.of(_NAMESPACES), key=lambda one: one.key.name, reverse=True)
+        for child in sorted(
+            wanted.of(_NAMESPACES), key=lambda namespace: namespace.key.name, reverse=True
+        )
         if child.spec.mirroring and not child.deleting
     }
 
@@ -206,6 +220,6 @@ def pool_replication(child: Pool, facts: Facts) -> Iterable[Replication]:
 
 
 def namespace_replication(child: Namespace, facts: Facts) -> Iterable[Replication]:
-    """The images of the unnamed namespace are reported by their pool."""
+    """Return the health of a named namespace. The pool reports that of the unnamed one."""
     target = namespace_target(child)
     return health.of_images(child.key, target, facts) if target.namespace else ()

@@ -1,7 +1,7 @@
 """Plans the work for CephBlockPoolRadosNamespaces. A pool is created before its namespaces.
 
-We store a record in the mons for each RADOS namespace that we create. It says that the
-namespace is ours. Whether it is still there, its pool tells.
+We store an owner marker in the mons for each RADOS namespace that we create. Whether the
+namespace still exists is read from its pool.
 """
 
 from collections.abc import Iterator
@@ -42,16 +42,16 @@ def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     blocked = {
         child.key: about(child.key, _blocking_reasons(child, wanted, facts)) for child in children
     }
-    there = _finished_namespaces(facts.cluster)
-    due = {
+    existing = _finished_namespaces(facts.cluster)
+    missing = {
         pool_and_namespace(child): child
         for child in children
-        if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in there
+        if not blocked[child.key] and _is_named(child) and pool_and_namespace(child) not in existing
     }
-    entries = [{"pool": pool, "name": name} for pool, name in due]
+    entries = [{"pool": pool, "name": name} for pool, name in missing]
     stored = ObjectPlan(
-        changes=tuple(_change(child, facts.cluster) for child in due.values()),
-        roles={ROLE: {"rados_namespaces_wanted": entries}} if due else {},
+        changes=tuple(_change(child, facts.cluster) for child in missing.values()),
+        roles={ROLE: {"rados_namespaces_wanted": entries}} if missing else {},
         blocked=tuple(reason for reasons in blocked.values() for reason in reasons),
         notices=tuple(_unread_pools(children, facts.cluster)),
     )
@@ -74,8 +74,8 @@ def plan_removal(child: Child[NamespaceSpec], facts: Facts) -> ObjectPlan:
     if place not in _managed_namespaces(cluster, unfinished=True):
         return _leave_in_ceph(pool, name, cluster)
     subject, reason = _subject(pool, name), "one with images stays"
-    if held := force_obstacles(child, facts):
-        return ObjectPlan(blocked=held)
+    if blockers := force_obstacles(child, facts):
+        return ObjectPlan(blocked=blockers)
     emptied = {"emptied": True} if is_forced(child, facts) else {}
     return ObjectPlan(
         changes=(Change(action=Action.REMOVE, subject=subject, reason=reason),),
@@ -117,8 +117,10 @@ def created_namespaces(facts: Facts) -> Iterator[Child[NamespaceSpec]]:
 def client_profile(child: Child[NamespaceSpec]) -> ClientProfile:
     """Return the ClientProfile with which CSI drivers access the RADOS namespace."""
     pool, name = pool_and_namespace(child)
-    own = child.key.namespace
-    return client_profiles.for_rados_namespace(own, pool, name, chosen=child.spec.cluster_id)
+    kube_namespace = child.key.namespace
+    return client_profiles.for_rados_namespace(
+        kube_namespace, pool, name, chosen=child.spec.cluster_id
+    )
 
 
 def _is_named(child: Child[NamespaceSpec]) -> bool:
@@ -171,7 +173,7 @@ def _managed_namespaces(
     return frozenset(
         (pool, name)
         for (_, pool, name), text in places
-        if text.removeprefix(TAKEN_PREFIX) in {f"{one}{ids.get(pool)}" for one in prefixes}
+        if text.removeprefix(TAKEN_PREFIX) in {f"{prefix}{ids.get(pool)}" for prefix in prefixes}
     )
 
 
@@ -180,15 +182,19 @@ def _blocking_reasons(
 ) -> Iterator[Reason]:
     pool, name = pool_and_namespace(child)
     parent = next(iter(wanted.named(planning.KIND, pool)), None)
-    found = known.pools(facts.cluster).get(pool)
+    existing_pool = known.pools(facts.cluster).get(pool)
     if parent is None:
         text = f"{_subject(pool, name)}: no CephBlockPool describes its pool. Add one with the "
         text += f"name {pool}, or {immutable.remedy_for_typo('blockPoolName', facts.platform)}"
         yield Reason(code="RadosNamespaceWaits", message=text, dangling=True)
-    elif parent.spec.name or parent.spec.is_erasure_coded or (found and found.erasure_coded):
+    elif (
+        parent.spec.name
+        or parent.spec.is_erasure_coded
+        or (existing_pool and existing_pool.erasure_coded)
+    ):
         text = f"{_subject(pool, name)}: its pool cannot hold images. Name a replicated pool"
         yield Reason(code="RadosNamespaceImpossible", message=text)
-    elif found is None and _is_pool_blocked(parent, wanted, facts):
+    elif existing_pool is None and _is_pool_blocked(parent, wanted, facts):
         text = f"{_subject(pool, name)} waits for its pool"
         yield Reason(code="RadosNamespaceWaits", message=text, transient=True)
 

@@ -34,8 +34,10 @@ def interrupted_creation_tag(pool: Pool, cluster: Cluster) -> str:
     - A replicated pool `data` uses the CRUSH rule `data`.
     - An erasure coded pool `data` uses the profile `data_ecprofile`.
     """
-    own = pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
-    return takeover.stored_record(f"NewPool/{pool.name}", cluster) if own else ""
+    is_named_like_ours = (
+        pool.profile == f"{pool.name}_ecprofile" if pool.erasure_coded else pool.rule == pool.name
+    )
+    return takeover.stored_record(f"NewPool/{pool.name}", cluster) if is_named_like_ours else ""
 
 
 def current_tag(pool: Pool, cluster: Cluster) -> str:
@@ -43,9 +45,9 @@ def current_tag(pool: Pool, cluster: Cluster) -> str:
 
     A CephBlockPool must have the same name as its pool. So a renamed block pool has no owner.
     """
-    found = pool.owner or interrupted_creation_tag(pool, cluster)
-    kind, name = parse_owner(found)
-    return "" if kind == "CephBlockPool" and name != pool.name else found
+    tag = pool.owner or interrupted_creation_tag(pool, cluster)
+    kind, name = parse_owner(tag)
+    return "" if kind == "CephBlockPool" and name != pool.name else tag
 
 
 def is_foreign(expected_tag: str, pool: Pool, cluster: Cluster) -> bool:
@@ -64,10 +66,10 @@ def next_tag(resource_tag: str, pool: Pool, cluster: Cluster) -> str:
     `resource_tag` identifies the resource that asks for the pool, such as `CephBlockPool=data`.
     If the pool already has a different owner, the pool keeps its current tag.
     """
-    found, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
-    if parse_owner(found) == parse_owner(resource_tag):
-        return taken if _has_flag(found, _TAKEN) else resource_tag
-    return taken if not found and is_foreign(resource_tag, pool, cluster) else found
+    present_tag, taken = current_tag(pool, cluster), f"{resource_tag}={_TAKEN}"
+    if parse_owner(present_tag) == parse_owner(resource_tag):
+        return taken if _has_flag(present_tag, _TAKEN) else resource_tag
+    return taken if not present_tag and is_foreign(resource_tag, pool, cluster) else present_tag
 
 
 def managed_pools(kind: str, name: str, cluster: Cluster) -> tuple[Pool, ...]:
@@ -107,12 +109,12 @@ def creator_names(kind: str, cluster: Cluster) -> Iterator[str]:
     Only resources of the given kind count. For example, with the kind `CephFilesystem`, the pool
     tag `CephFilesystem=files` gives `files`.
     """
-    found = (
+    tag_owners = (
         parse_owner(current_tag(pool, cluster))
         for pool in cluster.pools or ()
         if not was_taken_over(pool)
     )
-    yield from dict.fromkeys(name for owner, name in found if owner == kind)
+    yield from dict.fromkeys(name for owner, name in tag_owners if owner == kind)
 
 
 def must_preserve(pools: tuple[Pool, ...]) -> bool:

@@ -73,16 +73,20 @@ class Budget:
 @derived
 def _options_osds_and_replicas(cluster: Cluster) -> tuple[Mapping[str, str], int, int]:
     options = {
-        one.name: one.value
+        option.name: option.value
         for section in ("global", "mon")
-        for one in cluster.config
-        if one.section == section
+        for option in cluster.config
+        if option.section == section
     }
     return options, *pg_counts.osds_and_replicas(cluster)
 
 
 def left_to_autoscaler(spec: PoolSpec, pool: Pool) -> tuple[str, ...]:
-    """Return the parameters that we and the autoscaler would set in turns, moving data for ever."""
+    """Return `pg_num` and `pgp_num` of the spec, if the autoscaler would undo them.
+
+    We leave these out. Otherwise we and the autoscaler would set them in turns, and move data
+    for ever.
+    """
     if {**pool.parameters, **spec.parameters}.get("pg_autoscale_mode") != "on":
         return ()
     named = tuple(name for name in ("pg_num", "pgp_num") if name in spec.parameters)

@@ -73,7 +73,7 @@ class WantedPool:
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephBlockPools."""
     stored, cluster = plan_without_mirroring(wanted, facts), facts.cluster
-    names = {one["name"] for one in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
+    names = {entry["name"] for entry in stored.roles.get(ROLE, {}).get(VARIABLE, ())}
     existing = (known.pools(cluster).get(pool_name(child)) for child in wanted.of(KIND))
     for pool in filter(None, existing):
         if cluster and not owners.is_foreign(owners.build_tag(KIND, pool.name), pool, cluster):
@@ -97,12 +97,15 @@ def pool_name(child: Child[BlockPoolSpec]) -> str:
 
 def wanted_pool(child: Child[BlockPoolSpec], cluster: Cluster | None) -> WantedPool:
     name = pool_name(child)
-    own = {".mgr": "mgr", ".nfs": "nfs", ".nvmeof": "nvmeof-meta", ".rgw.root": "rgw"}.get(
-        name, "rbd"
-    )
+    default_application = {
+        ".mgr": "mgr",
+        ".nfs": "nfs",
+        ".nvmeof": "nvmeof-meta",
+        ".rgw.root": "rgw",
+    }.get(name, "rbd")
     return WantedPool(
         name=name,
-        application=child.spec.application or own,
+        application=child.spec.application or default_application,
         spec=child.spec,
         owner=owners.build_tag(KIND, name),
         key=child.key,
@@ -123,16 +126,22 @@ def plan_pools(wanted: list[WantedPool], cluster: Cluster | None, root: str) -> 
         return ObjectPlan(blocked=(NO_OSDS,))
     pools = known.pools(cluster)
     wanted = [resolve(pool, pools.get(pool.name), cluster, root) for pool in wanted]
-    found = [_Judged(one, pools.get(one.name), cluster) for one in wanted]
-    added = _reserve_placement_groups(found, pools, Budget(cluster)) if cluster else 0
-    due = [one for one in found if one.changes and not one.blocked]
+    compared = [_ComparedPool(pool, pools.get(pool.name), cluster) for pool in wanted]
+    added = _reserve_placement_groups(compared, pools, Budget(cluster)) if cluster else 0
+    changed = [pool for pool in compared if pool.changes and not pool.blocked]
     return ObjectPlan(
-        changes=tuple(change for one in due for change in about(one.wanted.key, one.changes)),
-        roles={ROLE: {VARIABLE: [module_input(one.wanted, one.rule) for one in due]}}
-        if due
+        changes=tuple(
+            change for pool in changed for change in about(pool.wanted.key, pool.changes)
+        ),
+        roles={ROLE: {VARIABLE: [module_input(pool.wanted, pool.rule) for pool in changed]}}
+        if changed
         else {},
-        blocked=tuple(reason for one in found for reason in about(one.wanted.key, one.blocked)),
-        notices=tuple(reason for one in found for reason in about(one.wanted.key, one.notices)),
+        blocked=tuple(
+            reason for pool in compared for reason in about(pool.wanted.key, pool.blocked)
+        ),
+        notices=tuple(
+            reason for pool in compared for reason in about(pool.wanted.key, pool.notices)
+        ),
         placement_groups=added,
     )
 
@@ -160,21 +169,21 @@ def resolve(
 
 
 def _reserve_placement_groups(
-    planned_pools: list["_Judged"], existing_pools: Mapping[str, Pool], budget: Budget
+    planned_pools: list["_ComparedPool"], existing_pools: Mapping[str, Pool], budget: Budget
 ) -> int:
     """Refuse each planned pool that would exceed Ceph's limit `mon_max_pg_per_osd`.
 
     Return the number of PG replicas that the accepted pools add to the cluster.
     """
     added = 0
-    for one in planned_pools:
-        name, spec = one.wanted.name, one.wanted.spec
-        one.blocked = one.blocked or budget.reserve(name, spec, existing_pools.get(name))
-        added += 0 if one.blocked else budget.needed(spec, existing_pools.get(name))
+    for pool in planned_pools:
+        name, spec = pool.wanted.name, pool.wanted.spec
+        pool.blocked = pool.blocked or budget.reserve(name, spec, existing_pools.get(name))
+        added += 0 if pool.blocked else budget.needed(spec, existing_pools.get(name))
     return added
 
 
-class _Judged:
+class _ComparedPool:
     """Compares a pool in a manifest with the pool of the same name in Ceph, if it exists."""
 
     def __init__(self, wanted: WantedPool, existing: Pool | None, cluster: Cluster | None) -> None:
@@ -183,12 +192,12 @@ class _Judged:
         self.changes = tuple(
             changes.pool_changes(name, wanted.application, spec, existing, cluster)
         )
-        self.blocked, late = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
+        self.blocked, undersized = feasible.check_pool(name, spec, cluster) if cluster else ((), ())
         if existing and changes.why_never_like(spec, existing):
-            self.blocked = late = ()  # they would be about a pool that will not exist
+            self.blocked = undersized = ()  # they would be about a pool that will not exist
         is_block_pool = wanted.owner.startswith(f"{KIND}=")
         self.notices = (
-            *late,
+            *undersized,
             *([changes.autoscaler_notice(existing)] if existing and wanted.autoscaled else ()),
             *(() if is_block_pool else changes.ignored_field_notices(name, spec)),
         )

@@ -1,4 +1,4 @@
-"""Says how the change of a pool makes data move, so that the forecast can judge it."""
+"""Describes how the change of a pool makes data move, as input for the forecast."""
 
 from typing import Any
 

@@ -40,10 +40,10 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
         return ObjectPlan(blocked=(planning.UNKNOWN,))
     if not _has_leftovers(name, facts.cluster):
         return ObjectPlan()
-    there = any(pool.name == name for pool in facts.cluster.pools)
+    exists = any(pool.name == name for pool in facts.cluster.pools)
     if (
         facts.platform.deletes_like_rook
-        and there
+        and exists
         and not owners.managed_pools(planning.KIND, name, facts.cluster)
     ):
         if facts.cluster.made is None:
@@ -59,8 +59,8 @@ def plan(child: Child[BlockPoolSpec], facts: Facts) -> ObjectPlan:
 
 def _deletion(child: Child[BlockPoolSpec], facts: Facts, change: Change) -> ObjectPlan:
     name = planning.pool_name(child)
-    if held := force_obstacles(child, facts):
-        return ObjectPlan(blocked=held)
+    if blockers := force_obstacles(child, facts):
+        return ObjectPlan(blocked=blockers)
     emptied = {"pools_emptied": [name]} if is_forced(child, facts) else {}
     after = after_deletion(mirroring.pool_target(child), facts)
     return ObjectPlan(
@@ -121,5 +121,5 @@ def status_fields(child: Child[BlockPoolSpec], facts: Facts) -> Mapping[str, Any
     info = {"type": kind, "failureDomain": spec.failure_domain}
     if tokens.has_secret(child, facts):
         info["rbdMirrorBootstrapPeerSecretName"] = tokens.secret_name(child)
-    own = {"info": info, **mirroring.pool_status(child, facts)}
-    return own if pool is None else {**own, "poolID": pool.id}
+    fields = {"info": info, **mirroring.pool_status(child, facts)}
+    return fields if pool is None else {**fields, "poolID": pool.id}

@@ -233,8 +233,8 @@ def check_nested(
     `pools` has pairs of a field path and a pool spec.
     """
     for path, pool in pools:
-        for found in (one for rule in rules for one in rule.check(pool)):
-            yield replace(found, path=(*path, *found.path))
+        for finding in (nested for rule in rules for nested in rule.check(pool)):
+            yield replace(finding, path=(*path, *finding.path))
 
 
 def check_nested_against_cluster(

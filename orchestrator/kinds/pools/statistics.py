@@ -18,12 +18,12 @@ def state_to_set(name: str, spec: PoolSpec, cluster: Cluster | None) -> bool | N
     """
     if cluster and RBD_STATS_OPTION in cluster.owned.settings.get(SECTION, {}):
         return None
-    found = (
-        one.value
-        for one in (cluster.config if cluster else ())
-        if (one.section, one.name) == (SECTION, RBD_STATS_OPTION)
+    pool_lists = (
+        option.value
+        for option in (cluster.config if cluster else ())
+        if (option.section, option.name) == (SECTION, RBD_STATS_OPTION)
     )
-    on = name in next(found, "").replace(";", ",").replace(" ", ",").split(",")
+    on = name in next(pool_lists, "").replace(";", ",").replace(" ", ",").split(",")
     return None if spec.enable_rbd_stats == on else spec.enable_rbd_stats
 
 

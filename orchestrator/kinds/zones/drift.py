@@ -14,7 +14,7 @@ from orchestrator.model.objects import Child, Objects
 
 GONE = "it is gone from Ceph, so its RGWs would not start again"
 REALM_GONE = f"{GONE}. Restart them after the run: until then they notice no new period"
-"""A gateway watches an object of the realm, and gives up for good when that is deleted."""
+"""Gateways need a restart: each watches an object of the realm, and stops if that is deleted."""
 
 
 def realm_in_ceph(name: str, facts: Facts) -> Realm | None:
@@ -39,7 +39,7 @@ def of_group(child: Child[ZoneGroupSpec], facts: Facts) -> str:
 
 
 def of_zone(entry: Mapping[str, Any], facts: Facts) -> str:
-    """`entry` is the zone as input for the module `ceph_object_zone`."""
+    """Return how a zone differs from `entry`, its input for the module `ceph_object_zone`."""
     realm = realm_in_ceph(entry["realm"], facts)
     if realm is None or entry["zonegroup"] not in realm.groups:
         return ""

@@ -22,9 +22,9 @@ def plan(wanted: Objects, view: View) -> ObjectPlan:
 
     The first zone group in the manifests is the master, so its zones are planned first.
     """
-    groups = {one.key.name: index for index, one in enumerate(wanted.of(GROUP))}
-    children = [one for one in wanted.of(ZONE) if not one.deleting]
-    children.sort(key=lambda one: groups.get(one.spec.zone_group, 0))
+    groups = {group.key.name: index for index, group in enumerate(wanted.of(GROUP))}
+    children = [zone for zone in wanted.of(ZONE) if not zone.deleting]
+    children.sort(key=lambda zone: groups.get(zone.spec.zone_group, 0))
     urls = stores.endpoints_by_zone(wanted, view)
     return realms.join(
         [
@@ -60,7 +60,10 @@ def _plan_zone(
 
 
 def _read_only_notices(site: sites.Site, facts: Facts) -> tuple[Reason, ...]:
-    """A run must not undo this: it is how a lost master is locked out."""
+    """Return a notice if the zone is read-only.
+
+    A run must not undo that, because it is how an admin locks out a lost master zone.
+    """
     realm = drift.realm_in_ceph(site.realm, facts)
     zone = realm.zones.get(site.zone) if realm else None
     text = (

@@ -24,10 +24,12 @@ ROLE = "zones"
 
 def plan(wanted: Objects, facts: Facts) -> ObjectPlan:
     """Return the plan for all CephObjectRealms, and for the pool `.rgw.root` that holds them."""
-    children = [one for one in wanted.of(REALM) if not one.deleting]
+    children = [realm for realm in wanted.of(REALM) if not realm.deleting]
     root = root_pool.plan(wanted, facts)
-    found = [_plan_realm(one, wanted, facts).about(one.key) for one in children if not root.blocked]
-    return join([root, *found])
+    realm_plans = [
+        _plan_realm(realm, wanted, facts).about(realm.key) for realm in children if not root.blocked
+    ]
+    return join([root, *realm_plans])
 
 
 def _plan_realm(realm: Child[RealmSpec], wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -64,7 +66,7 @@ def _plan_secret(realm: Child[RealmSpec], facts: Facts) -> SecretChanges:
     secret = Wanted(name=zone_obstacles.secret_name(name), texts={}, keys=keys)
     work = user_secrets.plan_secret(realm, secret, facts)
     why = "other clusters join the realm with these keys"
-    return replace(work, changes=tuple(replace(one, reason=why) for one in work.changes))
+    return replace(work, changes=tuple(replace(change, reason=why) for change in work.changes))
 
 
 def plan_groups(wanted: Objects, facts: Facts) -> ObjectPlan:
@@ -119,7 +121,9 @@ def join(plans: Sequence[ObjectPlan]) -> ObjectPlan:
         for role, variables in plan.roles.items()
     }
     has_work = roles[ROLE] and plan.changes
-    return replace(plan, roles={role: own for role, own in roles.items() if own or has_work})
+    return replace(
+        plan, roles={role: variables for role, variables in roles.items() if variables or has_work}
+    )
 
 
 def access(realm: Child[RealmSpec], _wanted: Objects, facts: Facts) -> Access:

@@ -25,7 +25,7 @@ from orchestrator.shared.well_known import LOSE_BUCKETS
 def plan(child: Child[Any], facts: Facts) -> ObjectPlan:
     """Return the plan that removes a zone, a zone group or a realm.
 
-    We remove only resources that we manage, according to our records in the mons. Any other
+    We remove only resources that we manage, according to our entries in the mons. Any other
     resource stays.
     """
     kind, name, cluster = child.key.kind, child.key.name, facts.cluster
@@ -77,9 +77,9 @@ def _pools_to_delete(zone: Child[ZoneSpec], cluster: Cluster, *, taken: bool) ->
     """
     if zone.spec.preserve_pools_on_delete or shared_pools.metadata_pool(zone.spec.shared_pools):
         return []
-    name, there = zone.key.name, {pool.name for pool in cluster.pools or ()}
-    own = (owners.managed_pools if taken else owners.created_pools)(ZONE, name, cluster)
-    kept = there - {pool.name for pool in own}
+    name, existing = zone.key.name, {pool.name for pool in cluster.pools or ()}
+    deletable = (owners.managed_pools if taken else owners.created_pools)(ZONE, name, cluster)
+    kept = existing - {pool.name for pool in deletable}
     return [pool for pool in zone_pools.pool_names(name) if pool not in kept]
 
 

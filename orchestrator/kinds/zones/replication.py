@@ -1,4 +1,4 @@
-"""Judges how well a zone copies from the other zones. Each site tells what it receives."""
+"""Evaluates how well a zone copies from the other zones. Each site reports what it receives."""
 
 from collections.abc import Iterator
 from datetime import datetime, timedelta
@@ -17,7 +17,7 @@ _STUCK_MINUTES = 15
 """Gateways ask for changes every 20 seconds, and take over from a dead one after 2 minutes."""
 _CHECK = "Check that an RGW of this zone runs without disableMultisiteSyncTraffic"
 _RESET = "If that stays, run `radosgw-admin metadata sync init` here, and restart the RGWs"
-_VERDICTS = {
+_HEALTH_BY_STATE = {
     Sync.CAUGHT_UP: (Health.OK, ""),
     Sync.BEHIND: (Health.SYNCING, "{what} are being copied"),
     Sync.RETRYING: (
@@ -48,9 +48,9 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
         if set(realm.members) - {name}:
             yield state(health=Health.STUCK, why="the zone is incomplete; a run repairs it")
     elif sources := [source for source in zone.sources if source.state is not Sync.UNUSED]:
-        verdicts = [_judge(source, zone.checked) for source in sources]
-        worst = max((health for health, _ in verdicts), key=lambda health: health.rank)
-        reasons = dict.fromkeys(why for health, why in verdicts if health is worst)
+        results = [_evaluate(source, zone.checked) for source in sources]
+        worst = max((health for health, _ in results), key=lambda health: health.rank)
+        reasons = dict.fromkeys(why for health, why in results if health is worst)
         last_copy = min(
             zone.checked if source.state is Sync.CAUGHT_UP else source.copied_until
             for source in sources
@@ -58,11 +58,11 @@ def of_zone(child: Child[ZoneSpec], facts: Facts) -> Iterator[Replication]:
         yield state(health=worst, last_copy=last_copy, why="; ".join(reasons))
 
 
-def _judge(source: Source, now: str) -> tuple[Health, str]:
+def _evaluate(source: Source, now: str) -> tuple[Health, str]:
     what = f"{'users and buckets' if source.metadata else 'objects'} of zone {source.zone}"
     if source.state is Sync.BEHIND and source.copied_until:
         waited = datetime.fromisoformat(now) - datetime.fromisoformat(source.copied_until)
         if waited > timedelta(minutes=_STUCK_MINUTES):
             return Health.STUCK, f"{what} have waited for over {_STUCK_MINUTES} minutes. {_CHECK}"
-    health, why = _VERDICTS[source.state]
+    health, why = _HEALTH_BY_STATE[source.state]
     return health, why.format(what=what, error=source.error)

@@ -13,8 +13,8 @@ _HIGHEST_PORT = 65535
 
 
 def _check_url(path: tuple[str | int, ...], url: str) -> Iterator[Finding]:
-    found = _URL.fullmatch(url)
-    if not found or int(found[1] or 0) > _HIGHEST_PORT:
+    parts = _URL.fullmatch(url)
+    if not parts or int(parts[1] or 0) > _HIGHEST_PORT:
         shown = re.sub(r"(?s)^([^/]*//).*@", r"\1…@", url)  # it may have a password
         remedy = "write only scheme, host and port, such as http://192.0.2.1:80"
         yield Finding(path, "must be the URL of an RGW", remedy, shown)

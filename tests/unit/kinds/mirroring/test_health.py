@@ -92,5 +92,5 @@ def test_the_health_of_a_directory(copy, failures, expected):
         daemons=({"filesystems": [{"peers": [peer]}]},),
         peers={"u": Copies(directories=(DirectoryCopy(path="/work", **copy),))},
     )
-    verdicts = health._directory_verdicts("files", "/work", state)
-    assert health._worst(pool().key, "", verdicts, ()).health == expected
+    results = health._directory_results("files", "/work", state)
+    assert health._worst(pool().key, "", results, ()).health == expected
