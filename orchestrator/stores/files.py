@@ -47,8 +47,8 @@ class Home:
 
     def clusters(self) -> tuple[ClusterKey, ...]:
         """Return the clusters whose status is stored on this workstation."""
-        found = sorted(self.root.glob("*/*/status.json"))
-        return tuple(ClusterKey(path.parent.parent.name, path.parent.name) for path in found)
+        status_files = sorted(self.root.glob("*/*/status.json"))
+        return tuple(ClusterKey(path.parent.parent.name, path.parent.name) for path in status_files)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,9 +67,9 @@ def with_generation(home: Home, cluster: CephCluster) -> CephCluster:
     As in Kubernetes, this number grows with each change of the spec. The number is only
     computed here. Call `store_generation` to save it.
     """
-    seen, digest = _read(_generation_path(home, cluster)), _digest(cluster)
-    known = int(seen.get("generation", 0))
-    return replace(cluster, generation=known if seen.get("spec") == digest else known + 1)
+    stored, digest = _read(_generation_path(home, cluster)), _digest(cluster)
+    known = int(stored.get("generation", 0))
+    return replace(cluster, generation=known if stored.get("spec") == digest else known + 1)
 
 
 def store_generation(home: Home, cluster: CephCluster) -> None:
@@ -114,7 +114,7 @@ class StatusFile:
 
 @dataclass(frozen=True, slots=True)
 class LastRunFile:
-    """The file last-run.json, with the record of the last run for the HTML report."""
+    """The file last-run.json, which describes the last run for the HTML report."""
 
     home: Home
 

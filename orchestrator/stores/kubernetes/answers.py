@@ -10,7 +10,10 @@ from itertools import accumulate
 from typing import Any
 
 DEEPEST = 100
-"""Deeper values are read as empty. The parser refuses their object, because its limit is lower."""
+"""The deepest level that is decoded. Deeper values are read as empty.
+
+That loses nothing valid: our manifest parser has a lower limit, and refuses such an object.
+"""
 
 _STRING_OR_BRACKET = re.compile(rb'"[^"\\]*(?:\\.[^"\\]*)*"?|[\[\]{}]', re.DOTALL)
 _STEPS = {b"{": 1, b"[": 1, b"}": -1, b"]": -1}

@@ -35,11 +35,13 @@ def release(connection: Connection, claim: Object, *, keep: bool = False) -> Non
     With `keep`, the ObjectBucket only loses its finalizer, and stays for the next claim.
     """
     for kind in DELIVERED.values():
-        change_finalizers(connection, kind, partial(_delivered, connection, kind, claim), _without)
+        change_finalizers(
+            connection, kind, partial(_delivered, connection, kind, claim), _without_ours
+        )
     read = partial(_object_bucket, connection, claim)
-    if (found := read()) and not keep:
-        connection.delete(OBJECT_BUCKET, "", key_of(found).name, uid=uid_of(found))
-    change_finalizers(connection, OBJECT_BUCKET, read, _without)
+    if (object_bucket := read()) and not keep:
+        connection.delete(OBJECT_BUCKET, "", key_of(object_bucket).name, uid=uid_of(object_bucket))
+    change_finalizers(connection, OBJECT_BUCKET, read, _without_ours)
 
 
 def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | None:
@@ -50,16 +52,16 @@ def _delivered(connection: Connection, kind: Kind, claim: Object) -> Object | No
     still remove our finalizer from them.
     """
     key = key_of(claim)
-    found = connection.get(kind, key.namespace, key.name)
-    orphaned = found and not metadata(found).get("ownerReferences")
-    return found if found and (orphaned or context.is_owned(found, claim)) else None
+    raw = connection.get(kind, key.namespace, key.name)
+    orphaned = raw and not metadata(raw).get("ownerReferences")
+    return raw if raw and (orphaned or context.is_owned(raw, claim)) else None
 
 
 def _object_bucket(connection: Connection, claim: Object) -> Object | None:
     key = key_of(claim)
-    found = connection.get(OBJECT_BUCKET, "", object_bucket_name(key.namespace, key.name))
-    return found if found and context.is_bound_to(found, claim) else None
+    object_bucket = connection.get(OBJECT_BUCKET, "", object_bucket_name(key.namespace, key.name))
+    return object_bucket if object_bucket and context.is_bound_to(object_bucket, claim) else None
 
 
-def _without(finalizers: list[str]) -> list[str]:
-    return [one for one in finalizers if one != FINALIZER]
+def _without_ours(finalizers: list[str]) -> list[str]:
+    return [name for name in finalizers if name != FINALIZER]

@@ -69,15 +69,15 @@ class ClientProfiles:
                 f'spec.clusterID: "{wanted.cluster_id}": cannot be the name of a ClientProfile; '
                 "make the object again with small letters, digits and hyphens"
             )
-        found = retry_on_conflict(lambda: self._ensure_profile(namespace, wanted)) or {}
-        return LEAVING if is_being_deleted(found) else ""
+        profile = retry_on_conflict(lambda: self._ensure_profile(namespace, wanted)) or {}
+        return LEAVING if is_being_deleted(profile) else ""
 
     def held(self, namespace: str) -> Mapping[str, Object] | None:
         """Return all ClientProfiles by name, or None if the ClientProfile CRD is not installed."""
         if not self._is_crd_installed:
             return None
-        found = self.connection.list(CLIENT_PROFILE, self.home or namespace)
-        return {str(metadata(one).get("name")): one for one in found}
+        profiles = self.connection.list(CLIENT_PROFILE, self.home or namespace)
+        return {str(metadata(profile).get("name")): profile for profile in profiles}
 
     def connect(self, namespace: str, specs: Mapping[Kind, Mapping[str, Any]]) -> None:
         """Create or update the CephConnection and ClientProfile of the cluster in `namespace`."""
@@ -93,8 +93,8 @@ class ClientProfiles:
             raise _cluster_id_taken_error(wanted)
         if live and is_being_deleted(live):
             return live
-        whole = self.connection.get(CLIENT_PROFILE, home, namespace)
-        spec = build_spec(namespace, wanted, (whole or {}).get("spec") or {})
+        cluster_profile = self.connection.get(CLIENT_PROFILE, home, namespace)
+        spec = build_spec(namespace, wanted, (cluster_profile or {}).get("spec") or {})
         return self._create_or_merge(CLIENT_PROFILE, home, wanted.cluster_id, spec)
 
     def _create_or_merge(self, kind: Kind, home: str, name: str, spec: Mapping[str, Any]) -> Object:
@@ -109,10 +109,10 @@ class ClientProfiles:
             return self.connection.create(
                 kind, {**head, "metadata": meta, "spec": _with_node_secret(_deep_merge({}, spec))}
             )
-        whole = _deep_merge(live.get("spec") or {}, spec)
-        if whole == live.get("spec"):
+        merged = _deep_merge(live.get("spec") or {}, spec)
+        if merged == live.get("spec"):
             return live
-        return self.connection.replace(kind, {**live, "spec": _with_node_secret(whole)})
+        return self.connection.replace(kind, {**live, "spec": _with_node_secret(merged)})
 
     def drop(self, namespace: str, cluster_id: str) -> None:
         """Delete the ClientProfile of a deleted RADOS namespace or subvolume group.
@@ -139,11 +139,11 @@ class ClientProfiles:
         if not self._is_crd_installed:
             return True
         self.connection.delete(CLIENT_PROFILE, home, namespace)
-        found = self.connection.list(CLIENT_PROFILE, home)
-        using = [one for one in found if _cluster_of(one) == namespace]
+        profiles = self.connection.list(CLIENT_PROFILE, home)
+        using = [profile for profile in profiles if _cluster_of(profile) == namespace]
         if not using:
             self.connection.delete(CEPH_CONNECTION, home, namespace)
-        return not any(_is_recently_deleted(one, now) for one in using)
+        return not any(_is_recently_deleted(profile, now) for profile in using)
 
     @property
     def _is_crd_installed(self) -> bool:
@@ -156,11 +156,11 @@ def is_up_to_date(existing: Mapping[str, Object], namespace: str, wanted: Client
     `existing` has all ClientProfiles by name. The caller lists them once, so this function
     needs no API request.
     """
-    live, whole = existing.get(wanted.cluster_id), existing.get(namespace) or {}
-    if live is None or live is whole or is_being_deleted(live):
+    live, cluster_profile = existing.get(wanted.cluster_id), existing.get(namespace) or {}
+    if live is None or live is cluster_profile or is_being_deleted(live):
         return False
     spec = live.get("spec") or {}
-    ours = build_spec(namespace, wanted, whole.get("spec") or {})
+    ours = build_spec(namespace, wanted, cluster_profile.get("spec") or {})
     return _has_same_target(spec, namespace, wanted) and _deep_merge(spec, ours) == spec
 
 
@@ -183,7 +183,11 @@ def secrets(namespace: str, section: str) -> dict[str, Any]:
 
 
 def _with_node_secret(spec: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Older CRDs drop this field, so its lack alone is no reason to write."""
+    """Return the spec with `nodePublishSecret` for RBD.
+
+    It is added only when the object is written anyway. Older CRDs drop this field, so its absence
+    is no reason to write.
+    """
     secret = {"name": "rook-csi-rbd-node", "namespace": _cluster_of({"spec": spec})}
     added = {"rbd": {"cephCsiSecrets": {"nodePublishSecret": secret}}}
     return dict(_deep_merge(added, spec)) if "rbd" in spec else spec

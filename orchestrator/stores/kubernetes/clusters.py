@@ -98,15 +98,15 @@ class OneCluster:
         Raise SpecError if the spec is invalid. Raise StoreError if it is being deleted and nobody
         has asked for that: a deletion can begin between any two steps, and no plan may see it.
         """
-        found = self.read() if key == self.key else None
-        if not found:
+        raw = self.read() if key == self.key else None
+        if not raw:
             return None
-        if is_being_deleted(found) and (answer := self.judge(found)).intent is not Intent.DELETE:
+        if is_being_deleted(raw) and (answer := self.judge(raw)).intent is not Intent.DELETE:
             raise StoreError(answer.message or f"CephCluster {key} goes, and its daemons stay")
-        return parse_object(self.counts_as(found), source=f"CephCluster {key}").cluster
+        return parse_object(self.counts_as(raw), source=f"CephCluster {key}").cluster
 
     def judge(self, raw: Object) -> Answer:
-        """Return the intent behind the deletion of the CephCluster."""
+        """Decide whether the deletion of the CephCluster was meant to destroy its data."""
         return Intents(self.connection).of(CLUSTER_KIND, raw, self.key.namespace)
 
     def read(self) -> Object | None:
@@ -114,11 +114,11 @@ class OneCluster:
 
         Returns None if the object is gone or has a different uid.
         """
-        found = self.connection.get(CEPH_CLUSTER, self.key.namespace, self.key.name)
-        if found is None or uid_of(found) != self.uid:
+        raw = self.connection.get(CEPH_CLUSTER, self.key.namespace, self.key.name)
+        if raw is None or uid_of(raw) != self.uid:
             return None
-        self.latest = found
-        return found
+        self.latest = raw
+        return raw
 
     def hold(self) -> None:
         """Add the finalizer, so that the CephCluster stays until the Ceph cluster is removed."""
@@ -143,15 +143,15 @@ def change_finalizers(
     """
 
     def changed() -> Object | None:
-        found = read()
-        if found is None:
+        raw = read()
+        if raw is None:
             return None
-        before = list(metadata(found).get("finalizers") or ())
+        before = list(metadata(raw).get("finalizers") or ())
         after = change(before)
         if after == before:
-            return found
-        meta = {**metadata(found), "finalizers": after}
-        return connection.replace(kind, {**found, "metadata": meta})
+            return raw
+        meta = {**metadata(raw), "finalizers": after}
+        return connection.replace(kind, {**raw, "metadata": meta})
 
     retry_on_conflict(changed)
 

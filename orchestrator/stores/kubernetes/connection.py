@@ -131,8 +131,12 @@ class Connection:
                 if error.status == NOT_FOUND:
                     return ()
                 raise
-        found = json.loads(response.data).get("resources") or ()
-        return tuple(Kind(api_version, one["kind"]) for one in found if "/" not in one["name"])
+        resources = json.loads(response.data).get("resources") or ()
+        return tuple(
+            Kind(api_version, resource["kind"])
+            for resource in resources
+            if "/" not in resource["name"]
+        )
 
     def get(self, kind: Kind, namespace: str, name: str) -> Object | None:
         """Return the object, or None if it doesn't exist.
@@ -149,7 +153,7 @@ class Connection:
     def list(self, kind: Kind, namespace: str = "", *, labels: str = "") -> list[Object]:
         """Return all objects of a kind, in one namespace or in all namespaces.
 
-        Of resources such as bucket claims, and of their parts, it returns excerpts.
+        Objects that tenants can write, such as bucket claims, are cut down by `excerpts`.
         """
         if namespace and not _can_be_name(namespace):
             return []
@@ -213,8 +217,8 @@ class Connection:
         subresource: str = "",
         **arguments: Any,  # noqa: ANN401
     ) -> Object:
-        found = self.resource(kind)
-        target = getattr(found, subresource) if subresource else found
+        resource = self.resource(kind)
+        target = getattr(resource, subresource) if subresource else resource
         response = getattr(target, verb)(
             serialize=False, _request_timeout=(CONNECT_SECONDS, ANSWER_SECONDS), **arguments
         )
@@ -302,10 +306,10 @@ def retry_on_conflict(change: Callable[[], Object | None], *, times: int = 10) -
 
 def _cause(error: Any) -> str:  # noqa: ANN401 - two classes without types
     try:
-        told_by_server = json.loads(error.body or "").get("message", "")
+        server_message = json.loads(error.body or "").get("message", "")
     except (ValueError, AttributeError):
-        told_by_server = ""
-    return f"{error.status} {error.reason}" + (f": {told_by_server}" if told_by_server else "")
+        server_message = ""
+    return f"{error.status} {error.reason}" + (f": {server_message}" if server_message else "")
 
 
 def _no_answer_message(error: MaxRetryError) -> str:

@@ -1,7 +1,7 @@
 """Keeps the PVCs of mons and OSDs, and the keys of encrypted OSDs, if their namespace is deleted.
 
 Kubernetes would destroy a volume with its PVC, and a disk is lost without its key. The operator may
-be gone by then, so a finalizer is there in advance. It yields to a deletion of the object itself.
+be gone by then, so a finalizer is set in advance. We remove it when the object alone is deleted.
 """
 
 from collections.abc import Iterator

@@ -1,8 +1,8 @@
-"""Tells whether the deletion of an object was aimed at its data. Only then is any destroyed.
+"""Decides whether the deletion of an object was meant to destroy its data. Only then do we do so.
 
-Kubernetes deletes an object with its CustomResourceDefinition, its namespace or its owner, and
-the object then looks as if somebody had named it. So we look at these three. An installation may
-lack the rights to read the first two, and each has a sign that needs no further right.
+Kubernetes also deletes an object together with its CustomResourceDefinition, its namespace or its
+owner, and the object then looks as if somebody had deleted it by name. So we check these three. If
+the operator may not read the first two, it uses indirect signs that need no further permission.
 """
 
 import json
@@ -46,7 +46,7 @@ class Intent(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The intent of one deletion. With `WAIT`, the status shows `code` and `message`."""
+    """The decision about one deletion. With `WAIT`, the status shows `code` and `message`."""
 
     intent: Intent
     code: str = ""
@@ -55,7 +55,7 @@ class Answer:
 
 @dataclass(slots=True)
 class Intents:
-    """Judges deletions. It remembers what it has read, so make it after reading the objects."""
+    """Evaluates deletions. It caches what it reads, so create it after reading the objects."""
 
     connection: Connection
     _containers: dict[tuple[Kind, str], Object | None] = field(default_factory=dict)
@@ -63,7 +63,7 @@ class Intents:
     _closing: tuple[str, ...] | None = None
 
     def of(self, kind: TableKind, raw: Raw, cluster_namespace: str) -> Answer:
-        """Return the intent behind the deletion of `raw`. What cannot be read is never `DELETE`."""
+        """Decide what to do with the deleted object `raw`. After a read error, never `DELETE`."""
         decision = text_at(raw, "metadata", "annotations", DELETION_ANNOTATION)
         if decision in {KEEP_DATA, DELETE_DATA}:
             return Answer(Intent.KEEP if decision == KEEP_DATA else Intent.DELETE)
@@ -88,8 +88,8 @@ class Intents:
 
         The namespace and the owners of a tenant's object do not count, as for a PVC.
         """
-        own = (kind.crd,) if _took_along(self._read(DEFINITION, kind.crd), raw) else ()
-        for name in own or self._closing_definitions():
+        own_crd = (kind.crd,) if _took_along(self._read(DEFINITION, kind.crd), raw) else ()
+        for name in own_crd or self._closing_definitions():
             yield f"the CustomResourceDefinition {name} was deleted"
         is_tenants = text_at(raw, "metadata", "namespace") != cluster_namespace
         if not is_tenants and self.went_with_namespace(raw):
@@ -145,7 +145,10 @@ class Intents:
         return []
 
     def _refuses_new_objects(self, namespace: str) -> bool:
-        """Create an Event as a dry run. No quota counts Events, and every installation may."""
+        """Return whether the namespace is terminating, found by creating an Event as a dry run.
+
+        No quota counts Events, and every installation of the operator may create them.
+        """
         body = {
             "metadata": {"generateName": "dry-run-", "namespace": namespace},
             "involvedObject": {"namespace": namespace},

@@ -28,20 +28,22 @@ def children(connection: Connection, namespace: str) -> Iterator[tuple[str, tupl
     listed. The cluster is then not deleted, because resources of that kind may still exist.
     """
     versions = {kind.api_version for kind in BLOCKING}
-    served = {one for version in versions for one in connection.served(version)}
+    served = {api_kind for version in versions for api_kind in connection.served(version)}
     for kind in BLOCKING:
-        asked = Kind(kind.api_version, kind.name)
-        found = connection.list(asked, namespace) if asked in served else ()
-        if found:
-            yield kind.plural, tuple(sorted(str(metadata(one).get("name")) for one in found))
+        api_kind = Kind(kind.api_version, kind.name)
+        resources = connection.list(api_kind, namespace) if api_kind in served else ()
+        if resources:
+            yield kind.plural, tuple(sorted(str(metadata(raw).get("name")) for raw in resources))
 
 
 def volumes(connection: Connection, namespace: str) -> tuple[str, ...]:
     """Return the names of the PersistentVolumes that use the Ceph cluster in `namespace`."""
-    found = connection.list(PERSISTENT_VOLUME)
+    all_volumes = connection.list(PERSISTENT_VOLUME)
     return tuple(
         sorted(
-            str(metadata(one).get("name")) for one in found if _is_stored_in_cluster(one, namespace)
+            str(metadata(volume).get("name"))
+            for volume in all_volumes
+            if _is_stored_in_cluster(volume, namespace)
         )
     )
 

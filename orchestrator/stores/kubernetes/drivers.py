@@ -27,7 +27,10 @@ class Drivers:
     home: str
 
     def are_kinds_served(self) -> bool:
-        """A watch of CustomResourceDefinitions would need more rights than this question."""
+        """Return whether the CRDs of the CSI operator are installed.
+
+        This uses API discovery, because a watch of the CRDs would need more permissions.
+        """
         return {CEPH_CONNECTION, CLIENT_PROFILE} <= set(self.connection.served(DRIVER.api_version))
 
     def names(self) -> list[str]:
@@ -35,7 +38,10 @@ class Drivers:
         return sorted(text_at(driver, "metadata", "name") for driver in listed)
 
     def create_missing(self, present: list[str]) -> list[str]:
-        """No installer can apply a Driver together with its CRD. One that exists is the user's."""
+        """Create the Drivers for RBD and CephFS that are not `present`, and return their names.
+
+        No installer can apply a Driver together with its CRD. An existing one is left to the user.
+        """
         created = []
         for ending in ("rbd.csi.ceph.com", "cephfs.csi.ceph.com"):
             if not any(name.endswith(ending) for name in present):

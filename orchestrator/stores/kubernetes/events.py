@@ -33,8 +33,8 @@ class Events:
     ) -> None:
         """Write an Event about a Kubernetes object. `kind` is Normal or Warning.
 
-        An Event with a `topic` tells of a state that every pass finds again. A new text replaces
-        the former one, and the same text is only written after `RENEWAL`.
+        An Event with a `topic` reports a lasting state, which every pass finds again. A new text
+        replaces the former one. The same text is written again only after the interval `RENEWAL`.
         """
         text = message[:LONGEST_MESSAGE]
         key, about = key_of(raw), reference(raw)
@@ -42,9 +42,9 @@ class Events:
         name = f"{key.name[: NAME_LIMIT - 1 - len(digest)].rstrip('.-')}.{digest}"
         if topic and self._recent_text(name) == text:
             return
-        known = self.connection.get(EVENT, key.namespace, name)
-        if known:
-            again = {"count": int(known.get("count") or 1) + 1, "lastTimestamp": self._stamp()}
+        existing = self.connection.get(EVENT, key.namespace, name)
+        if existing:
+            again = {"count": int(existing.get("count") or 1) + 1, "lastTimestamp": self._stamp()}
             self.connection.patch(EVENT, key.namespace, name, {**again, "message": text})
         else:
             self.connection.create(EVENT, self._event(about, name, (kind, reason, text)))

@@ -34,7 +34,7 @@ class Excerpt(dict[str, Any]):
 
 
 def of_listed(api_version: str, kind_name: str, labels: str, raw: Object) -> Object:
-    """Return what a list keeps of an object. Only an admin can write those that stay whole."""
+    """Return the excerpt of a listed object, or the whole object if only an admin can write it."""
     if kind := _KINDS.get((api_version, kind_name)):
         return of_resource(kind, raw)
     if labels != PROVISIONER_LABEL or _is_small(raw := _without_managed_fields(raw)):

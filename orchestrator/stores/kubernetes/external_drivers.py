@@ -26,10 +26,10 @@ _CLIENTS = ("global", "client")
 
 def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str, Any]:
     """Return the spec of an external cluster's CephConnection, with the mons that Ceph reports."""
-    asked = cluster.spec.csi.read_affinity
+    affinity = cluster.spec.csi.read_affinity
     usual = (HOSTNAME_LABEL, *topology.LEVELS.values())
-    labels = list(asked.crush_location_labels or usual)
-    wanted = asked.enabled and not read_affinity.is_unsafe(ceph_state)
+    labels = list(affinity.crush_location_labels or usual)
+    wanted = affinity.enabled and not read_affinity.is_unsafe(ceph_state)
     return {
         "monitors": list(_mon_addresses(ceph_state, new=_requires_msgr2(cluster.spec, ceph_state))),
         "readAffinity": {"crushLocationLabels": labels} if wanted else None,
@@ -37,7 +37,7 @@ def ceph_connection_spec(cluster: CephCluster, ceph_state: Cluster) -> dict[str,
 
 
 def _mon_addresses(ceph_state: Cluster, *, new: bool) -> Iterator[str]:
-    for mon in sorted(ceph_state.mons, key=lambda one: one.name):
+    for mon in sorted(ceph_state.mons, key=lambda mon: mon.name):
         address, ports = endpoints.parse_ip_and_ports(mon.addrs)
         port = ports.v2 if new else ports.v1 or ports.v2
         yield f"{bracket_ipv6(address)}:{port}"
@@ -55,14 +55,16 @@ def map_warnings(spec: CephClusterSpec, ceph_state: Cluster) -> Iterator[Reason]
     A ClientProfile has options only for CephFS, and we set no option in an external cluster.
     """
     connections = spec.network.connections
-    for_clients = (one for one in ceph_state.config if one.section.partition(".")[0] in _CLIENTS)
+    for_clients = (
+        option for option in ceph_state.config if option.section.partition(".")[0] in _CLIENTS
+    )
     if not connections.only_msgr2 or any(
-        one.name == MAP_OPTIONS and "ms_mode=" in one.value for one in for_clients
+        option.name == MAP_OPTIONS and "ms_mode=" in option.value for option in for_clients
     ):
         return
     option = f"ms_mode={'secure' if connections.encryption.enabled else 'prefer-crc'}"
-    seen = "may lack" if "config" in ceph_state.unanswered else "lacks"
-    text = f"spec.network.connections asks for msgr2, and the external cluster {seen} ms_mode in "
+    verb = "may lack" if "config" in ceph_state.unanswered else "lacks"
+    text = f"spec.network.connections asks for msgr2, and the external cluster {verb} ms_mode in "
     text += f"{MAP_OPTIONS}, without which nodes cannot map RBD volumes. There, run `ceph config "
     text += f"set global {MAP_OPTIONS} {option}`, or give each StorageClass `mapOptions: {option}`"
     yield Reason(code="ExternalMapOptionsMissing", message=text)

@@ -44,9 +44,9 @@ class Metrics:
         the ServiceMonitor CRD is not installed.
         """
         served = SERVICE_MONITOR in self.connection.served(SERVICE_MONITOR.api_version)
-        asked = cluster.spec.monitoring
-        wanted = asked.enabled and not asked.metrics_disabled
-        named = wanted and bool(asked.external_mgr_endpoints)
+        monitoring = cluster.spec.monitoring
+        wanted = monitoring.enabled and not monitoring.metrics_disabled
+        named = wanted and bool(monitoring.external_mgr_endpoints)
         self._ensure_object(SERVICE, service(cluster), present=wanted)
         self._ensure_object(ENDPOINTS, endpoints(cluster, ceph_state.mgr.address), present=named)
         if served:
@@ -75,18 +75,19 @@ class Metrics:
 
 def _is_ours(live: Mapping[str, Any], uid: str) -> bool:
     owners = metadata(live).get("ownerReferences") or ()
-    return any(one.get("uid") == uid for one in owners)
+    return any(owner.get("uid") == uid for owner in owners)
 
 
 def _has_wanted_values(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON
     """Return whether the existing object has all the desired values. It may have more fields."""
     if isinstance(wanted, Mapping):
-        held = live if isinstance(live, Mapping) else {}
-        return all(_has_wanted_values(held.get(key), value) for key, value in wanted.items())
+        fields = live if isinstance(live, Mapping) else {}
+        return all(_has_wanted_values(fields.get(key), value) for key, value in wanted.items())
     if isinstance(wanted, list):
         same = isinstance(live, list) and len(live) == len(wanted)
         return same and all(
-            _has_wanted_values(one, two) for one, two in zip(live, wanted, strict=True)
+            _has_wanted_values(live_item, wanted_item)
+            for live_item, wanted_item in zip(live, wanted, strict=True)
         )
     return bool(live == wanted)
 
@@ -107,16 +108,16 @@ def service(cluster: CephCluster) -> Object:
 
 def endpoints(cluster: CephCluster, active_mgr_ip: str) -> Object:
     """Make the Endpoints from the addresses in the manifest. The active mgr comes first."""
-    asked = cluster.spec.monitoring
-    named = list(asked.external_mgr_endpoints)
-    ips = [one.ip for one in named]
+    monitoring = cluster.spec.monitoring
+    named = list(monitoring.external_mgr_endpoints)
+    ips = [endpoint.ip for endpoint in named]
     if named and active_mgr_ip and active_mgr_ip not in ips:
         named[0] = named[0].model_copy(update={"ip": active_mgr_ip})
     elif active_mgr_ip in ips:
         first = ips.index(active_mgr_ip)
         named = [named[first], *named[:first], *named[first + 1 :]]
-    addresses = [one.model_dump(by_alias=True, exclude_defaults=True) for one in named]
-    port = {"name": PORT_NAME, "port": asked.external_mgr_prometheus_port, "protocol": "TCP"}
+    addresses = [endpoint.model_dump(by_alias=True, exclude_defaults=True) for endpoint in named]
+    port = {"name": PORT_NAME, "port": monitoring.external_mgr_prometheus_port, "protocol": "TCP"}
     return {
         "metadata": {"name": NAME, "labels": _labels(cluster)},
         "subsets": [{"addresses": addresses, "ports": [port]}],
@@ -127,13 +128,13 @@ def service_monitor(cluster: CephCluster) -> Object:
     """Build the ServiceMonitor. It is named rook-ceph-mgr, as for a managed cluster."""
     theirs = dict(cluster.spec.labels.get("monitoring") or {})
     interval = cluster.spec.monitoring.interval
-    found = kube_objects.metrics_endpoint(cluster.key.namespace, PORT_NAME, interval, theirs)
+    endpoint = kube_objects.metrics_endpoint(cluster.key.namespace, PORT_NAME, interval, theirs)
     labels = {"rook_cluster": cluster.key.namespace, "team": "rook", **theirs}
     return {
         "metadata": {"name": MONITOR, "labels": labels},
         "spec": {
             "namespaceSelector": {"matchNames": [cluster.key.namespace]},
             "selector": {"matchLabels": _labels(cluster)},
-            "endpoints": [found],
+            "endpoints": [endpoint],
         },
     }

@@ -45,7 +45,7 @@ class Finder:
     A Finder caches each list that it reads from the API server. Create a new Finder to get
     fresh data. The methods raise StoreError only for what concerns all objects of a kind.
 
-    With `singly`, it gets the parts of a claim by their names, and not from the lists of all parts.
+    With `singly`, it gets a claim's Secret, ConfigMap and ObjectBucket by name, and lists none.
     """
 
     connection: Connection
@@ -129,7 +129,10 @@ class Finder:
         return replace(resource, errors=errors, lacks_context=bool(failures))
 
     def _raise_if_server_is_away(self, error: StoreError) -> None:
-        """Otherwise each object would wait for its own timeout, and be blamed for it."""
+        """After a timeout, raise StoreError if the whole API server is unreachable.
+
+        Otherwise each object would wait for its own timeout, and be blamed for it.
+        """
         if isinstance(error, SilentError):
             self.connection.list(CEPH_CLUSTER, self.namespace)
 
@@ -146,7 +149,7 @@ class Finder:
             listed = None if self.singly else self._labelled(kind).get((namespace, name))
             is_whole = listed and not isinstance(listed, excerpts.Excerpt)
             return listed if is_whole else self.connection.get(kind, namespace, name)
-        table_kind = next(one for one in KINDS if one.name == kind_name)
+        table_kind = next(candidate for candidate in KINDS if candidate.name == kind_name)
         return self._of_table(table_kind, namespace).get((namespace, name))
 
     def _labelled(self, kind: Kind) -> Listing:
@@ -161,15 +164,17 @@ class Finder:
             return self._lists.setdefault((kind, ""), {})
 
     def _of_table(self, kind: TableKind, namespace: str) -> Listing:
-        asked = Kind(kind.api_version, kind.name)
+        api_kind = Kind(kind.api_version, kind.name)
         try:
-            return self._list_if_served(asked, "" if kind.cluster_namespace else namespace)
+            return self._list_if_served(api_kind, "" if kind.cluster_namespace else namespace)
         except ForbiddenError as error:
             if kind.cluster_namespace is None:
                 raise
-            own = self._lists[asked, ""] = self._list_if_served(asked, self.namespace)
+            in_own_namespace = self._lists[api_kind, ""] = self._list_if_served(
+                api_kind, self.namespace
+            )
             self.warn(f"{kind.plural} in other namespaces are not served: {error}")
-            return own
+            return in_own_namespace
 
     def _list_if_served(self, kind: Kind, namespace: str) -> Listing:
         if kind.api_version not in self._served:
@@ -178,7 +183,7 @@ class Finder:
 
     def _list(self, kind: Kind, namespace: str, **selector: str) -> Listing:
         if (kind, namespace) not in self._lists:
-            found = self.connection.list(kind, namespace, **selector)
-            keyed = ((key_of(one), one) for one in found)
-            self._lists[kind, namespace] = {(key.namespace, key.name): one for key, one in keyed}
+            listed = self.connection.list(kind, namespace, **selector)
+            keyed = ((key_of(raw), raw) for raw in listed)
+            self._lists[kind, namespace] = {(key.namespace, key.name): raw for key, raw in keyed}
         return self._lists[kind, namespace]

@@ -81,22 +81,22 @@ class IdentityObjects:
 
         Returns None for a cluster that is being deleted, because it needs no identity any more.
         """
-        found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        if found is None or clusters.is_being_deleted(found):
+        raw = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if raw is None or clusters.is_being_deleted(raw):
             return None
-        ceph = (found.get("status") or {}).get("ceph") or {}
+        ceph = (raw.get("status") or {}).get("ceph") or {}
         return Fsid(str(ceph["fsid"])) if ceph.get("fsid") else None
 
     def _had_quorum(self, key: ClusterKey) -> bool:
-        found = self.connection.get(CONFIG_MAP, key.namespace, MON_ENDPOINTS)
-        return mon_objects.had_quorum(found)
+        config_map = self.connection.get(CONFIG_MAP, key.namespace, MON_ENDPOINTS)
+        return mon_objects.had_quorum(config_map)
 
     def _remove_finalizer(self, kind: Kind, namespace: str, name: str) -> None:
         clusters.change_finalizers(
             self.connection,
             kind,
             lambda: self.connection.get(kind, namespace, name),
-            lambda names: [one for one in names if one != DISASTER_PROTECTION],
+            lambda names: [finalizer for finalizer in names if finalizer != DISASTER_PROTECTION],
         )
 
 
@@ -120,7 +120,11 @@ def owns_daemons(connection: Connection, namespace: str, uid: str) -> bool:
 
 def _owners(raw: Mapping[str, Any]) -> list[str]:
     references = metadata(raw).get("ownerReferences") or ()
-    return [str(one.get("uid") or "") for one in references if isinstance(one, Mapping)]
+    return [
+        str(reference.get("uid") or "")
+        for reference in references
+        if isinstance(reference, Mapping)
+    ]
 
 
 def _fsid(secret: Mapping[str, Any], key: ClusterKey) -> Fsid | None:

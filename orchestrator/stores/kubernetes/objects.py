@@ -96,15 +96,15 @@ class Found:
 
     @property
     def ready(self) -> bool:
-        told = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
+        condition = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
         named = self.kind.phases.get(Phase.READY, Phase.READY)
-        return self.phase == named and told.get("status") != "False"
+        return self.phase == named and condition.get("status") != "False"
 
     @property
     def message(self) -> str:
         """The message in the object's status that says why the object is not ready."""
-        told = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
-        return str(told.get("message") or "no pass has looked at it yet")
+        condition = condition_times.find_condition(self.raw.get("status") or {}, states.READY)
+        return str(condition.get("message") or "no pass has looked at it yet")
 
     @property
     def asked(self) -> Kind:
@@ -136,9 +136,9 @@ class Objects:
             listed[kind.name] if kind.name in listed else finder.resources(kind)
             for kind in CHILDREN
         )
-        found = self._parsed(cluster, chain.from_iterable(lists))
-        self._remember(cluster, found)
-        return found
+        resources = self._parsed(cluster, chain.from_iterable(lists))
+        self._remember(cluster, resources)
+        return resources
 
     def list_tenants(self, namespace: str) -> Listed:
         """Return the cluster's resources of the kinds that tenants write. Raises StoreError."""
@@ -148,28 +148,32 @@ class Objects:
     def found_with_claims(
         self, cluster: CephCluster, changed: Collection[str]
     ) -> tuple[Found, ...] | None:
-        """Like `found`, but of the bucket claims only the `changed` ones and those not ready.
+        """Like `found`, but read only those bucket claims that have `changed` or are not ready.
 
-        Return None if the work needs all claims: a deletion asks for dependents, and a
-        notification concerns many claims. Else the notifications are left out too.
+        The notifications are left out. Return None if the work needs all claims: a deletion must
+        find its dependents, and a notification concerns many claims.
         """
         last = self._known(cluster)
         if last is None or cluster.deleting:
             return None
-        earlier = {str(key_of(one.raw)): one for one in last.values() if one.kind is CLAIM}
+        earlier = {
+            str(key_of(resource.raw)): resource
+            for resource in last.values()
+            if resource.kind is CLAIM
+        }
         named = _claims_to_read(earlier, changed)
-        notified = [one for one in last.values() if one.kind is NOTIFICATION]
+        notified = [resource for resource in last.values() if resource.kind is NOTIFICATION]
         if named is None or len(named) > MOST_SINGLE_READS or (named and notified):
             return None
         try:
-            found = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
+            resources = self._parsed(cluster, self._read_with_claims(cluster.key.namespace, named))
         except StoreError:  # the lists do not fail because of one object
             return None
-        if any(one.deleting for one in found):
+        if any(resource.deleting for resource in resources):
             return None
-        others = (one for name, one in earlier.items() if name not in named)
-        self._remember(cluster, (*found, *others, *notified))
-        return found
+        others = (resource for name, resource in earlier.items() if name not in named)
+        self._remember(cluster, (*resources, *others, *notified))
+        return resources
 
     def _read_with_claims(
         self, namespace: str, named: Collection[str]
@@ -177,9 +181,9 @@ class Objects:
         finder = replace(self._finder(namespace), singly=True)
         for kind in CHILDREN:
             if kind is CLAIM:
-                asked = Kind(kind.api_version, kind.name)
+                api_kind = Kind(kind.api_version, kind.name)
                 for name in sorted(named):
-                    raw = self.connection.get(asked, *name.split("/"))
+                    raw = self.connection.get(api_kind, *name.split("/"))
                     if raw and finder.cluster_namespace(kind, raw) == namespace:
                         yield excerpts.of_resource(kind, raw), finder.prepared(kind, raw)
             elif kind is not NOTIFICATION:
@@ -203,8 +207,11 @@ class Objects:
         last_cluster, last = self._last.get(cluster.key.namespace, (None, {}))
         return last if last_cluster == cluster else None
 
-    def _remember(self, cluster: CephCluster, found: Iterable[Found]) -> None:
-        self._last[cluster.key.namespace] = cluster, {uid_of(one.raw): one for one in found}
+    def _remember(self, cluster: CephCluster, resources: Iterable[Found]) -> None:
+        self._last[cluster.key.namespace] = (
+            cluster,
+            {uid_of(resource.raw): resource for resource in resources},
+        )
 
     def read_again(self, cluster: CephCluster, resources: Sequence[Found]) -> Sequence[Found]:
         """Return at least these resources as they are now, unless they are gone or unreadable."""
@@ -244,36 +251,36 @@ class Objects:
             for other in KINDS
             if other.name in resource.kind.needed_by
         }
-        found = {plural: tuple(sorted(names)) for plural, names in named.items()}
-        return {plural: names for plural, names in found.items() if names}
+        by_plural = {plural: tuple(sorted(names)) for plural, names in named.items()}
+        return {plural: names for plural, names in by_plural.items() if names}
 
     def _dependents_beside(self, resource: Found, other: TableKind) -> Iterator[str]:
         key, reference = key_of(resource.raw), resource.kind.needed_by[other.name]
-        for one in self._list_objects(other, key.namespace):
-            spec = immutable.with_original_values(other, one).get("spec") or {}
+        for raw in self._list_objects(other, key.namespace):
+            spec = immutable.with_original_values(other, raw).get("spec") or {}
             if key.name in referenced_names(spec.get(reference)):
-                yield key_of(one).name
+                yield key_of(raw).name
 
-    def hold(self, found: Found) -> bool:
+    def hold(self, resource: Found) -> bool:
         """Set the finalizer. Returns False if the object was edited or deleted in the meantime.
 
         Kubernetes refuses a new finalizer for an object that is being deleted.
         """
-        if found.held:
+        if resource.held:
             return True
-        name = found.kind.finalizer
-        there = False
+        name = resource.kind.finalizer
+        exists = False
 
         def read() -> Object | None:
-            nonlocal there
-            current = self._reread_if_unedited(found)
-            there = current is not None and not is_being_deleted(current)
-            return _with_cluster_namespace(current, found) if current and there else None
+            nonlocal exists
+            current = self._reread_if_unedited(resource)
+            exists = current is not None and not is_being_deleted(current)
+            return _with_cluster_namespace(current, resource) if current and exists else None
 
         change_finalizers(
-            self.connection, found.asked, read, lambda names: [*names, *({name} - set(names))]
+            self.connection, resource.asked, read, lambda names: [*names, *({name} - set(names))]
         )
-        return there
+        return exists
 
     def release(self, resource: Found) -> None:
         """Delete the object's ClientProfile, then remove the finalizer.
@@ -332,12 +339,12 @@ class Objects:
         self._remove_finalizer(kind, raw)
 
     def _remove_finalizer(self, kind: TableKind, raw: Object) -> None:
-        asked = Kind(kind.api_version, kind.name)
+        api_kind = Kind(kind.api_version, kind.name)
         change_finalizers(
             self.connection,
-            asked,
-            lambda: self._reread_object(asked, raw),
-            lambda names: [one for one in names if one != kind.finalizer],
+            api_kind,
+            lambda: self._reread_object(api_kind, raw),
+            lambda names: [name for name in names if name != kind.finalizer],
         )
 
     def _is_profile_shared(self, raw: Object) -> bool:
@@ -347,14 +354,16 @@ class Objects:
         example, if they refer to the same RADOS namespace.
         """
         kinds = (kind for kind in CHILDREN if kind.profile)
-        others = (one for kind in kinds for one in self._list_objects(kind, key_of(raw).namespace))
+        others = (
+            other for kind in kinds for other in self._list_objects(kind, key_of(raw).namespace)
+        )
         return any(
-            _cluster_id(one) == _cluster_id(raw) and uid_of(one) != uid_of(raw)
-            for one in others
-            if not is_being_deleted(one)
+            _cluster_id(other) == _cluster_id(raw) and uid_of(other) != uid_of(raw)
+            for other in others
+            if not is_being_deleted(other)
         )
 
-    def put(self, found: Found, state: State) -> bool:
+    def put(self, resource: Found, state: State) -> bool:
         """Write `state` into the object's status. Return whether the status has changed.
 
         The fields in `Kind.polled` are refreshed regularly, so they do not count as a change.
@@ -362,23 +371,25 @@ class Objects:
         If the object was edited since we read it, nothing is written, because `state` describes
         the old spec.
         """
-        read = found.raw.get("status") or {}
-        if self._status(found, state, read) == read:
+        read = resource.raw.get("status") or {}
+        if self._status(resource, state, read) == read:
             return False  # an unchanged status costs no API request
         written = False
 
         def changed() -> Object | None:
             nonlocal written
-            current = self._reread_if_unedited(found)
+            current = self._reread_if_unedited(resource)
             if current is None:
                 return None
             before = excerpts.readable_status(current)
-            after = self._status(found, state, before)
+            after = self._status(resource, state, before)
             if after == before:
                 return current
-            written = _without(after, found.kind.polled) != _without(before, found.kind.polled)
+            written = _without(after, resource.kind.polled) != _without(
+                before, resource.kind.polled
+            )
             whole = {**current, "status": after}
-            return self.connection.replace(found.asked, whole, subresource="status")
+            return self.connection.replace(resource.asked, whole, subresource="status")
 
         retry_on_conflict(changed)
         return written
@@ -427,19 +438,19 @@ def _claims_to_read(earlier: Mapping[str, Found], changed: Collection[str]) -> s
     named = {claims_of_buckets.get(name, name) for name in changed}
     if any(name.startswith("/") for name in named):
         return None
-    return named | {name for name, one in earlier.items() if not one.ready}
+    return named | {name for name, claim in earlier.items() if not claim.ready}
 
 
-def _with_cluster_namespace(raw: Object, found: Found) -> Object:
-    if found.kind.cluster_namespace is None:
+def _with_cluster_namespace(raw: Object, resource: Found) -> Object:
+    if resource.kind.cluster_namespace is None:
         return raw
     meta = metadata(raw)
-    noted = {**(meta.get("annotations") or {}), CLUSTER_NAMESPACE: found.cluster_namespace}
+    noted = {**(meta.get("annotations") or {}), CLUSTER_NAMESPACE: resource.cluster_namespace}
     return {**raw, "metadata": {**meta, "annotations": noted}}
 
 
 def _dependents_anywhere(
-    resource: Found, other: TableKind, every: Sequence[Found]
+    resource: Found, other: TableKind, resources: Sequence[Found]
 ) -> Iterator[str]:
     """Yield the names of the objects of kind `other` that refer to `resource`.
 
@@ -451,12 +462,12 @@ def _dependents_anywhere(
       `namespace/name`.
     """
     key, reference = resource.child.key, resource.kind.needed_by[other.name]
-    for one in every:
-        if one.kind is other and _may_refer_to(one, reference, key.name):
-            if one.child.key.namespace == key.namespace:
-                yield one.child.key.name
+    for dependent in resources:
+        if dependent.kind is other and _may_refer_to(dependent, reference, key.name):
+            if dependent.child.key.namespace == key.namespace:
+                yield dependent.child.key.name
             elif resource.kind.cluster_namespace is None:
-                yield str(key_of(one.raw))
+                yield str(key_of(dependent.raw))
 
 
 def _may_refer_to(dependent: Found, reference: str, name: str) -> bool:

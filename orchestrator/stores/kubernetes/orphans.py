@@ -1,4 +1,4 @@
-"""Keeps the daemons and Secrets of an object that goes without its data, for its successor.
+"""Keeps the daemons and Secrets of an object that is deleted without its data, for its successor.
 
 Kubernetes deletes whatever names only a vanished owner. So the owner reference moves into an
 annotation, and moves back when an object of that kind and name exists again.
@@ -52,10 +52,10 @@ class Orphans:
     def _edit(
         self, kind: TableKind, owner: Raw, labels: str, edit: Callable[[Object], Object | None]
     ) -> bool:
-        due = [pair for pair in self._candidates(kind, owner, labels) if edit(pair[1])]
-        for dependent_kind, dependent in due:
+        to_edit = [pair for pair in self._candidates(kind, owner, labels) if edit(pair[1])]
+        for dependent_kind, dependent in to_edit:
             retry_on_conflict(partial(self._write, dependent_kind, dependent, edit))
-        return bool(due)
+        return bool(to_edit)
 
     def _write(self, kind: Kind, raw: Raw, edit: Callable[[Object], Object | None]) -> None:
         key = key_of(raw)
@@ -126,7 +126,11 @@ def _with_owner(raw: Object, kind: TableKind, owner: Raw) -> Object | None:
 
 
 def _former_owner(raw: Object, uid: str) -> Object:
-    """An owner that went while no operator ran has left no mark, but Secrets with finalizers."""
+    """Return the owner reference that an orphan had, or {}.
+
+    Usually it is in our annotation. An owner that was deleted while no operator ran has left no
+    annotation, but its Secrets wait with their finalizers and still name it.
+    """
     owners = raw["metadata"].get("ownerReferences") or []
     if is_being_deleted(raw) and len(owners) == 1 and owners[0]["uid"] != uid:
         return dict(owners[0])

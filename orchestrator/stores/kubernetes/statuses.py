@@ -33,8 +33,8 @@ class StatusSubresource:
 
         The result is empty if the object is gone.
         """
-        found = self._read(key)
-        return self._full_status(found) if found else {}
+        cluster = self._read(key)
+        return self._full_status(cluster) if cluster else {}
 
     def put(self, key: ClusterKey, status: Status) -> None:
         self.change(key, lambda _: status)
@@ -51,22 +51,22 @@ class StatusSubresource:
         """Do nothing: Kubernetes deletes the status with the object."""
 
     def _apply_change(self, key: ClusterKey, change: Callable[[Status], Status]) -> Object | None:
-        found = self._read(key)
-        if found is None:
+        cluster = self._read(key)
+        if cluster is None:
             return None
-        before = self._full_status(found)
+        before = self._full_status(cluster)
         after = change(before)
         if after == before:
-            return found
+            return cluster
         written = self.connection.replace(
-            CEPH_CLUSTER, {**found, "status": after}, subresource="status"
+            CEPH_CLUSTER, {**cluster, "status": after}, subresource="status"
         )
         self._dropped = _dropped_fields(written, after) if written else {}
         return written
 
     def _read(self, key: ClusterKey) -> Object | None:
-        found = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        return found if found and uid_of(found) == self.uid else None
+        cluster = self.connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        return cluster if cluster and uid_of(cluster) == self.uid else None
 
     def _full_status(self, cluster: Mapping[str, Any]) -> Status:
         return {**self._dropped, **(cluster.get("status") or {})}
