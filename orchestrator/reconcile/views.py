@@ -123,7 +123,7 @@ def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> im
         return images.ImagePlan(blocked=(memory.unusable_image,))
     if failed := _failures(memory, ImageStep):
         return replace(images.without_packages(facts), blocked=failed)
-    return images.plan_images(objects, facts, held=held)
+    return images.plan_images(objects, facts, paused=held)
 
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:

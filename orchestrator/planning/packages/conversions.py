@@ -1,7 +1,7 @@
-"""Lets daemons follow their host's runtime and image.
+"""Restarts daemons whose host has changed its runtime (packages or containers) or its image.
 
-Such a daemon gets a turn with a `renewal`. Each planner restarts it by its usual rules, and none
-needs to know about containers.
+Such a daemon gets a directive to be redeployed. Each planner restarts it by its usual rules, and
+none needs to know about containers.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,25 +19,31 @@ from orchestrator.shared.wording import join_limited
 
 
 def turns(view: View) -> Turns:
-    """Return the turns of the daemons that must restart for their host's runtime or image."""
+    """Return the directives for daemons that must restart for their host's runtime or image."""
     return {
         (host.name, daemon.name): replace(view.turn(host, daemon), renewal=why)
-        for host, daemon in _ours_near_containers(view)
-        if (why := _renewal(host, daemon, view))
+        for host, daemon in _daemons_on_container_hosts(view)
+        if (why := _redeployment_reason(host, daemon, view))
     }
 
 
 def waiting_daemons(facts: Facts) -> list[str]:
     """List our daemons that do not run from their host's runtime yet."""
-    return [daemon.name for host, daemon in _ours_near_containers(facts) if _move(host, daemon)]
+    return [
+        daemon.name
+        for host, daemon in _daemons_on_container_hosts(facts)
+        if _runtime_change(host, daemon)
+    ]
 
 
-def _ours_near_containers(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
-    hosts = (x for x in facts.hosts.values() if x.containers.in_use or x.containers.image)
+def _daemons_on_container_hosts(facts: Facts) -> Iterator[tuple[Host, Daemon]]:
+    hosts = (
+        host for host in facts.hosts.values() if host.containers.in_use or host.containers.image
+    )
     return ((host, daemon) for host in hosts for daemon in host.daemons if daemon.record)
 
 
-def _move(host: Host, daemon: Daemon) -> str:
+def _runtime_change(host: Host, daemon: Daemon) -> str:
     if host.containers.in_use == bool(daemon.unit):
         return ""
     if daemon.unit and host.runtime is not Runtime.PACKAGES:
@@ -45,8 +51,8 @@ def _move(host: Host, daemon: Daemon) -> str:
     return "it restarts from the packages" if daemon.unit else "it restarts as a container"
 
 
-def _renewal(host: Host, daemon: Daemon, view: View) -> str:
-    why = _move(host, daemon) or ("" if view.upgrade else daemon.outdated)
+def _redeployment_reason(host: Host, daemon: Daemon, view: View) -> str:
+    why = _runtime_change(host, daemon) or ("" if view.upgrade else daemon.outdated)
     keeps_version = releases.parse_version(daemon.version) in {
         None,
         releases.parse_version(host.ceph_version),
@@ -63,7 +69,7 @@ def propose(inputs: Inputs) -> Proposal:
         (host, daemon, why)
         for host in hosts
         for daemon in host.daemons
-        if daemon.running and not daemon.record and (why := _move(host, daemon))
+        if daemon.running and not daemon.record and (why := _runtime_change(host, daemon))
     ]
     later = tuple(
         Change(action=Action.RESTART, subject=daemon.subject, host=host.name, reason=why)
@@ -81,7 +87,7 @@ def propose(inputs: Inputs) -> Proposal:
 
 def mark_renewals(steps: Sequence[Step], view: View) -> Sequence[Step]:
     """Return the steps, each with the names of its daemons that get another runtime or image."""
-    if not any(turn.renewal for turn in view.turns.values()):
+    if not any(directive.renewal for directive in view.turns.values()):
         return steps
     marked = {
         (host.name, str(daemon.name)): daemon
@@ -89,10 +95,10 @@ def mark_renewals(steps: Sequence[Step], view: View) -> Sequence[Step]:
         for daemon in host.daemons
         if view.turn(host, daemon).renewal
     }
-    return [replace(step, renewed=tuple(_renewed(step, marked))) for step in steps]
+    return [replace(step, renewed=tuple(_redeployed_names(step, marked))) for step in steps]
 
 
-def _renewed(step: Step, marked: Mapping[tuple[HostName, str], Daemon]) -> Iterator[str]:
+def _redeployed_names(step: Step, marked: Mapping[tuple[HostName, str], Daemon]) -> Iterator[str]:
     allowed = (
         {f"osd.{osd}" for host in step.hosts for osd in host.restarts}
         if isinstance(step, OsdStep)

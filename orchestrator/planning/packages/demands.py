@@ -61,14 +61,14 @@ def _managed_hosts(facts: Facts) -> list[Host]:
     client alone counts as no Ceph. Later such a host is more likely that of an application.
     """
     hosts = facts.hosts.values()
-    resting = in_maintenance(facts)
+    paused_hosts = in_maintenance(facts)
     new = is_new(facts)
     fills_empty = new or any(host.packages.ours for host in hosts)
     return [
         host
         for host in hosts
         if host.reachable
-        and host.name not in resting
+        and host.name not in paused_hosts
         and host.packages.manager
         and not host.runtime.has_containers
         and (
@@ -84,7 +84,7 @@ def _managed_hosts(facts: Facts) -> list[Host]:
 
 def in_maintenance(facts: Facts) -> set[str]:
     requests = retirement.host_requests(facts)
-    return {one.host for one in requests if one.goal is HostGoal.MAINTENANCE}
+    return {request.host for request in requests if request.goal is HostGoal.MAINTENANCE}
 
 
 def is_new(facts: Facts) -> bool:
@@ -122,12 +122,12 @@ def _host_demand(joining: Demand, asked: Tag, view: View) -> Demand | None:
     ):
         return joining
     if upgrade and (target := releases.parse_version(upgrade.target)) and installed != target:
-        due = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, view)
-        return replace(joining, tag=target, upgrades=True, due=due)
+        install_now = has_turn(host, upgrade) or _cannot_wait(joining, upgrade, view)
+        return replace(joining, tag=target, upgrades=True, due=install_now)
     if (
         not upgrade
         and installed < usual
-        and not any(one.running and not one.image for one in host.daemons)
+        and not any(daemon.running and not daemon.image for daemon in host.daemons)
     ):
         return joining  # it has missed an upgrade
     if not upgrade and view.cluster and _may_be_cured(host, asked):
@@ -145,7 +145,7 @@ def has_turn(host: Host, upgrade: Upgrade) -> bool:
     Installing earlier is unsafe: a daemon could crash and restart with a newer version than
     the mons.
     """
-    first = min((ORDER.index(one.type) for one in host.daemons), default=1)
+    first = min((ORDER.index(daemon.type) for daemon in host.daemons), default=1)
     return not upgrade.obstacles and first <= ORDER.index(upgrade.current)
 
 
@@ -160,7 +160,7 @@ def _cannot_wait(demand: Demand, upgrade: Upgrade, view: View) -> bool:
     lost = cluster is not None and len(cluster.quorum_names) < len(cluster.mons)
     if lost and mons_are_upgraded(view) and MON_PROGRAM in demand.programs:
         return True
-    paused = not all(one.transient for one in upgrade.obstacles)
+    paused = not all(blocker.transient for blocker in upgrade.obstacles)
     return not paused and _may_be_cured(demand.host, releases.parse_version(upgrade.target) or ())
 
 
@@ -175,7 +175,7 @@ def _may_be_cured(host: Host, wanted: Tag) -> bool:
     `wanted` must be another patch version of the installed Ceph release.
     """
     installed = releases.parse_version(host.ceph_version)
-    down = not all(one.running for one in host.daemons)
+    down = not all(daemon.running for daemon in host.daemons)
     return down and installed is not None and _is_other_patch(wanted, installed)
 
 

@@ -44,7 +44,7 @@ class Order:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImagePlan:
-    """The orders of each step, and the hosts as they will be afterwards."""
+    """The tasks of each step, and the hosts as they will be afterwards."""
 
     steps: tuple[Sequence[Order], ...] = ()
     afterwards: Mapping[HostName, Host] = field(default_factory=dict)
@@ -55,29 +55,29 @@ def propose(inputs: Inputs) -> Proposal:
     """Propose the steps that pull and use images, if the cluster may be changed at all."""
     layout = inputs.layout_for_prerequisites
     admin_host, work = layout.admin_host, inputs.images.steps
-    steps = tuple(_step(orders, layout, admin_host) for orders in work if orders and admin_host)
+    steps = tuple(_step(tasks, layout, admin_host) for tasks in work if tasks and admin_host)
     return Proposal(steps=steps, blocked=inputs.images.blocked, leads=True)
 
 
-def _step(orders: Sequence[Order], layout: Layout, admin_host: HostName) -> ImageStep:
+def _step(tasks: Sequence[Order], layout: Layout, admin_host: HostName) -> ImageStep:
     return ImageStep(
         changes=tuple(
             Change(
-                action=one.action,
-                subject=Subject(Noun.IMAGE, _LONG_DIGEST.sub(r"\1", one.name)),
-                host=one.host.name,
-                reason=one.reason,
+                action=task.action,
+                subject=Subject(Noun.IMAGE, _LONG_DIGEST.sub(r"\1", task.name)),
+                host=task.host.name,
+                reason=task.reason,
             )
-            for one in orders
+            for task in tasks
         ),
         roles={"image": {}},
         hosts={
-            one.host.name: {
-                "image_name": one.name,
-                "image_digest": one.digest,
-                "image_state": one.state,
+            task.host.name: {
+                "image_name": task.name,
+                "image_digest": task.digest,
+                "image_state": task.state,
             }
-            for one in orders
+            for task in tasks
         },
         fsid=layout.fsid,
         mons=layout.mons,
@@ -90,12 +90,17 @@ def container_hosts(facts: Facts) -> list[Host]:
 
 
 def _usable(facts: Facts) -> list[Host]:
-    resting = demands.in_maintenance(facts)
-    return [host for host in facts.hosts.values() if host.reachable and host.name not in resting]
+    paused_hosts = demands.in_maintenance(facts)
+    return [
+        host for host in facts.hosts.values() if host.reachable and host.name not in paused_hosts
+    ]
 
 
 def with_default_image(wanted: Objects, facts: Facts) -> Objects:
-    """Without an image in the manifest, hosts keep theirs, or get Ceph's of the mons' version."""
+    """Return the objects with an image filled in, if containers need one and none is named.
+
+    Hosts keep the image that they have. Otherwise they get Ceph's image of the mons' version.
+    """
     spec, hosts = wanted.cluster.spec, container_hosts(facts)
     if spec.ceph_version.image or not hosts:
         return wanted
@@ -104,19 +109,20 @@ def with_default_image(wanted: Objects, facts: Facts) -> Objects:
     usual = (
         f"{_UPSTREAM}:v{releases.format_version(min(running, default=(known_versions.DEFAULT,)))}"
     )
-    present = filter(None, map(_name, (*(host for host, _ in mons), *hosts)))
+    present = filter(None, map(_image_name, (*(host for host, _ in mons), *hosts)))
     version = spec.ceph_version.model_copy(update={"image": next(present, usual)})
     spec = spec.model_copy(update={"ceph_version": version})
     return replace(wanted, cluster=replace(wanted.cluster, spec=spec))
 
 
 def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
-    """Say what is wrong in the input. Nothing at all is done then."""
+    """Yield the validation errors about runtimes and the image. They stop the whole plan."""
     hosts, image = facts.hosts.values(), spec.ceph_version.image
-    if unsaid := [one for one in hosts if one.containers.in_use and not one.runtime]:
+    if without_runtime := [host for host in hosts if host.containers.in_use and not host.runtime]:
         text = (
-            f"{join_limited([one.name for one in unsaid])}: Ceph runs in containers there, and the "
-            f"inventory has no ceph_runtime; write {unsaid[0].containers.engine or 'podman'}, or "
+            f"{join_limited([host.name for host in without_runtime])}: Ceph runs in "
+            "containers there, and the inventory has no ceph_runtime; write "
+            f"{without_runtime[0].containers.engine or 'podman'}, or "
             "packages to move the daemons out of their containers"
         )
         yield Reason(code="RuntimeUnset", message=text)
@@ -128,7 +134,7 @@ def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
             )
             yield Reason(code="RuntimeDiffers", host=host.name, message=text)
     if container_hosts(facts) and any(
-        one.name == "cephadm" and one.enabled for one in spec.mgr.modules
+        module.name == "cephadm" and module.enabled for module in spec.mgr.modules
     ):
         text = "spec.mgr.modules enables cephadm; remove that, or use `orchestrator release`"
         yield Reason(code="CephadmIsOn", message=text)
@@ -146,21 +152,21 @@ def refusals(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
         )
 
 
-def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
-    """`held` says that an upgrade must not begin."""
+def plan_images(wanted: Objects, gathered: Facts, *, paused: bool) -> ImagePlan:
+    """Plan which hosts pull, use or give up an image. If `paused`, no upgrade begins."""
     if not any(
-        host.runtime.has_containers or host.containers.image for host in seen.hosts.values()
+        host.runtime.has_containers or host.containers.image for host in gathered.hosts.values()
     ):
         return ImagePlan()
-    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
+    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
     spec, needed = wanted.cluster.spec, needs.programs(wanted, facts)
     if any(upgrade_refusals.blocking_reasons(spec, facts)):
         return ImagePlan()
     hosts = [host for host in container_hosts(facts) if needed[host.name]]
     name, pinned = spec.ceph_version.image, host_target.pinned_image(spec, facts)
     kept = list(_kept(hosts))
-    lacking = [host for host in hosts if not _is(host.containers.image, pinned)]
-    due = [host for host in lacking if not held and _may_use(host, pinned, facts)]
+    lacking = [host for host in hosts if not _is_pinned_image(host.containers.image, pinned)]
+    ready = [host for host in lacking if not paused and _may_use(host, pinned, facts)]
     digest = pinned.digest if pinned else ""
     # Where no daemon can be harmed, one step pulls and uses.
     careful = any(host.daemons for host in lacking) or not (pinned or demands.is_new(facts))
@@ -169,13 +175,13 @@ def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
             host, "pulled", Action.INSTALL, name, "pulled and checked before a daemon stops", digest
         )
         for host in lacking
-        if careful and not _is(host.containers.pulled, pinned)
+        if careful and not _is_pinned_image(host.containers.pulled, pinned)
     ]
     uses = [
         Order(host, "used", Action.ENABLE, name, "for daemons that start", digest)
         if careful
         else Order(host, "used", Action.INSTALL, name, f"with {host.runtime}", digest)
-        for host in due
+        for host in ready
     ]
     leaving = [
         host
@@ -184,17 +190,17 @@ def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
     ]
     stuck = [host for host in leaving if not _has_packages(host, needed[host.name], facts)]
     back = [
-        Order(host, "packages", Action.DISABLE, _name(host), "ceph_runtime is packages")
+        Order(host, "packages", Action.DISABLE, _image_name(host), "ceph_runtime is packages")
         for host in leaving
         if host not in stuck
     ]
     version = pinned.version if pinned else releases.format_version(host_target.image_tag(spec))
     afterwards = (
         *(
-            _using(needs.with_programs(one.host, needed[one.host.name], version), image=True)
-            for one in (*kept, *uses)
+            _using(needs.with_programs(task.host, needed[task.host.name], version), image=True)
+            for task in (*kept, *uses)
         ),
-        *(_using(one.host, image=False) for one in back),
+        *(_using(task.host, image=False) for task in back),
         *(needs.with_programs(host, needed[host.name], "") for host in stuck),
     )
     work = (kept, pulls, uses, back)
@@ -209,22 +215,32 @@ def plan_images(wanted: Objects, seen: Facts, *, held: bool) -> ImagePlan:
 
 
 def must_come_first(facts: Facts) -> bool:
-    """Until a host with containers uses its image, the roles would expect packages there."""
+    """Return whether the image must be set up before other steps.
+
+    Until a host with containers uses its image, the roles would expect packages there.
+    """
     waiting = (host for host in container_hosts(facts) if not host.containers.in_use)
     return demands.is_new(facts) or any(host.containers.services for host in waiting)
 
 
 def without_packages(facts: Facts) -> ImagePlan:
-    """A host that waits for its image must get no first daemon from packages that it has."""
-    waiting = (one for one in container_hosts(facts) if not (one.containers.in_use or one.daemons))
-    return ImagePlan(afterwards={one.name: supervisor.without_any_program(one) for one in waiting})
+    """Return a plan in which the hosts that wait for their image seem to have no programs.
+
+    So such a host gets no first daemon from packages that happen to be installed.
+    """
+    waiting = (
+        host for host in container_hosts(facts) if not (host.containers.in_use or host.daemons)
+    )
+    return ImagePlan(
+        afterwards={host.name: supervisor.without_any_program(host) for host in waiting}
+    )
 
 
-def _is(image: Image | None, pinned: Image | None) -> bool:
+def _is_pinned_image(image: Image | None, pinned: Image | None) -> bool:
     return bool(image and pinned and image.is_called(pinned.digest))
 
 
-def _name(host: Host) -> str:
+def _image_name(host: Host) -> str:
     return host.containers.image.name if host.containers.image else ""
 
 
@@ -234,29 +250,33 @@ def _using(host: Host, *, image: bool) -> Host:
 
 def _kept(hosts: Sequence[Host]) -> Iterator[Order]:
     for host in hosts:
-        own = host.containers
-        if own.image and not (own.in_use and own.has_commands):
+        containers = host.containers
+        if containers.image and not (containers.in_use and containers.has_commands):
             why = "the host has it already, and gets Ceph's commands from it"
-            yield Order(host, "used", Action.ENABLE, own.image.name, why, own.image.digest)
+            yield Order(
+                host, "used", Action.ENABLE, containers.image.name, why, containers.image.digest
+            )
 
 
 def _may_use(host: Host, pinned: Image | None, view: View) -> bool:
     if view.upgrade:
-        is_patch = {one.partition(".")[0] for one in view.upgrade.sources} == {
+        is_patch = {source.partition(".")[0] for source in view.upgrade.sources} == {
             view.upgrade.target.partition(".")[0]
         }
-        may_cure = is_patch and not all(one.running for one in host.daemons)
-        paused = not all(one.transient for one in view.upgrade.obstacles)
+        may_cure = is_patch and not all(daemon.running for daemon in host.daemons)
+        paused = not all(blocker.transient for blocker in view.upgrade.obstacles)
         return demands.has_turn(host, view.upgrade) or (may_cure and not paused)
     # Without a quorum, or before the daemons are ours, another version must wait.
     running = host_target.versions(
-        daemon.version or one.ceph_version for one in view.hosts.values() for daemon in one.daemons
+        daemon.version or other.ceph_version
+        for other in view.hosts.values()
+        for daemon in other.daemons
     )
     return not (pinned and running) or releases.parse_version(pinned.version) in running
 
 
 def _has_packages(host: Host, programs: Sequence[str], view: View) -> bool:
-    fitting = [view.upgrade.target] if view.upgrade else [one.version for one in host.daemons]
+    fitting = [view.upgrade.target] if view.upgrade else [daemon.version for daemon in host.daemons]
     fitting += [host.containers.image.version] if host.containers.image else []
     is_same = releases.parse_version(host.ceph_version) in host_target.versions(fitting)
     return is_same and not needs.lacking(host, programs)

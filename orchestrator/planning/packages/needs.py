@@ -33,23 +33,23 @@ def programs(wanted: Objects, facts: Facts) -> dict[HostName, tuple[str, ...]]:
     delay, even while no package repository answers.
     """
     spec = host_names.resolve_in_spec(wanted.cluster.spec, facts)
-    survey = Survey(spec=spec, facts=facts, fsid=None)
+    inventory = Survey(spec=spec, facts=facts, fsid=None)
     existing = inventory_groups.group_names(facts.hosts.values())
     used = (kind for kind in DaemonType if kind not in KINDS or wanted.of(KINDS[kind]))
     groups = {kind: inventory_groups.allowed_groups(kind, existing) for kind in used}
-    found = {}
+    programs_by_host = {}
     for host in facts.hosts.values():
         kinds = {
             kind for kind in groups if not inventory_groups.exclusion_message(host, groups[kind])
         }
-        if not survey.selector(host):
+        if not inventory.selector(host):
             kinds.discard(DaemonType.OSD)
         named = any(groups[kind] for kind in kinds)
         if not named and not kinds & {DaemonType.MON, DaemonType.OSD} and not host.daemons:
             kinds.clear()  # some other machine of the inventory
         kinds |= {daemon.type for daemon in host.daemons}
-        found[host.name] = tuple(_programs_of(kinds, dashboard=spec.dashboard.enabled))
-    return found
+        programs_by_host[host.name] = tuple(_programs_of(kinds, dashboard=spec.dashboard.enabled))
+    return programs_by_host
 
 
 def _programs_of(kinds: Collection[DaemonType], *, dashboard: bool) -> Iterator[str]:
@@ -75,10 +75,10 @@ def packages(host: Host, needed: Collection[str], release: int) -> tuple[str, ..
         "radosgw": "ceph-radosgw" if host.packages.manager == "dnf" else "radosgw",
         VOLUME: VOLUME if release >= known_versions.VOLUME_APART else "ceph-osd",
     }
-    found = [names.get(one, one) for one in needed if one != GANESHA]
+    package_names = [names.get(program, program) for program in needed if program != GANESHA]
     if DaemonType.MGR.about.program in needed and release >= known_versions.MGR_MODULES_APART:
-        found.append(_MGR_MODULES)
-    return tuple(dict.fromkeys(found))
+        package_names.append(_MGR_MODULES)
+    return tuple(dict.fromkeys(package_names))
 
 
 def other_packages(host: Host, needed: Collection[str]) -> tuple[str, ...]:

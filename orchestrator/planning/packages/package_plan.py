@@ -50,8 +50,12 @@ class PackagePlan:
         So the planners can place daemons on hosts that lack Ceph now. If `stops_upgrade` is true,
         all daemons keep their version.
         """
-        due = (name for name, turn in view.turns.items() if turn.upgrade_to and self.stops_upgrade)
-        return view.with_turns(dict.fromkeys(due, Turn(held=True))).expecting(self.afterwards)
+        upgrading = (
+            name
+            for name, directive in view.turns.items()
+            if directive.upgrade_to and self.stops_upgrade
+        )
+        return view.with_turns(dict.fromkeys(upgrading, Turn(held=True))).expecting(self.afterwards)
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -78,22 +82,22 @@ def propose(inputs: Inputs) -> Proposal:
     )
 
 
-def plan_packages(wanted: Objects, seen: Facts) -> PackagePlan:
+def plan_packages(wanted: Objects, gathered: Facts) -> PackagePlan:
     """Plan the installation of Ceph's packages on the hosts.
 
     An upgrade begins only if all hosts can install the new version, with its dependencies.
     """
     spec = wanted.cluster.spec
-    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(seen))
+    facts, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(gathered))
     asked, notices = host_target.image_tag(spec), tuple(version_notices.notices(spec, facts))
     if any(upgrade_refusals.blocking_reasons(spec, facts)):
         return PackagePlan(notices=notices)
     begun = facts.upgrade is not None and any(part.upgraded for part in facts.upgrade.parts)
-    due = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
-    behind = () if begun else tuple(_left_behind(facts, due))
-    allowed = [demand for demand in due if not (behind and demand.upgrades)]
+    pending = [demand for demand in demands.find_demands(wanted, facts) if demand.due or not begun]
+    behind = () if begun else tuple(_left_behind(facts, pending))
+    allowed = [demand for demand in pending if not (behind and demand.upgrades)]
     if unasked := [demand for demand in allowed if demand.host.packages.offers is None]:
-        queries = {demand.host.name: _order(demand, asked, None) for demand in unasked}
+        queries = {demand.host.name: _install_task(demand, asked, None) for demand in unasked}
         return PackagePlan(queries=queries, blocked=(UNASKED,), notices=notices)
     incomplete = [demand for demand in allowed if _others_not_offered(demand)]
     complete = [demand for demand in allowed if demand not in incomplete]
@@ -114,12 +118,12 @@ def _others_not_offered(demand: Demand) -> list[str]:
     return [name for name in names if name not in _offers(demand.host).others]
 
 
-def _without_ganesha(found: Sequence[Demand]) -> Iterator[Demand]:
+def _without_ganesha(installs: Sequence[Demand]) -> Iterator[Demand]:
     """Yield the package installations with NFS-Ganesha left out.
 
     This lets hosts install Ceph even if they cannot get NFS-Ganesha.
     """
-    for demand in found:
+    for demand in installs:
         rest = replace(demand, programs=tuple(p for p in demand.programs if p != needs.GANESHA))
         host = rest.host
         if needs.lacking(host, rest.programs) or _changes_version(rest) or host.packages.unfinished:
@@ -144,13 +148,15 @@ def _old_hosts(view: View) -> list[Host]:
     ]
 
 
-def _left_behind(view: View, found: Sequence[Demand]) -> Iterator[Reason]:
+def _left_behind(view: View, installs: Sequence[Demand]) -> Iterator[Reason]:
     """Report mon hosts that cannot get the new packages. These hosts prevent the upgrade.
 
     Otherwise the upgrade would get stuck halfway. There would be no way back, because mons
     cannot be downgraded.
     """
-    served = {one.host.name for one in found} | {one.name for one in images.container_hosts(view)}
+    served = {demand.host.name for demand in installs} | {
+        host.name for host in images.container_hosts(view)
+    }
     for host in _old_hosts(view):
         if host.daemons_of(DaemonType.MON) and host.name not in served:
             why = host.error or "end its maintenance"
@@ -175,27 +181,31 @@ def _too_old_for_a_mon(view: View) -> dict[HostName, Host]:
     }
 
 
-def _from_offers(found: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:
-    hosts = [one.host for one in found]
-    best = {tag: host_target.newest_offered(tag, hosts) for tag in {one.tag for one in found}}
-    orders = [(one, _order(one, asked, best[one.tag])) for one in found]
-    refused = [(one, order) for one, order in orders if not _is_possible(one.host, order)]
-    stopped = not begun and any(one.upgrades for one, _ in refused)
+def _from_offers(installs: Sequence[Demand], asked: Tag, *, begun: bool) -> PackagePlan:
+    hosts = [demand.host for demand in installs]
+    best = {
+        tag: host_target.newest_offered(tag, hosts) for tag in {demand.tag for demand in installs}
+    }
+    tasks = [(demand, _install_task(demand, asked, best[demand.tag])) for demand in installs]
+    refused = [(demand, task) for demand, task in tasks if not _is_possible(demand.host, task)]
+    stopped = not begun and any(demand.upgrades for demand, _ in refused)
     now = [
-        (one, order)
-        for one, order in orders
-        if one.due and _is_possible(one.host, order) and not (stopped and one.upgrades)
+        (demand, task)
+        for demand, task in tasks
+        if demand.due and _is_possible(demand.host, task) and not (stopped and demand.upgrades)
     ]
-    unfit = (one.host for one, _ in refused if not one.host.daemons and _changes_version(one))
+    unfit = (
+        demand.host for demand, _ in refused if not demand.host.daemons and _changes_version(demand)
+    )
     return PackagePlan(
-        orders={one.host.name: order for one, order in now},
-        changes=tuple(change for one, order in now for change in _changes(one.host, order)),
+        orders={demand.host.name: task for demand, task in now},
+        changes=tuple(change for demand, task in now for change in _changes(demand.host, task)),
         afterwards={
-            one.host.name: needs.with_programs(one.host, one.programs, order.version)
-            for one, order in now
+            demand.host.name: needs.with_programs(demand.host, demand.programs, task.version)
+            for demand, task in now
         }
         | {host.name: supervisor.without_any_program(host) for host in unfit},
-        blocked=tuple(_unavailable(one, order, asked) for one, order in refused),
+        blocked=tuple(_unavailable(demand, task, asked) for demand, task in refused),
         notices=tuple(
             _unread_repository(demand.host) for demand, _ in now if _offers(demand.host).error
         ),
@@ -207,21 +217,21 @@ def _changes_version(demand: Demand) -> bool:
     return not host_target.matching(demand.tag, host_target.versions([demand.host.ceph_version]))
 
 
-def _order(demand: Demand, asked: Tag, version: Version | None) -> Order:
+def _install_task(demand: Demand, asked: Tag, version: Version | None) -> Order:
     resumed = demand.host.packages.unfinished and asked[:1] == demand.tag[:1]
     tag = asked if demand.upgrades or resumed else demand.tag
     # Before a version is chosen, the repositories are asked for all that it may need.
     release = max(tag[0], known_versions.VOLUME_APART) if tag else max(releases.NAMES)
-    order = Order(
+    task = Order(
         names=needs.packages(demand.host, demand.programs, release),
         others=needs.other_packages(demand.host, demand.programs),
         release=_release(tag),
         tag=releases.format_version(tag),
     )
     if version is None:
-        return order
+        return task
     names = needs.packages(demand.host, demand.programs, version[0])
-    return replace(order, names=names, version=releases.format_version(version))
+    return replace(task, names=names, version=releases.format_version(version))
 
 
 def _release(tag: Tag) -> str:
@@ -238,20 +248,20 @@ def _offers(host: Host) -> Offers:
     return host.packages.offers or Offers()
 
 
-def _not_offered(host: Host, order: Order) -> list[str]:
-    offered = _offers(host).versions.get(order.version, {})
-    return [name for name in order.names if name not in offered]
+def _not_offered(host: Host, task: Order) -> list[str]:
+    offered = _offers(host).versions.get(task.version, {})
+    return [name for name in task.names if name not in offered]
 
 
-def _is_possible(host: Host, order: Order) -> bool:
-    return not _not_offered(host, order) and order.version not in _offers(host).conflicts
+def _is_possible(host: Host, task: Order) -> bool:
+    return not _not_offered(host, task) and task.version not in _offers(host).conflicts
 
 
-def _changes(host: Host, order: Order) -> list[Change]:
+def _changes(host: Host, task: Order) -> list[Change]:
     offers = _offers(host)
     changes = []
-    for name in order.names:
-        old, new = offers.installed.get(name), offers.versions[order.version][name]
+    for name in task.names:
+        old, new = offers.installed.get(name), offers.versions[task.version][name]
         if old != new:
             action, reason = (Action.UPGRADE, f"{old} -> {new}") if old else (Action.INSTALL, new)
             subject = Subject(Noun.PACKAGE, name)
@@ -263,10 +273,10 @@ def _changes(host: Host, order: Order) -> list[Change]:
             host=host.name,
             reason=offers.others[name],
         )
-        for name in order.others
+        for name in task.others
         if name not in offers.installed
     ]
-    why = f"the installation of Ceph {order.version} is incomplete"
+    why = f"the installation of Ceph {task.version} is incomplete"
     subject = Subject(Noun.PART, "packages")
     return changes or [Change(action=Action.REPAIR, subject=subject, host=host.name, reason=why)]
 
@@ -276,7 +286,7 @@ def _unread_repository(host: Host) -> Reason:
     return Reason(code="RepositoryFailed", host=host.name, message=text)
 
 
-def _unavailable(demand: Demand, order: Order, asked: Tag) -> Reason:
+def _unavailable(demand: Demand, task: Order, asked: Tag) -> Reason:
     host, offers = demand.host, _offers(demand.host)
     if offers.named_failed:
         text = (
@@ -284,15 +294,15 @@ def _unavailable(demand: Demand, order: Order, asked: Tag) -> Reason:
             "has packages for this distribution, or remove it to use only the host's repositories"
         )
         return Reason(code="RepositoryFailed", host=host.name, message=text)
-    if not _not_offered(host, order):
+    if not _not_offered(host, task):
         hint = "; Ceph's RPMs need EPEL and CRB" if host.packages.manager == "dnf" else ""
         text = (
-            f"Ceph {order.version} cannot be installed ({offers.conflicts[order.version]}); "
+            f"Ceph {task.version} cannot be installed ({offers.conflicts[task.version]}); "
             f"solve that on the host, or name another version in spec.cephVersion.image{hint}"
         )
         return Reason(code="PackageConflict", host=host.name, message=text)
-    version = order.version or releases.format_version(asked if demand.upgrades else demand.tag)
-    names = f"{', '.join(_not_offered(host, order))} of " if version in offers.versions else ""
+    version = task.version or releases.format_version(asked if demand.upgrades else demand.tag)
+    names = f"{', '.join(_not_offered(host, task))} of " if version in offers.versions else ""
     error = f"; {offers.error}" if offers.error else ""
     image = "" if host.daemons else ", or take Ceph from its image with ceph_runtime: podman"
     text = (

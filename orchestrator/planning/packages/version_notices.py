@@ -26,7 +26,11 @@ def _image_not_followed(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]
         and not host_target.matching(asked, [installed])
         and not host_target.is_managed(host)
     ]
-    if image and not asked and any(not one.runtime.has_containers for one in facts.hosts.values()):
+    if (
+        image
+        and not asked
+        and any(not host.runtime.has_containers for host in facts.hosts.values())
+    ):
         text = f"the tag of {image} names no version of Ceph; write one such as v20 or v20.2.5"
         yield Reason(code="ImageNotFollowed", message=f"spec.cephVersion.image: {text}")
     elif differing:
