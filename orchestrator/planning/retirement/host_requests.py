@@ -38,29 +38,43 @@ def drain(facts: Facts, name: HostName, *, zap: bool = False, force: bool = Fals
         request = stored if stored.goal is HostGoal.DRAIN else replace(request, noout=stored.noout)
     ids = [osd.id for osd in _osds(cluster, host, bucket)]
     osds = osd_requests.retire(facts, ids, OsdGoal.REMOVE, zap=zap, force=force)
-    removals = [one for one in retirement.osd_requests(facts) if one.goal is OsdGoal.REMOVE]
-    earlier = {one.key: one.source for one in removals}
-    unwiped = [one for one in removals if zap and one.done and one.host == name and not one.zap]
-    wipes = (f"WIPE the devices of the removed {one.name} (--zap)" for one in unwiped)
+    removals = [
+        removal for removal in retirement.osd_requests(facts) if removal.goal is OsdGoal.REMOVE
+    ]
+    earlier_sources = {removal.key: removal.source for removal in removals}
+    unwiped = [
+        removal
+        for removal in removals
+        if zap and removal.done and removal.host == name and not removal.zap
+    ]
+    wipes = (f"WIPE the devices of the removed {removal.name} (--zap)" for removal in unwiped)
     requests = (
-        replace(one, source=earlier.get(one.key, Source.HOST_DRAIN))
-        for one in osds.stored
-        if isinstance(one, OsdRequest)
+        replace(osd_request, source=earlier_sources.get(osd_request.key, Source.HOST_DRAIN))
+        for osd_request in osds.stored
+        if isinstance(osd_request, OsdRequest)
     )
-    is_resting = stored and stored.goal is HostGoal.MAINTENANCE
-    ended = ["  end its maintenance"] if is_resting else []
+    in_maintenance = stored and stored.goal is HostGoal.MAINTENANCE
+    ended = ["  end its maintenance"] if in_maintenance else []
     return Proposal(
         lines=(*_drain_lines(host, request, cluster), *ended, *osds.lines, *wipes),
-        stored=(*requests, *(replace(one, zap=True, wiped=False) for one in unwiped), request),
+        stored=(
+            *requests,
+            *(replace(removal, zap=True, wiped=False) for removal in unwiped),
+            request,
+        ),
     )
 
 
 def _drain_lines(host: Host, request: HostRequest, cluster: Cluster) -> Iterator[str]:
     yield f"drain {host.name}{'' if host.reachable else ', which is unreachable'}:"
     yield "  place no new daemon on it"
-    mons = (one.name for one in cluster.mons if one.name in request.mons)
+    mons = (mon.name for mon in cluster.mons if mon.name in request.mons)
     yield from (f"  replace mon.{name} by a mon on another host" for name in mons)
-    others = [one.name for one in host.daemons if one.type not in {DaemonType.MON, DaemonType.OSD}]
+    others = [
+        daemon.name
+        for daemon in host.daemons
+        if daemon.type not in {DaemonType.MON, DaemonType.OSD}
+    ]
     if not host.reachable:
         yield "  stop waiting for it, and start its other daemons on other hosts"
     elif others and host.platform.places_daemons:
@@ -92,14 +106,14 @@ def maintenance(
             f"{name} has the last mgr that runs; raise spec.mgr.count, or use --force"
         )
     osds = _osds(cluster, host, bucket)
-    running = [one for one in osds if one.up] or [one for one in osds if one.in_]
+    running = [osd for osd in osds if osd.up] or [osd for osd in osds if osd.in_]
     request = HostRequest(
         host=name,
         goal=HostGoal.MAINTENANCE,
         bucket=bucket,
-        osds=tuple(one.id for one in running),
+        osds=tuple(osd.id for osd in running),
         mons=_mons(facts, host),
-        mds=tuple(one.id for one in host.daemons_of(DaemonType.MDS) if one.running),
+        mds=tuple(mds.id for mds in host.daemons_of(DaemonType.MDS) if mds.running),
         boot_id=host.boot_id or (stored.boot_id if stored else ""),
         force=force,
         for_reboot=for_reboot,
@@ -122,8 +136,8 @@ def _has_last_mgr(facts: Facts, cluster: Cluster, host: Host) -> bool:
     """
     away = {
         mgr.id
-        for one, mgr in facts.daemons(DaemonType.MGR)
-        if one is host or retirement.host_refusal(facts, one.name)
+        for mgr_host, mgr in facts.daemons(DaemonType.MGR)
+        if mgr_host is host or retirement.host_refusal(facts, mgr_host.name)
     }
     running = {cluster.mgr.active, *cluster.mgr.standbys} - {""}
     return (
@@ -143,9 +157,9 @@ def return_to_service(facts: Facts, name: HostName) -> Proposal:
     stored = retirement.host_request(facts, name)
     osds = osd_requests.keep(
         [
-            one.request
-            for one in retiring_osd.find_all(facts)
-            if one.old and (one.request.host, one.request.source) == (name, Source.HOST_DRAIN)
+            osd.request
+            for osd in retiring_osd.find_all(facts)
+            if osd.old and (osd.request.host, osd.request.source) == (name, Source.HOST_DRAIN)
         ]
     )
     if stored is None:
@@ -175,8 +189,8 @@ def _find(facts: Facts, name: HostName) -> tuple[Host, str]:
 
 
 def _osds(cluster: Cluster, host: Host, bucket: str) -> list[Osd]:
-    uuids = {one.osd_uuid for one in host.daemons}
-    return [one for one in cluster.osds if one.uuid in uuids or (bucket and one.host == bucket)]
+    uuids = {daemon.osd_uuid for daemon in host.daemons}
+    return [osd for osd in cluster.osds if osd.uuid in uuids or (bucket and osd.host == bucket)]
 
 
 def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
@@ -187,13 +201,13 @@ def _mons(facts: Facts, host: Host) -> tuple[str, ...]:
     """
     members = require_cluster(facts).mons
     if host.reachable:
-        own = {one.id for one in host.daemons_of(DaemonType.MON)}
-        return tuple(one.name for one in members if one.name in own)
-    seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
-    alone = all(one.reachable or one is host for one in facts.hosts.values())
+        local_mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
+        return tuple(mon.name for mon in members if mon.name in local_mons)
+    located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
+    is_only_unreachable = all(other.reachable or other is host for other in facts.hosts.values())
     return tuple(
-        one.name
-        for one in members
-        if one.name not in seen
-        and (alone or endpoints.parse_ip_and_ports(one.addrs)[0] == host.address)
+        mon.name
+        for mon in members
+        if mon.name not in located_mons
+        and (is_only_unreachable or endpoints.parse_ip_and_ports(mon.addrs)[0] == host.address)
     )

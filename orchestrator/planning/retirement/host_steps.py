@@ -45,9 +45,9 @@ def _missing_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> li
 
     An OSD is skipped if it is marked `out`, if its unit has failed, or if its disk is gone.
     """
-    down = (one for one in cluster.osds if one.id in request.osds and one.in_ and not one.up)
+    down = (osd for osd in cluster.osds if osd.id in request.osds and osd.in_ and not osd.up)
     osds = [
-        f"osd.{one.id}" for one in down if not _is_dead(one.uuid, facts.hosts.get(request.host))
+        f"osd.{osd.id}" for osd in down if not _is_dead(osd.uuid, facts.hosts.get(request.host))
     ]
     away = {mon.name for mon in cluster.mons} - set(cluster.quorum_names)
     return [*(f"mon.{name}" for name in request.mons if name in away), *osds]
@@ -61,9 +61,9 @@ def _is_dead(uuid: str, host: Host | None) -> bool:
     """
     if host is None or not host.reachable:
         return False
-    if any(one.osd_uuid == uuid and one.claim for one in host.daemons):
+    if any(daemon.osd_uuid == uuid and daemon.claim for daemon in host.daemons):
         return False
-    failed = any(one.osd_uuid == uuid and one.failed for one in host.daemons)
+    failed = any(daemon.osd_uuid == uuid and daemon.failed for daemon in host.daemons)
     return failed or not retired_disks.data_devices(host, uuid)
 
 
@@ -84,9 +84,9 @@ def flag_work(facts: Facts, cluster: Cluster) -> Iterator[RetirementChange]:
                 Action.RELEASE, subject, host, "it is back from maintenance", end
             )
         elif _state(request, facts).lacks_noout:
-            order: InCeph = {"orders": {"key": key, "action": "noout"}}
+            in_ceph: InCeph = {"orders": {"key": key, "action": "noout"}}
             subject = Subject(Noun.PART, "noout")
-            yield RetirementChange(Action.SET, subject, host, "the host is in maintenance", order)
+            yield RetirementChange(Action.SET, subject, host, "the host is in maintenance", in_ceph)
 
 
 def drain_steps(layout: Layout, facts: Facts, cluster: Cluster) -> Iterator[Step]:
@@ -109,18 +109,25 @@ def _mds_removal(
 
     The planner of the CephFilesystem then creates the MDS on another host.
     """
-    active = {name for one in cluster.filesystems or () for name in one.active}
-    spare = (one for one in host.daemons_of(DaemonType.MDS) if _is_spare(one, facts, cluster))
-    mds = min(spare, key=lambda one: one.id in active, default=None)
+    active = {name for filesystem in cluster.filesystems or () for name in filesystem.active}
+    spare = (
+        daemon for daemon in host.daemons_of(DaemonType.MDS) if _is_spare(daemon, facts, cluster)
+    )
+    mds = min(spare, key=lambda daemon: daemon.id in active, default=None)
     others = [
-        one
-        for one in facts.hosts.values()
-        if supervisor.can_run(one, "ceph-mds") and not retirement.host_refusal(facts, one.name)
+        other
+        for other in facts.hosts.values()
+        if supervisor.can_run(other, "ceph-mds") and not retirement.host_refusal(facts, other.name)
     ]
     if mds and others and layout.admin_host:
-        gone = [(host, mds, "the host is drained")]
+        removals = [(host, mds, "the host is drained")]
         yield daemon_removal.step(
-            Phase.DRAINED_HOSTS, gone, Remains.DELETE, layout.fsid, layout.mons, layout.admin_host
+            Phase.DRAINED_HOSTS,
+            removals,
+            Remains.DELETE,
+            layout.fsid,
+            layout.mons,
+            layout.admin_host,
         )
 
 
@@ -137,16 +144,16 @@ def _is_spare(mds: Daemon, facts: Facts, cluster: Cluster) -> bool:
         return not mds.running
     others = (daemon for _, daemon in facts.daemons(DaemonType.MDS) if daemon is not mds)
     serving = sum(daemon.running and not daemon.not_serving for daemon in others)
-    if serving < sum(one.ranks for one in cluster.filesystems):
+    if serving < sum(filesystem.ranks for filesystem in cluster.filesystems):
         return not mds.running  # Ceph may still list a standby that was just removed
     fsmap = cluster.status.get("fsmap") or {}
     ranks = [
-        (one.get("filesystem_id"), one.get("rank"), one.get("name"))
-        for one in fsmap.get("by_rank") or ()
+        (entry.get("filesystem_id"), entry.get("rank"), entry.get("name"))
+        for entry in fsmap.get("by_rank") or ()
     ]
-    own = {rank[:2] for rank in ranks if rank[2] == mds.id}
-    followed = any(rank[:2] in own and rank[2] != mds.id for rank in ranks)
-    active = any(mds.id in one.active for one in cluster.filesystems)
+    held_ranks = {rank[:2] for rank in ranks if rank[2] == mds.id}
+    followed = any(rank[:2] in held_ranks and rank[2] != mds.id for rank in ranks)
+    active = any(mds.id in filesystem.active for filesystem in cluster.filesystems)
     return not active or followed or bool(fsmap.get("up:standby"))
 
 
@@ -156,12 +163,12 @@ def _remaining_daemons(request: HostRequest, facts: Facts, cluster: Cluster) -> 
     In Kubernetes only mons and OSDs count, because Kubernetes itself moves the other daemons.
     """
     host = facts.hosts.get(request.host)
-    names = {f"osd.{one.id}" for one in cluster.osds if one.host and one.host == request.bucket}
+    names = {f"osd.{osd.id}" for osd in cluster.osds if osd.host and osd.host == request.bucket}
     if host and host.reachable:
         ours = (DaemonType.MON, DaemonType.OSD) if host.platform.places_daemons else DaemonType
         names |= {daemon.name for daemon in host.daemons if daemon.type in ours}
     else:
-        names |= {f"mon.{one.name}" for one in cluster.mons if one.name in request.mons}
+        names |= {f"mon.{mon.name}" for mon in cluster.mons if mon.name in request.mons}
         lost = _lost_mgrs(facts, cluster)
         names |= (
             {UNKNOWN_MGRS}
@@ -180,13 +187,13 @@ def _lost_mgrs(facts: Facts, cluster: Cluster) -> set[str] | None:
 
     In Kubernetes, the result is always an empty set.
     """
-    silent = (host for host in facts.hosts.values() if not host.reachable)
+    unreachable = (host for host in facts.hosts.values() if not host.reachable)
     if facts.platform.places_daemons:
         return set()
-    if not cluster.auth or not all(retirement.is_drained(facts, one.name) for one in silent):
+    if not cluster.auth or not all(retirement.is_drained(facts, host.name) for host in unreachable):
         return None
-    seen = {mgr.name for _, mgr in facts.daemons(DaemonType.MGR)}
-    return {one.entity for one in cluster.auth if one.entity.startswith("mgr.")} - seen
+    located_mgrs = {mgr.name for _, mgr in facts.daemons(DaemonType.MGR)}
+    return {user.entity for user in cluster.auth if user.entity.startswith("mgr.")} - located_mgrs
 
 
 def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> RetirementChange:
@@ -194,9 +201,9 @@ def _completion(request: HostRequest, facts: Facts, cluster: Cluster) -> Retirem
     users = [] if host and host.reachable else sorted(_lost_mgrs(facts, cluster) or ())
     text = "it has no daemons any more, and leaves the CRUSH map"
     text += f"; the keys of {', '.join(users)} are deleted" if users else ""
-    order: InCeph = {"orders": {"key": request.key, "action": "drained", "users": users}}
+    in_ceph: InCeph = {"orders": {"key": request.key, "action": "drained", "users": users}}
     return RetirementChange(
-        Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, order
+        Action.REMOVE, Subject(Noun.HOST, request.host), request.host, text, in_ceph
     )
 
 

@@ -1,4 +1,4 @@
-"""Keeps the planners of daemons away from what is out of service."""
+"""Keeps the daemon planners away from hosts in maintenance, and from decommissioned OSDs."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -13,14 +13,14 @@ from orchestrator.planning.retirement import host_steps, retiring_osd
 
 
 def turns(view: View) -> Turns:
-    """Return the turns that let the daemons of a host in maintenance rest until it is back."""
+    """Return the directives that suspend the daemons of a host until its maintenance ends."""
     return {
         (host.name, daemon.name): Turn(held=view.turn(host, daemon).held, rest=why)
-        for host, daemon, why in _resting(view)
+        for host, daemon, why in _suspended_daemons(view)
     }
 
 
-def _resting(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
+def _suspended_daemons(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
     # This is common: just after an admin stops a mon, Ceph often answers too late.
     for host in facts.hosts.values() if retirement.are_requests_unanswered(facts) else ():
         yield from ((host, daemon, Rest.UNKNOWN) for daemon in host.daemons if not daemon.running)
@@ -31,24 +31,24 @@ def _resting(facts: Facts) -> Iterator[tuple[Host, Daemon, Rest]]:
 
 
 def without_leavers(facts: Facts) -> View:
-    """Leave out what only `retirement_plan` still deals with, as hosts of other clusters are.
+    """Return the facts without the OSDs and hosts that only this package still plans for.
 
-    That is an OSD that has stopped for good, and a drained host that does not answer.
+    These are OSDs that have stopped for good, and drained hosts that are unreachable.
     """
     return _without_lost_hosts(_without_stopped_osds(View.of(facts)))
 
 
 def _without_stopped_osds(view: View) -> View:
-    osds = [one for one in retiring_osd.find_all(view) if one.request.goal is not OsdGoal.KEEP]
+    osds = [osd for osd in retiring_osd.find_all(view) if osd.request.goal is not OsdGoal.KEEP]
     if not osds:
         return view
     hosts = dict(view.hosts)
-    for owner, unit in (one.unit for one in osds if one.unit and not one.should_run):
+    for owner, unit in (osd.unit for osd in osds if osd.unit and not osd.should_run):
         host = hosts[owner.name]
         hosts[host.name] = replace(
             host,
-            daemons=tuple(one for one in host.daemons if one is not unit),
-            stranded=tuple(one for one in host.stranded if one is not unit),
+            daemons=tuple(daemon for daemon in host.daemons if daemon is not unit),
+            stranded=tuple(daemon for daemon in host.stranded if daemon is not unit),
         )
     return view.with_hosts(hosts)
 
@@ -57,7 +57,7 @@ def _without_lost_hosts(view: View) -> View:
     for request in retirement.host_requests(view):
         host = view.hosts.get(request.host)
         if host and request.goal is HostGoal.DRAIN and _is_lost(host, view):
-            others = {name: one for name, one in view.hosts.items() if one is not host}
+            others = {name: other for name, other in view.hosts.items() if other is not host}
             view = view.with_hosts(others)
     return view
 
@@ -68,7 +68,9 @@ def _is_lost(host: Host, facts: Facts) -> bool:
     The last host of an inventory group such as `osds` always stays in the facts. Otherwise the
     group would disappear, and the planner would allow OSDs on every host.
     """
-    others = inventory_groups.group_names(one for one in facts.hosts.values() if one is not host)
-    own = frozenset(host.groups) - others
-    last = any(inventory_groups.allowed_groups(kind, own) for kind in DaemonType)
+    others = inventory_groups.group_names(
+        other for other in facts.hosts.values() if other is not host
+    )
+    exclusive_groups = frozenset(host.groups) - others
+    last = any(inventory_groups.allowed_groups(kind, exclusive_groups) for kind in DaemonType)
     return not host.reachable and not host.failed_in_run and not last

@@ -32,16 +32,16 @@ def work(
     if facts.platform.stores_objects and cluster.requests.are_known:
         yield from _annotations(spec, facts, cluster, osds)
         if spec.remove_osds_if_out_and_safe_to_remove:
-            yield from _gone_nodes(facts, cluster, osds)
+            yield from _deleted_node_changes(facts, cluster, osds)
 
 
 def _annotations(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[RetirementChange]:
     known = {osd.uuid: osd for osd in cluster.osds}
-    stored = {one.request.uuid: one.request for one in osds}
-    for new, obstacle in _new_replacements(spec, facts, cluster, osds):
-        if not obstacle:
+    stored = {retiring.request.uuid: retiring.request for retiring in osds}
+    for new, blocker in _new_replacements(spec, facts, cluster, osds):
+        if not blocker:
             yield _store(new, f"its Deployment has the annotation {ANNOTATION}")
     for host, daemon in retiring_osd.osd_units(facts):
         osd, request = known.get(daemon.osd_uuid), stored.get(daemon.osd_uuid)
@@ -68,25 +68,25 @@ def _is_asked(daemon: Daemon) -> bool:
 def _new_replacements(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[tuple[OsdRequest, str]]:
-    """Yield the request of each new annotation, and why it must not begin or ""."""
+    """Yield the request for each new annotation, with its blocker or "" if it may begin."""
     daemons = (daemon for _, daemon in retiring_osd.osd_units(facts) if not daemon.left_alone)
-    stored = {one.request.uuid: one.request for one in osds}
+    stored = {retiring.request.uuid: retiring.request for retiring in osds}
     asked = {daemon.osd_uuid for daemon in daemons if _is_asked(daemon)}
     asked -= {uuid for uuid, request in stored.items() if request.destroys}
     for osd in (osd for osd in cluster.osds if osd.uuid in asked and cluster.requests.are_known):
         request = stored.get(osd.uuid) or osd_requests.new_request(facts, cluster, osd)
         request = replace(request, goal=OsdGoal.REPLACE, source=Source.ANNOTATION)
         successors = succession.successors(spec, facts, [request])
-        obstacle = next((why for new in successors for why in new.obstacles()), "")
-        yield request, obstacle or _lacking_room(cluster, request)
+        blocker = next((why for new in successors for why in new.obstacles()), "")
+        yield request, blocker or _capacity_blocker(cluster, request)
 
 
-def _lacking_room(cluster: Cluster, request: OsdRequest) -> str:
+def _capacity_blocker(cluster: Cluster, request: OsdRequest) -> str:
     why = cluster.forecast.objection(request.key) if cluster.forecast else ""
     return why and f"{why}. Add disks, or use `orchestrator osd replace --force`"
 
 
-def _gone_nodes(
+def _deleted_node_changes(
     facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[RetirementChange]:
     """Yield the work that requests the removal of a deleted Node's OSDs.
@@ -99,9 +99,16 @@ def _gone_nodes(
             request = osd_requests.new_request(facts, cluster, osd)
             request = replace(request, goal=OsdGoal.REMOVE, source=Source.NODE_GONE)
             yield _store(request, "its node is gone, and Ceph has restored its data elsewhere")
-    for one in osds:
-        if one.request.source is Source.NODE_GONE and one.request.destroys and one.old and one.host:
-            yield _store(replace(one.request, goal=OsdGoal.KEEP, was_in=True), "its node is back")
+    for retiring in osds:
+        if (
+            retiring.request.source is Source.NODE_GONE
+            and retiring.request.destroys
+            and retiring.old
+            and retiring.host
+        ):
+            yield _store(
+                replace(retiring.request, goal=OsdGoal.KEEP, was_in=True), "its node is back"
+            )
 
 
 def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -> list[Osd]:
@@ -113,23 +120,25 @@ def _without_node(facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]) -
     other Nodes. While one of them is NotReady, the result is empty.
     """
     hosts = facts.hosts.values()
-    stranded = {one.osd_uuid for host in hosts for one in host.stranded if not one.left_alone}
-    stranded -= {one.request.uuid for one in osds}
+    stranded = {
+        daemon.osd_uuid for host in hosts for daemon in host.stranded if not daemon.left_alone
+    }
+    stranded -= {retiring.request.uuid for retiring in osds}
     if not stranded or not all(host.reachable for host in hosts):
         return []
     stranded -= {disk.osd.uuid for host in hosts for disk in host.devices if disk.osd}
     owned = {*Buckets(facts=facts).known.values()}
-    owned |= {one.bucket for one in retirement.host_requests(facts)}
+    owned |= {request.bucket for request in retirement.host_requests(facts)}
     return [
-        one for one in cluster.osds if one.uuid in stranded and not one.up and one.host not in owned
+        osd for osd in cluster.osds if osd.uuid in stranded and not osd.up and osd.host not in owned
     ]
 
 
 def _store(request: OsdRequest, why: str) -> RetirementChange:
-    subject, order = request.name.part("request", f"to {request.goal}"), store_order(request)
+    subject, in_ceph = request.name.part("request", f"to {request.goal}"), store_order(request)
     drain = {"key": request.key, "osd": request.id, "reweight": 0}
     moves = (drain,) if request.goal is OsdGoal.REPLACE else ()
-    return RetirementChange(Action.CREATE, subject, request.host, why, order, moves=moves)
+    return RetirementChange(Action.CREATE, subject, request.host, why, in_ceph, moves=moves)
 
 
 def _confirmation(daemon: Daemon) -> str:
@@ -139,9 +148,9 @@ def _confirmation(daemon: Daemon) -> str:
 def notices(
     spec: CephClusterSpec, facts: Facts, cluster: Cluster, osds: Sequence[RetiringOsd]
 ) -> Iterator[Reason]:
-    for request, obstacle in _new_replacements(spec, facts, cluster, osds):
-        if obstacle:
-            text = f"{request.name} is not replaced yet: {obstacle}"
+    for request, blocker in _new_replacements(spec, facts, cluster, osds):
+        if blocker:
+            text = f"{request.name} is not replaced yet: {blocker}"
             yield Reason(code="ReplacementWaits", host=request.host, message=text)
     for host, daemon in retiring_osd.osd_units(facts):
         if daemon.replace_request and daemon.claim:

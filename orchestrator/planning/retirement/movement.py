@@ -1,4 +1,4 @@
-"""Says how far Ceph is with moving the data of retiring OSDs."""
+"""Reports how far Ceph is with moving data off the OSDs that are being decommissioned."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -14,7 +14,7 @@ UNAVAILABLE = ("down", "incomplete", "peered", "stale", "unfound")
 
 def is_data_unavailable(cluster: Cluster) -> bool:
     states = stop_consent.pgmap(cluster).get("pgs_by_state") or ()
-    return any(word in one.get("state_name", "") for one in states for word in UNAVAILABLE)
+    return any(word in state.get("state_name", "") for state in states for word in UNAVAILABLE)
 
 
 def estimate(cluster: Cluster) -> str:

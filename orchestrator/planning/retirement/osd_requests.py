@@ -34,46 +34,48 @@ def retire(
     that request is updated.
     """
     cluster = require_cluster(facts)
-    found = [_find(facts, cluster, osd, goal) for osd in ids]
-    requests = [_changed(one.request, goal, zap=zap, force=force) for one in found]
-    for one in found if zap or goal is OsdGoal.REPLACE else ():
-        _refuse_on_claim(facts, one.request)
-    leaving = [one.old for one in found if one.old]
+    osds = [_find(facts, cluster, osd_id, goal) for osd_id in ids]
+    requests = [_changed(osd.request, goal, zap=zap, force=force) for osd in osds]
+    for osd in osds if zap or goal is OsdGoal.REPLACE else ():
+        _refuse_if_on_pvc(facts, osd.request)
+    leaving = [osd.old for osd in osds if osd.old]
     if not force:
         _check_domains(cluster, leaving, goal)
-    described = (_lines(new, one) for new, one in zip(requests, found, strict=True))
+    described = (_lines(new, osd) for new, osd in zip(requests, osds, strict=True))
     return Proposal(
         lines=tuple(line for lines in described for line in lines), stored=tuple(requests)
     )
 
 
 def claim_of(facts: Facts, uuid: str) -> str:
-    return next((one.name for one in facts.claims or () if one.osd and one.osd.uuid == uuid), "")
+    return next((pvc.name for pvc in facts.claims or () if pvc.osd and pvc.osd.uuid == uuid), "")
 
 
-def _refuse_on_claim(facts: Facts, request: OsdRequest) -> None:
-    if claim := claim_of(facts, request.uuid):
+def _refuse_if_on_pvc(facts: Facts, request: OsdRequest) -> None:
+    if pvc := claim_of(facts, request.uuid):
         raise RefusedError(
-            f"{request.name} is on the PVC {claim}, which cannot be wiped or replaced here; use "
+            f"{request.name} is on the PVC {pvc}, which cannot be wiped or replaced here; use "
             f"`orchestrator osd remove {request.id}`, and then delete the PVC"
         )
 
 
-def _find(facts: Facts, cluster: Cluster, osd: OsdId, goal: OsdGoal) -> RetiringOsd:
-    stored = [one for one in retiring_osd.find_all(facts) if one.request.id == osd]
-    entry = next((one for one in cluster.osds if one.id == osd), None)
-    for one in stored:
-        same = one.request.goal is goal is OsdGoal.REPLACE
-        if one.old or (not one.request.done and (same or not one.successor)):
-            return _require_possible(one, goal)
+def _find(facts: Facts, cluster: Cluster, osd_id: OsdId, goal: OsdGoal) -> RetiringOsd:
+    stored = [
+        retiring for retiring in retiring_osd.find_all(facts) if retiring.request.id == osd_id
+    ]
+    entry = next((osd for osd in cluster.osds if osd.id == osd_id), None)
+    for retiring in stored:
+        same = retiring.request.goal is goal is OsdGoal.REPLACE
+        if retiring.old or (not retiring.request.done and (same or not retiring.successor)):
+            return _require_possible(retiring, goal)
     if entry:
         request = new_request(facts, cluster, entry)
         return _require_possible(RetiringOsd(request=request, facts=facts, cluster=cluster), goal)
-    removed = [one for one in stored if one.request.goal is goal is OsdGoal.REMOVE]
+    removed = [retiring for retiring in stored if retiring.request.goal is goal is OsdGoal.REMOVE]
     if removed:
-        return min(removed, key=lambda one: one.request.zap)
-    known = wording.join_limited([str(one.id) for one in cluster.osds], SHOWN) or "none"
-    raise NotFoundError(f"the cluster has no osd.{osd}; its OSDs are: {known}")
+        return min(removed, key=lambda retiring: retiring.request.zap)
+    known = wording.join_limited([str(osd.id) for osd in cluster.osds], SHOWN) or "none"
+    raise NotFoundError(f"the cluster has no osd.{osd_id}; its OSDs are: {known}")
 
 
 def _require_possible(osd: RetiringOsd, goal: OsdGoal) -> RetiringOsd:
@@ -140,8 +142,10 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
     host = host_of(facts, osd) or Host(name=HostName(osd.host))
     tree = Tree(host=host)
     holding = retired_disks.data_devices(host, osd.uuid)
-    volumes = next((one for one in host.osds_lvm if one.uuid == osd.uuid), None)
-    unknown = not holding and osd.uuid != DESTROYED and any(x.type == "lvm" for x in host.devices)
+    volumes = next((volume for volume in host.osds_lvm if volume.uuid == osd.uuid), None)
+    unknown = (
+        not holding and osd.uuid != DESTROYED and any(disk.type == "lvm" for disk in host.devices)
+    )
     tagged = bool(volumes.db or volumes.wal) if volumes else unknown
     return OsdRequest(
         id=osd.id,
@@ -153,16 +157,16 @@ def new_request(facts: Facts, cluster: Cluster, osd: Osd) -> OsdRequest:
         was_in=osd.in_,
         was_up=osd.up,
         disks=retired_disks.identities(holding),
-        size=next((one.size for one in holding if one.osd), 0),
+        size=next((disk.size for disk in holding if disk.osd), 0),
         database=tagged or bool(retired_disks.database_devices(host, osd.uuid)),
         database_mb=_database_bytes(osd, tree) >> 20,
     )
 
 
 def _database_bytes(osd: Osd, tree: Tree) -> int:
-    for volume in (one for one in tree.host.devices if "osd--db--" in one.path):
-        labelled = any(one.uuid == osd.uuid for one in tree.labels(volume))
-        if labelled or any(one.uuid == osd.uuid for one in tree.served(volume)):
+    for volume in (device for device in tree.host.devices if "osd--db--" in device.path):
+        labelled = any(label.uuid == osd.uuid for label in tree.labels(volume))
+        if labelled or any(served.uuid == osd.uuid for served in tree.served(volume)):
             return volume.size
     return 0
 
@@ -175,17 +179,17 @@ def host_of(facts: Facts, osd: Osd) -> Host | None:
     """
     hosts = facts.hosts.values()
     for host in hosts:
-        if any(one.osd_uuid == osd.uuid for one in host.daemons):
+        if any(daemon.osd_uuid == osd.uuid for daemon in host.daemons):
             return host
     buckets = Buckets(facts=facts).known
     return next((host for host in hosts if buckets.get(host.name) == osd.host), None)
 
 
 def _lines(request: OsdRequest, osd: RetiringOsd) -> Iterator[str]:
-    claim = claim_of(osd.facts, request.uuid)
-    disks = f"PVC {claim}" if claim else ", ".join(request.disks) or "its disk is not found"
+    pvc = claim_of(osd.facts, request.uuid)
+    disks = f"PVC {pvc}" if pvc else ", ".join(request.disks) or "its disk is not found"
     yield f"{request.goal} {request.name} on {request.host or 'no host'} ({disks}):"
-    stages = (*(_emptying(request) if osd.old else ()), *_ending(request, claim))
+    stages = (*(_emptying(request) if osd.old else ()), *_ending(request, pvc))
     yield from (f"  {number}. {text}" for number, text in enumerate(stages, start=1))
 
 
@@ -199,7 +203,7 @@ def _emptying(request: OsdRequest) -> Iterator[str]:
         yield "stop it"
 
 
-def _ending(request: OsdRequest, claim: str) -> Iterator[str]:
+def _ending(request: OsdRequest, pvc: str) -> Iterator[str]:
     if request.goal is OsdGoal.DRAIN:
         yield "keep it, empty and out"
         return
@@ -217,7 +221,7 @@ def _ending(request: OsdRequest, claim: str) -> Iterator[str]:
     if replaced:
         same = ", which may be the wiped one" if request.zap else ""
         yield f"create {request.name} on the next blank disk that the manifest selects here{same}"
-    elif claim:
+    elif pvc:
         yield "keep its PVCs until you delete them"
     else:
         yield f"leave the disk unused until `orchestrator osd forget {request.id}`"
@@ -229,40 +233,46 @@ def cancel(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
     Raise RefusedError if one of the OSDs is already destroyed.
     """
     cluster = require_cluster(facts)
-    open_ = {one.request.id: one for one in retiring_osd.find_all(facts) if not one.request.done}
-    for osd in set(ids) - set(open_) - {one.id for one in cluster.osds}:
-        raise NotFoundError(f"the cluster has no osd.{osd}, and no open request for it")
-    found = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
+    open_ = {
+        retiring.request.id: retiring
+        for retiring in retiring_osd.find_all(facts)
+        if not retiring.request.done
+    }
+    if unknown := set(ids) - set(open_) - {osd.id for osd in cluster.osds}:
+        raise NotFoundError(f"the cluster has no osd.{unknown.pop()}, and no open request for it")
+    requests = [_require_possible(open_[osd], OsdGoal.KEEP).request for osd in ids if osd in open_]
     idle = tuple(f"osd.{osd} has no open request" for osd in ids if osd not in open_)
-    kept = keep(found)
+    kept = keep(requests)
     return replace(kept, lines=(*idle, *kept.lines))
 
 
 def keep(requests: Sequence[OsdRequest]) -> Proposal:
     return Proposal(
         lines=tuple(
-            f"keep {one.name} on {one.host}: {'in' if one.was_in else 'out'}, as before the request"
-            for one in requests
+            f"keep {request.name} on {request.host}: "
+            f"{'in' if request.was_in else 'out'}, as before the request"
+            for request in requests
         ),
-        stored=tuple(replace(one, goal=OsdGoal.KEEP) for one in requests),
+        stored=tuple(replace(request, goal=OsdGoal.KEEP) for request in requests),
     )
 
 
 def forget(facts: Facts, ids: Sequence[OsdId]) -> Proposal:
     """Build the `Proposal` for `orchestrator osd forget`, which frees the disks of old OSDs.
 
-    After an OSD is removed or replaced, we keep a record that prevents the reuse of its disks. The
-    command deletes this record.
+    After an OSD is removed or replaced, its stored request stays and prevents the reuse of its
+    disks. The command deletes this request.
     """
     require_cluster(facts)
-    done = [one for one in retirement.osd_requests(facts) if one.done]
-    for osd in set(ids) - {one.id for one in done}:
-        known = wording.join_limited([str(one.id) for one in done], SHOWN) or "none"
-        raise NotFoundError(f"no removed osd.{osd} is remembered; these are: {known}")
-    found = [one for one in done if one.id in ids]
+    done = [request for request in retirement.osd_requests(facts) if request.done]
+    if unknown := set(ids) - {request.id for request in done}:
+        known = wording.join_limited([str(request.id) for request in done], SHOWN) or "none"
+        raise NotFoundError(f"no removed osd.{unknown.pop()} is remembered; these are: {known}")
+    forgotten = [request for request in done if request.id in ids]
     lines = (
-        f"forget the old {one.name} on {one.host}: {', '.join(one.disks) or 'its disk'} becomes an "
+        f"forget the old {request.name} on {request.host}: "
+        f"{', '.join(request.disks) or 'its disk'} becomes an "
         "OSD if it is blank and the manifest selects it"
-        for one in found
+        for request in forgotten
     )
-    return Proposal(lines=tuple(lines), forgotten=tuple(found))
+    return Proposal(lines=tuple(lines), forgotten=tuple(forgotten))

@@ -38,15 +38,15 @@ def steps(
     layout: Layout, facts: Facts, osds: Sequence[RetiringOsd], reused: Collection[int]
 ) -> Iterator[RetirementStep]:
     """Yield the next steps for these OSDs. `reused` has the ids that new disks get in this plan."""
-    units = [item for one in osds for item in _unit_work(one, reused=one.request.id in reused)]
-    yield from work.steps(layout, (item for one in osds for item in out_or_in_work(one)))
-    yield from work.steps(layout, (_destruction(one) for one in osds if one.may_be_destroyed))
+    units = [change for osd in osds for change in _unit_work(osd, reused=osd.request.id in reused)]
+    yield from work.steps(layout, (change for osd in osds for change in out_or_in_work(osd)))
+    yield from work.steps(layout, (_destruction(osd) for osd in osds if osd.may_be_destroyed))
     yield from work.steps(layout, (*units, *_units_of_purged_osds(facts, osds)))
-    found = [item for one in osds for item in _newly_found_disks(one)]
-    wipes = [] if found else [item for one in osds for item in _wipe(one)]
-    yield from work.steps(layout, found)
+    disk_updates = [change for osd in osds for change in _newly_found_disks(osd)]
+    wipes = [] if disk_updates else [change for osd in osds for change in _wipe(osd)]
+    yield from work.steps(layout, disk_updates)
     yield from work.steps(layout, wipes, WipeStep)
-    yield from work.steps(layout, (item for one in osds for item in _completion(one)))
+    yield from work.steps(layout, (change for osd in osds for change in _completion(osd)))
 
 
 def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
@@ -58,21 +58,21 @@ def out_or_in_work(osd: RetiringOsd) -> Iterator[RetirementChange]:
     request = osd.request
     if request.goal is OsdGoal.KEEP:
         text = "the request was taken back"
-        order = _order(request, "restore", osd.wanted_weight)
+        in_ceph = _ceph_task(request, "restore", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} as before")
         moves = _return_edits(osd)
-        yield RetirementChange(Action.SET, subject, request.host, text, order, moves=moves)
+        yield RetirementChange(Action.SET, subject, request.host, text, in_ceph, moves=moves)
     elif osd.must_go_out:
         text = f"its data moves to other OSDs (osd {request.goal})"
-        order = _order(request, "out", osd.wanted_weight)
+        in_ceph = _ceph_task(request, "out", osd.wanted_weight)
         subject = Subject(Noun.PART, f"{request.name} out")
         group = edits.FORCED if request.force else {"key": edits.OUT}
         edit = {**group, "osd": request.id, **_weight(osd.wanted_weight), "reweight": 0}
-        yield RetirementChange(Action.SET, subject, request.host, text, order, moves=(edit,))
+        yield RetirementChange(Action.SET, subject, request.host, text, in_ceph, moves=(edit,))
 
 
 def _return_edits(osd: RetiringOsd) -> tuple[Edit, ...]:
-    """Return the edit that gives an OSD back the place that it had before the request."""
+    """Return the OSD map edit that restores the OSD's CRUSH weight and marks it `in` again."""
     request = osd.request
     is_out = any(known.uuid == request.uuid and not known.in_ for known in osd.cluster.osds)
     changed = {
@@ -86,9 +86,11 @@ def _weight(weight: float | None) -> dict[str, float]:
     return {} if weight is None else {"weight": weight}
 
 
-def _order(request: OsdRequest, action: RetirementAction, weight: float | None = None) -> InCeph:
-    order: RetirementOrder = {"key": request.key, "action": action}
-    return {"orders": order if weight is None else {**order, "weight": weight}}
+def _ceph_task(
+    request: OsdRequest, action: RetirementAction, weight: float | None = None
+) -> InCeph:
+    task: RetirementOrder = {"key": request.key, "action": action}
+    return {"orders": task if weight is None else {**task, "weight": weight}}
 
 
 def _destruction(osd: RetiringOsd) -> RetirementChange:
@@ -101,7 +103,7 @@ def _destruction(osd: RetiringOsd) -> RetirementChange:
         request.name,
         osd.unit.host.name if osd.unit else request.host,
         f"Ceph says that {why}; it stops, and {then}",
-        {"checked": {"key": request.key, "action": "check"}, **_order(request, "destroy")},
+        {"checked": {"key": request.key, "action": "check"}, **_ceph_task(request, "destroy")},
         stop if osd.unit else {},
         ends=request.name if request.force else "",  # else it has no data
     )
@@ -154,12 +156,14 @@ def _units_of_purged_osds(facts: Facts, osds: Sequence[RetiringOsd]) -> Iterator
     cluster = facts.cluster
     if cluster is None or "osds" in cluster.unanswered:
         return
-    known = {one.uuid for one in cluster.osds} | {one.request.uuid for one in osds} | {""}
+    known = {osd.uuid for osd in cluster.osds} | {retiring.request.uuid for retiring in osds} | {""}
     for host, daemon in retiring_osd.osd_units(facts):
         if daemon.running or daemon.osd_uuid in known or daemon.fsid != cluster.fsid:
             continue
         here = {disk.osd.uuid for disk in host.devices if disk.osd}
-        if daemon.record and daemon.osd_uuid not in here | {one.uuid for one in host.osds_lvm}:
+        if daemon.record and daemon.osd_uuid not in here | {
+            volume.uuid for volume in host.osds_lvm
+        }:
             text = "its disk is gone, and Ceph no longer has this OSD"
             removal = _unit_removal(daemon.id, "aside")
             subject = Subject(Noun.PART, f"old {daemon.name}")
@@ -179,10 +183,10 @@ def _newly_found_disks(osd: RetiringOsd) -> Iterator[RetirementChange]:
     if request.goal is OsdGoal.REMOVE and osd.old is None and osd.host:
         disks = retired_disks.identities(retired_disks.data_devices(osd.host, request.uuid))
         if disks and disks != request.disks:
-            order = work.store_order(replace(request, disks=disks))
+            in_ceph = work.store_order(replace(request, disks=disks))
             text = f"{', '.join(disks)} must stay unused"
             yield RetirementChange(
-                Action.SET, request.name.part("disk", "of old"), request.host, text, order
+                Action.SET, request.name.part("disk", "of old"), request.host, text, in_ceph
             )
 
 
@@ -205,21 +209,21 @@ def _completion(osd: RetiringOsd) -> Iterator[RetirementChange]:
         return
     subject = request.name.part("request", "for")
     if request.goal is OsdGoal.DRAIN:
-        order = _order(request, "restore")
+        in_ceph = _ceph_task(request, "restore")
         yield RetirementChange(
-            Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", order
+            Action.REMOVE, subject, request.host, "Ceph no longer has this OSD", in_ceph
         )
     elif request.goal is OsdGoal.REMOVE:
-        order = _order(request, "destroy")
+        in_ceph = _ceph_task(request, "destroy")
         yield RetirementChange(
-            Action.RELEASE, request.name.part("id"), request.host, "it is removed", order
+            Action.RELEASE, request.name.part("id"), request.host, "it is removed", in_ceph
         )
     elif new and new.up:
         weight = _weight_of_new_disk(osd, new.uuid)
         text = "the new OSD is up" + (f"; its size asks for the weight {weight}" if weight else "")
-        order = _order(request, "finish", weight)
+        in_ceph = _ceph_task(request, "finish", weight)
         moves = () if weight is None else ({**edits.FORCED, "osd": request.id, "weight": weight},)
-        yield RetirementChange(Action.RELEASE, subject, request.host, text, order, moves=moves)
+        yield RetirementChange(Action.RELEASE, subject, request.host, text, in_ceph, moves=moves)
 
 
 def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
@@ -238,30 +242,30 @@ def _weight_of_new_disk(osd: RetiringOsd, uuid: str) -> float | None:
 
 def blocked(osds: Sequence[RetiringOsd]) -> Iterator[Reason]:
     """Report why the drain, removal or replacement of these OSDs must wait."""
-    moving = [one for one in osds if one.is_moving and not one.must_go_out]
+    moving = [osd for osd in osds if osd.is_moving and not osd.must_go_out]
     if moving:
         yield _movement_reason(moving)
-    for one in osds:
-        if one.old and one.request.destroys and not one.is_moving and one.stop_obstacle:
-            text = f"{one.request.name} is empty, and cannot be stopped: {one.stop_obstacle}"
-            if one.is_ending:
-                text = f"{one.request.name} is empty, and its pod has not ended yet"
+    for osd in osds:
+        if osd.old and osd.request.destroys and not osd.is_moving and osd.stop_obstacle:
+            text = f"{osd.request.name} is empty, and cannot be stopped: {osd.stop_obstacle}"
+            if osd.is_ending:
+                text = f"{osd.request.name} is empty, and its pod has not ended yet"
             yield Reason(
-                code="OsdNotStopped", host=one.request.host, message=text, transient=one.is_ending
+                code="OsdNotStopped", host=osd.request.host, message=text, transient=osd.is_ending
             )
 
 
 def _movement_reason(moving: Sequence[RetiringOsd]) -> Reason:
     cluster = moving[0].cluster
-    patient = [one.request.id for one in moving if not one.request.force]
-    if patient and (why := room.lacking_domains(cluster, patient) or room.lacking_space(cluster)):
-        ids = " ".join(map(str, patient))
+    unforced = [osd.request.id for osd in moving if not osd.request.force]
+    if unforced and (why := room.lacking_domains(cluster, unforced) or room.lacking_space(cluster)):
+        ids = " ".join(map(str, unforced))
         text = (
-            f"the data of {', '.join(f'osd.{osd}' for osd in patient)} has no place to go: {why}. "
+            f"the data of {', '.join(f'osd.{osd}' for osd in unforced)} has no place to go: {why}. "
             f"Add disks, ask again with --force, or use `orchestrator osd cancel {ids}`"
         )
         return Reason(code="OsdDataCannotMove", message=text)
-    parts = [f"{one.request.name}: {one.state.objection}{_hint(one)}" for one in moving]
+    parts = [f"{osd.request.name}: {osd.state.objection}{_hint(osd)}" for osd in moving]
     text = "; ".join(filter(None, (*parts, movement.estimate(cluster))))
     return Reason(code="OsdDraining", message=text, transient=True)
 

@@ -42,14 +42,23 @@ class Proposal:
     forgotten: tuple[Request, ...] = ()
 
     def predict_facts(self, facts: Facts) -> Facts:
-        return retirement.with_requests(facts, self.stored, (one.key for one in self.forgotten))
+        return retirement.with_requests(
+            facts, self.stored, (request.key for request in self.forgotten)
+        )
 
     def objection(self, plan: Plan) -> str:
-        """Say why the data of these OSDs cannot leave, by the plan for the predicted facts."""
+        """Return why the data of these OSDs cannot move, or "" if it can.
+
+        `plan` must be the plan for the result of `predict_facts`.
+        """
         if not (forecast := plan.forecast):
             return ""
-        osds = {one.id for one in self.stored if isinstance(one, OsdRequest)}
-        keys = {x["key"] for x in forecast.asked if x.get("osd") in osds and not x.get("forced")}
+        osds = {request.id for request in self.stored if isinstance(request, OsdRequest)}
+        keys = {
+            edit["key"]
+            for edit in forecast.asked
+            if edit.get("osd") in osds and not edit.get("forced")
+        }
         codes = {"ClientsTooOld"} if keys else set()
         if any(map(forecast.objection, keys)):
             codes |= {"OsdDataCannotMove", "ConsequencesUnknown"}
@@ -61,14 +70,19 @@ class Proposal:
         Return None if there is nothing to change.
         """
         known = (*retirement.osd_requests(facts), *retirement.host_requests(facts))
-        new = [one for one in self.stored if one not in known]
+        new = [request for request in self.stored if request not in known]
         osds = [
-            one for one in retiring_osd.find_all(self.predict_facts(facts)) if one.request in new
+            osd for osd in retiring_osd.find_all(self.predict_facts(facts)) if osd.request in new
         ]
         works = (
-            *(_work(Action.CREATE, "store", one) for one in new),
-            *(_work(Action.REMOVE, "forget", one) for one in self.forgotten),
-            *(x for one in osds for x in osd_steps.out_or_in_work(one) if x.change in plan.changes),
+            *(_work(Action.CREATE, "store", request) for request in new),
+            *(_work(Action.REMOVE, "forget", request) for request in self.forgotten),
+            *(
+                item
+                for osd in osds
+                for item in osd_steps.out_or_in_work(osd)
+                if item.change in plan.changes
+            ),
         )
         return next(work.steps(plan.layout, works), None)
 
@@ -77,27 +91,31 @@ class Proposal:
         cluster = facts.cluster
         if cluster is None or not cluster.requests.are_known or "osds" in cluster.unanswered:
             return False
-        move, keys = cluster.move, {one.key for one in self.stored}
+        move, keys = cluster.move, {request.key for request in self.stored}
         is_moving = move and (move.due or move.waiting_pgs or move.moving_pgs or move.error)
-        own = (*self.stored, *self.forgotten)
-        if is_moving and any(isinstance(one, OsdRequest) for one in own):
-            return False  # the gentle move must end, and give back what it has borrowed
-        hosts = (one for one in retirement.host_requests(facts) if one.key in keys)
-        osds = (one for one in retiring_osd.find_all(facts) if one.request.key in keys)
-        return all(one.done or one.goal is HostGoal.MAINTENANCE for one in hosts) and all(
-            _is_at_rest(one, plan) for one in osds
-        )
+        requests = (*self.stored, *self.forgotten)
+        if is_moving and any(isinstance(request, OsdRequest) for request in requests):
+            return False  # the throttled move must end, and restore the options that it changed
+        hosts = (request for request in retirement.host_requests(facts) if request.key in keys)
+        osds = (osd for osd in retiring_osd.find_all(facts) if osd.request.key in keys)
+        return all(
+            request.done or request.goal is HostGoal.MAINTENANCE for request in hosts
+        ) and all(_has_nothing_left_to_do(osd, plan) for osd in osds)
 
     def is_overruled(self, facts: Facts) -> bool:
         """Return whether somebody has canceled or changed an operation that this command began.
 
         For example, a later command may have turned an OSD's drain into a removal.
         """
-        lasting = (one for one in self.stored if one.goal not in {OsdGoal.KEEP, HostGoal.RETURN})
+        lasting = (
+            request
+            for request in self.stored
+            if request.goal not in {OsdGoal.KEEP, HostGoal.RETURN}
+        )
         return facts.requests.are_known and not all(map(facts.requests.has_goal_of, lasting))
 
 
-def _is_at_rest(osd: RetiringOsd, plan: Plan) -> bool:
+def _has_nothing_left_to_do(osd: RetiringOsd, plan: Plan) -> bool:
     request = osd.request
     if request.goal is OsdGoal.DRAIN:
         return not osd.is_moving
@@ -115,10 +133,10 @@ def _is_new_disk(decision: Decision, request: OsdRequest) -> bool:
 
 
 def _work(action: Action, verb: RetirementAction, request: Request) -> RetirementChange:
-    order: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
+    task: RetirementOrder = {"key": request.key, "action": verb, "request": request.document}
     name = request.name if isinstance(request, OsdRequest) else request.host
     subject = Subject(Noun.PART, f"request for {name}")
-    return RetirementChange(action, subject, request.host, request.goal, {"orders": order})
+    return RetirementChange(action, subject, request.host, request.goal, {"orders": task})
 
 
 def require_cluster(facts: Facts) -> Cluster:

@@ -56,14 +56,17 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
 
 
 def _unknown_request_reasons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
-    held = "no daemon is added or replaced, and no mon or OSD restarts"
+    consequence = "no daemon is added or replaced, and no mon or OSD restarts"
     if retirement.are_requests_unanswered(facts):
         why = "; ".join(cluster.errors)
-        text = f"the stored requests cannot be read, so stopped daemons stay stopped, {held}: {why}"
+        text = (
+            "the stored requests cannot be read, so stopped daemons stay stopped, "
+            f"{consequence}: {why}"
+        )
         yield Reason(code="RequestUnreadable", message=text, transient=True)
     for key in facts.requests.unreadable_keys:
         text = (
-            f"the stored request {key} is not understood, so {held}; remove it with "
+            f"the stored request {key} is not understood, so {consequence}; remove it with "
             f"`orchestrator dismiss {shlex.quote(key)}`"
         )
         yield Reason(code="RequestUnreadable", message=text)

@@ -31,7 +31,7 @@ class RetiringOsd:
     @cached_property
     def entry(self) -> Osd | None:
         """The OSD map's entry for this id: the old OSD, a destroyed OSD or a new OSD."""
-        return next((one for one in self.cluster.osds if one.id == self.request.id), None)
+        return next((osd for osd in self.cluster.osds if osd.id == self.request.id), None)
 
     @property
     def destroyed(self) -> bool:
@@ -54,8 +54,8 @@ class RetiringOsd:
     @property
     def host(self) -> Host | None:
         """The OSD's host, if it answers."""
-        found = self.facts.hosts.get(self.request.host)
-        return found if found and found.reachable else None
+        host = self.facts.hosts.get(self.request.host)
+        return host if host and host.reachable else None
 
     @cached_property
     def unit(self) -> OsdUnit | None:
@@ -163,7 +163,7 @@ def find_all(facts: Facts) -> list[RetiringOsd]:
     if cluster is None or "osds" in cluster.unanswered:
         return []
     requests = retirement.osd_requests(facts)
-    return [RetiringOsd(request=one, facts=facts, cluster=cluster) for one in requests]
+    return [RetiringOsd(request=request, facts=facts, cluster=cluster) for request in requests]
 
 
 def osd_units(facts: Facts) -> Iterator[OsdUnit]:

@@ -1,4 +1,7 @@
-"""Finds what keeps data on retiring OSDs for good. `planning.moves` checks the free space."""
+"""Finds why data can never leave an OSD that is being decommissioned.
+
+Whether the other OSDs will have enough free space is checked in `planning.moves`.
+"""
 
 from collections.abc import Collection
 
@@ -9,7 +12,7 @@ from orchestrator.model.names import OsdId
 
 
 def lacking_domains(cluster: Cluster, leaving: Collection[OsdId]) -> str:
-    """Say which pool has too few failure domains without these OSDs, or return ""."""
+    """Return a message if a pool has too few failure domains without these OSDs, or ""."""
     rules = {rule.name: rule for rule in cluster.crush_rules}
     staying = [osd for osd in rule_places.weighted(cluster) if osd.id not in leaving]
     going = [rule_places.leaf(osd, cluster) for osd in cluster.osds if osd.id in leaving]
@@ -24,7 +27,7 @@ def lacking_domains(cluster: Cluster, leaving: Collection[OsdId]) -> str:
 
 
 def lacking_space(cluster: Cluster) -> str:
-    """Say so if Ceph has stopped moving data because OSDs are too full."""
+    """Return a message if Ceph has stopped backfilling because OSDs are too full, or ""."""
     checks = mapping_at(cluster.status, "health", "checks")
     is_stuck = "PG_BACKFILL_FULL" in checks and checks.keys() & {"OSD_BACKFILLFULL", "OSD_FULL"}
     return "other OSDs have passed the backfillfull ratio" if is_stuck else ""

@@ -1,7 +1,7 @@
-"""Checks that a new OSD can follow, before `osd replace` touches the old one.
+"""Checks that the new OSD can be created, before `osd replace` touches the old one.
 
 The new disk is usually not there yet. But the manifest already says whether its host may get OSDs,
-and where its database must go. These devices are judged as they will be after the wipe.
+and where its database must go. These devices are evaluated as they will be after the wipe.
 """
 
 from collections.abc import Iterator, Sequence
@@ -29,7 +29,7 @@ _PLAIN_DISK = Device(name="", path="", by_id="", type="disk", size=0)
 
 def checked(spec: CephClusterSpec, facts: Facts, proposal: Proposal) -> Proposal:
     """Return the proposal with notes on the new OSDs. Raise RefusedError if one is impossible."""
-    requests = [one for one in proposal.stored if isinstance(one, OsdRequest)]
+    requests = [request for request in proposal.stored if isinstance(request, OsdRequest)]
     spec = host_names.resolve_in_spec(spec, facts)
     notes: list[str] = []
     for successor in successors(spec, facts, requests):
@@ -46,12 +46,14 @@ def successors(
     """Yield the new OSD for each of the `requests` that replaces an OSD that still exists."""
     cluster = require_cluster(facts)
     alive = {osd.uuid for osd in cluster.osds} - {retirement.DESTROYED}
-    ending = (one.key for one in retirement.maintenances(facts))
-    survey = Survey(spec=spec, facts=retirement.with_requests(facts, (), ending), fsid=cluster.fsid)
+    ending = (request.key for request in retirement.maintenances(facts))
+    inventory = Survey(
+        spec=spec, facts=retirement.with_requests(facts, (), ending), fsid=cluster.fsid
+    )
     for request in requests:
         host = facts.hosts.get(request.host)
         if request.goal is OsdGoal.REPLACE and request.uuid in alive and host and host.reachable:
-            yield Successor(survey=survey, host=host, request=request)
+            yield Successor(survey=inventory, host=host, request=request)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -63,7 +65,7 @@ class Successor:
     request: OsdRequest
 
     def obstacles(self) -> Iterator[str]:
-        """Yield what no new disk would mend, each with its remedy."""
+        """Yield the blockers that remain whichever disk is inserted, each with its remedy."""
         if why := self.survey.exclusion(self.host):
             yield (
                 f"{self.host.name} gets no new OSDs: {why}. Change that, or use "
@@ -78,10 +80,10 @@ class Successor:
         for key, name in self._settings.other_devices.items():
             disk = find_device(name, self._wiped.host.devices)
             if disk and not disk.error:
-                yield from self._device_obstacles(key, name, disk)
+                yield from self._device_blockers(key, name, disk)
 
     def notes(self) -> Iterator[str]:
-        """Yield what the admin must still do, or may not expect."""
+        """Yield notes on what the admin must still do, or may not expect."""
         yield from retired_disks.partition_warnings(self.host, self.request.uuid)
         others, selector = self._settings.other_devices, self.survey.selector(self.host)
         if self._databases and not others and not (selector and selector.filters):
@@ -102,13 +104,13 @@ class Successor:
             elif disk.type in metadata.PARTS and asked.name:
                 yield f"create {asked.name} on the new disk, or use the old one again with --zap"
 
-    def _device_obstacles(self, key: str, name: str, disk: Device) -> Iterator[str]:
+    def _device_blockers(self, key: str, name: str, disk: Device) -> Iterator[str]:
         settings, tree = self._settings, self._wiped
         kept = (old for old in self._databases if old.name in disk.children)
-        if own := " or ".join(map(_name, kept)):
+        if volume_names := " or ".join(map(_name, kept)):
             yield (
-                f"{key} {name} is divided into volumes or partitions of your own. Name {own} as "
-                f"{key} in the entry of this OSD in `devices`"
+                f"{key} {name} is divided into volumes or partitions of your own. "
+                f"Name {volume_names} as {key} in the entry of this OSD in `devices`"
             )
         if name.startswith(logical_volumes.PV_LINK) and not disk.children:
             yield f"the wipe deletes the link {name}. Name {_name(disk)} as {key}"
@@ -133,11 +135,14 @@ class Successor:
         selector = self.survey.selector(self.host)
         disks = retired_disks.data_devices(self.host, self.request.uuid)
         lasting = (disk for disk in disks if disk.type != "crypt" and not _is_generated(disk))
-        return [(one, asked) for one in lasting if selector and (asked := selector.request(one))]
+        return [(disk, asked) for disk in lasting if selector and (asked := selector.request(disk))]
 
     @cached_property
     def _settings(self) -> OsdSettings:
-        """The manifest's settings for the old OSD. If its disk is gone, its database tells them."""
+        """The manifest's settings for the old OSD.
+
+        If its data disk is gone, they come from the entry that names its database device.
+        """
         selector = self.survey.selector(self.host)
         if selector is None or self._selected_data:
             return next((asked.settings for _, asked in self._selected_data), OsdSettings())

@@ -17,7 +17,7 @@ from orchestrator.shared.removal_arguments import RemovedId, ReplacedOsd, Retire
 
 
 class InCeph(TypedDict, total=False):
-    """What a change does in Ceph. The action in `checked` may object before any OSD stops."""
+    """What a change does in Ceph. The check in `checked` runs before any OSD stops."""
 
     checked: RetirementOrder
     orders: RetirementOrder
@@ -74,23 +74,23 @@ def steps(
 ) -> Iterator[RetirementStep]:
     """Yield one step that does all of `works`, unless that is empty."""
     listed = list(works)
-    hosts = dict.fromkeys(one.host for one in listed if one.host and one.on_host)
+    hosts = dict.fromkeys(work.host for work in listed if work.host and work.on_host)
     if listed and layout.admin_host:
         yield kind(
             phase=phase,
-            changes=tuple(one.change for one in listed),
+            changes=tuple(work.change for work in listed),
             fsid=layout.fsid,
             mons=layout.mons,
             admin_host=layout.admin_host,
-            roles={"retirement": _lists(one.in_ceph for one in listed)},
+            roles={"retirement": _lists(work.in_ceph for work in listed)},
             hosts={
-                host: _lists(one.on_host for one in listed if one.host == host) for host in hosts
+                host: _lists(work.on_host for work in listed if work.host == host) for host in hosts
             },
         )
 
 
 def _lists(items: Iterable[Mapping[str, Any]]) -> dict[str, list[Any]]:
-    found: dict[str, list[Any]] = {}
-    for name, item in (pair for one in items for pair in one.items()):
-        found.setdefault(f"retirement_{name}", []).append(item)
-    return found
+    variables: dict[str, list[Any]] = {}
+    for name, item in (pair for entries in items for pair in entries.items()):
+        variables.setdefault(f"retirement_{name}", []).append(item)
+    return variables
