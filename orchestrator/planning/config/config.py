@@ -92,19 +92,19 @@ def settings_from_spec(
     `lacked` lists the options that need a newer Ceph version on the mons. These options are
     not derived from `spec.network`. The user can still set them in `cephConfig`.
     """
-    meant = network_options.settings(spec, mons).items()
-    found: dict[Key, str] = {key: value for key, value in meant if key[1] not in lacked}
-    found |= host_services.crash_retention_options(spec)
-    found |= module_options.options_from_spec(spec) | mgr_ports.port_options(spec, mgrs)
+    derived = network_options.settings(spec, mons).items()
+    values: dict[Key, str] = {key: value for key, value in derived if key[1] not in lacked}
+    values |= host_services.crash_retention_options(spec)
+    values |= module_options.options_from_spec(spec) | mgr_ports.port_options(spec, mgrs)
     for section, options in spec.ceph_config.items():
         for name, value in options.items():
-            found[option_key(section, name)] = value
-    found |= _mon_backup_folder({name for _, name in found})
-    return _sort_settings(_setting(key, value) for key, value in found.items())
+            values[option_key(section, name)] = value
+    values |= _mon_backup_folder({name for _, name in values})
+    return _sort_settings(_setting(key, value) for key, value in values.items())
 
 
 def _mon_backup_folder(named: Collection[str]) -> dict[Key, str]:
-    """Keep the backups of Ceph 21's mons in the one folder that every mon has for good.
+    """Return the option that puts the backups of Ceph 21's mons into their data directory.
 
     Ceph's default is in /var/backups. A mon may not write there, and a container would lose it.
     """
@@ -123,18 +123,18 @@ def for_new_cluster(
     If somebody later changes one of these defaults, the new value stays. Secret values are left out
     here; a later step sets them.
     """
-    own = [
-        one
-        for one in settings_from_spec(spec, mons, mgrs, unsupported_options)
-        if not redact.is_secret(one.name)
+    from_manifest = [
+        setting
+        for setting in settings_from_spec(spec, mons, mgrs, unsupported_options)
+        if not redact.is_secret(setting.name)
     ]
-    named = {_key(setting) for setting in own}
+    named = {_key(setting) for setting in from_manifest}
     defaults = (
         ConfigSetting(section="global", name=name, value=value, owned=False)
         for name, value in NEW_CLUSTER.items()
         if ("global", name) not in named
     )
-    return _sort_settings((*defaults, *own))
+    return _sort_settings((*defaults, *from_manifest))
 
 
 def _setting(key: Key, value: str) -> ConfigSetting:
@@ -163,13 +163,15 @@ def steps(context: Context) -> Iterator[ConfigStep]:
     files = overruled.find_overrides(context, differing)
     left, released = _dropped_options(context, current, owned)
     restored = tuple(_settings_to_restore(left, owned))
-    removed = tuple(one for one in left if _key(one) not in {_key(back) for back in restored})
+    removed = tuple(
+        option for option in left if _key(option) not in {_key(setting) for setting in restored}
+    )
     # For a new cluster, the step that creates the mons also mutes the health warnings.
     expected = csi_users.warnings_to_mute(context.spec, context.view)
     muting = mutes.plan_mutes(context.spec, cluster, expected) if cluster else mutes.NO_MUTES
     collects = not context.spec.crash_collector.disable
     repaired = tuple(caps.plan_repairs(context.view, crashes=collects))
-    changed = {one.name for one in differing} | {one.name for one in left}
+    changed = {setting.name for setting in differing} | {option.name for option in left}
     restarts = _modules_to_restart(context, changed)
     ratios = full_ratios.ratios_to_set(context.spec, cluster) if cluster else {}
     dropped_ratios = full_ratios.dropped(context.spec, cluster)
@@ -242,12 +244,14 @@ def notices(context: Context) -> Iterator[Reason]:
 def _differing_settings(
     context: Context, current: Current, owned: Owned
 ) -> Iterator[ConfigSetting]:
-    due = _required_settings(context)
-    futile = mclock.settings_removed_by_osds(due, context.view, current)
+    required = _required_settings(context)
+    futile = mclock.settings_removed_by_osds(required, context.view, current)
     if as_found.is_adopted(context.view):
-        due = tuple(one for one in due if not _would_change_clients(context, one, current))
+        required = tuple(
+            setting for setting in required if not _would_change_clients(context, setting, current)
+        )
         current = {**{("mgr", name): value for name, value in as_found.DEFAULTS.items()}, **current}
-    for setting in due:
+    for setting in required:
         if setting not in futile and not _has_wanted_value(
             current.get(_key(setting)), setting, owned
         ):
@@ -279,24 +283,39 @@ def _required_settings(context: Context) -> tuple[ConfigSetting, ...]:
     If the cluster has neither OSDs nor mgrs, its creation may have been interrupted. In that
     case, add Rook's defaults too.
     """
-    cluster, own = context.view.cluster, manifest_settings(context)
-    named = {_key(setting) for setting in own}
-    found = (one for one in secrets.resolve_options(context).settings if _key(one) not in named)
+    cluster, from_manifest = context.view.cluster, manifest_settings(context)
+    named = {_key(setting) for setting in from_manifest}
+    from_secrets = (
+        setting
+        for setting in secrets.resolve_options(context).settings
+        if _key(setting) not in named
+    )
     if cluster is None:
-        return _sort_settings((*(one for one in own if redact.is_secret(one.name)), *found))
+        return _sort_settings(
+            (
+                *(setting for setting in from_manifest if redact.is_secret(setting.name)),
+                *from_secrets,
+            )
+        )
     begun = cluster.osds or context.view.daemons(DaemonType.MGR)
     lacked = mon_release.unknown_options(context)
     first = () if begun else for_new_cluster(context.spec, context.mons, context.mgrs, lacked)
-    defaults = (one for one in first if not one.owned)
-    return _sort_settings((*defaults, *own, *found, *osd_faults.workaround_settings(context)))
+    defaults = (setting for setting in first if not setting.owned)
+    return _sort_settings(
+        (*defaults, *from_manifest, *from_secrets, *osd_faults.workaround_settings(context))
+    )
 
 
 def _current_values(cluster: Cluster | None) -> Current:
-    """An option of ours that a gentle move has borrowed counts with the value that it gets back."""
+    """Return the values in the config database.
+
+    A throttled data move may have changed one of our options for a while. Such an option counts
+    with the value that the move will restore.
+    """
     if cluster is None:
         return {}
     borrowed = pace.record(cluster).options
-    return {(one.who, one.name): one.value for one in cluster.config} | {
+    return {(entry.who, entry.name): entry.value for entry in cluster.config} | {
         (who, name): value
         for who, options in cluster.owned.settings.items()
         for name, value in options.items()
@@ -330,10 +349,10 @@ def _dropped_options(
     cluster = context.view.cluster
     if cluster is None:
         return (), ()
-    found = secrets.resolve_options(context)
-    wished = {_key(setting) for setting in (*manifest_settings(context), *found.settings)}
-    wished |= {key for key, _ in found.missing}
-    left = {key: value for key, value in _recorded_values(owned) if key not in wished}
+    from_secrets = secrets.resolve_options(context)
+    desired = {_key(setting) for setting in (*manifest_settings(context), *from_secrets.settings)}
+    desired |= {key for key, _ in from_secrets.missing}
+    left = {key: value for key, value in _recorded_values(owned) if key not in desired}
     ours = {
         key
         for key, value in left.items()
@@ -350,10 +369,10 @@ def _settings_to_restore(
     The original value is the value from before we first set the option. Options without an
     original value are skipped.
     """
-    for one in dropped_options:
-        before = owned.replaced.get(one.section, {}).get(one.name)
+    for option in dropped_options:
+        before = owned.replaced.get(option.section, {}).get(option.name)
         if before is not None:
-            yield ConfigSetting(section=one.section, name=one.name, value=before, owned=False)
+            yield ConfigSetting(section=option.section, name=option.name, value=before, owned=False)
 
 
 def _recorded_values(owned: Owned) -> Iterator[tuple[Key, str]]:

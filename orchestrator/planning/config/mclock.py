@@ -26,13 +26,15 @@ def settings_removed_by_osds(
     allows custom recovery limits.
     """
     named = {name: value for (_, name), value in current.items()}
-    named |= {one.name: one.value for one in settings}
+    named |= {setting.name: setting.value for setting in settings}
     if named.get(mclock.OVERRIDE) == "true" or named.get("osd_op_queue") == "wpq":
         return ()
     if not _all_osds_have_mclock(facts):
         return ()
     return tuple(
-        one for one in settings if one.name in mclock.LIMITS and _is_plain_osd_section(one.section)
+        setting
+        for setting in settings
+        if setting.name in mclock.LIMITS and _is_plain_osd_section(setting.section)
     )
 
 
@@ -46,7 +48,7 @@ def _is_plain_osd_section(section: str) -> bool:
 
 
 def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
-    names = ", ".join(f"{one.section}/{one.name}" for one in settings)
+    names = ", ".join(f"{setting.section}/{setting.name}" for setting in settings)
     if names:
         text = (
             f"{names}: not set, because the OSDs' scheduler mClock controls it and would remove "
@@ -56,8 +58,10 @@ def notices(settings: Sequence[ConfigSetting]) -> Iterator[Reason]:
 
 
 def _all_osds_have_mclock(facts: Facts) -> bool:
-    """The OSDs of a new cluster will have the versions that are installed."""
+    """Return whether all OSDs have mClock. In a new cluster, the installed versions decide."""
     installed = {host.ceph_version for host in facts.hosts.values()} - {""}
     running = mapping_at(facts.cluster.versions, "osd") if facts.cluster else installed
-    found = [parse_version(str(one)) for one in running]
-    return bool(found) and all(one is not None and one[0] >= SINCE for one in found)
+    versions = [parse_version(str(text)) for text in running]
+    return bool(versions) and all(
+        version is not None and version[0] >= SINCE for version in versions
+    )

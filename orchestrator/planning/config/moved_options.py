@@ -45,12 +45,12 @@ def steps(context: Context) -> Iterator[AdoptionStep]:
     if not cluster or "config" in cluster.unanswered or not as_found.is_adopted(context.view):
         return
     settings = tuple(_moving(context))
-    found = (_work(context, host, settings) for host in context.view.hosts.values())
-    hosts = tuple(one for one in found if one.options or one.running)
+    all_hosts = (_work(context, host, settings) for host in context.view.hosts.values())
+    hosts = tuple(host for host in all_hosts if host.options or host.running)
     if hosts:
         yield AdoptionStep(
             phase=Phase.SETTINGS,
-            changes=tuple(change for one in hosts for change in _changes(one)),
+            changes=tuple(change for host in hosts for change in _changes(host)),
             fsid=context.fsid,
             mons=context.mons,
             admin_host=context.admin_host,
@@ -65,12 +65,14 @@ def unapplied(context: Context, *sources: str) -> Iterator[Reason]:
     A daemon is reported only if its present value comes from one of the `sources`, such as
     `file` (ceph.conf) or `env` (the environment). `ORIGINS` lists all sources.
     """
-    found: dict[tuple[str, RunningOption, str], list[str]] = {}
+    daemons_by_option: dict[tuple[str, RunningOption, str], list[str]] = {}
     for host in context.view.hosts.values():
-        for one in _stale(context, host):
-            if not one.moved and one.running.source in sources:
-                found.setdefault((one.name, one.running, one.wanted), []).append(one.daemon)
-    for (name, running, wanted), daemons in found.items():
+        for stale in _stale(context, host):
+            if not stale.moved and stale.running.source in sources:
+                daemons_by_option.setdefault((stale.name, stale.running, stale.wanted), []).append(
+                    stale.daemon
+                )
+    for (name, running, wanted), daemons in daemons_by_option.items():
         text = (
             f"{join_limited(daemons)}: "
             f"{name} is {option_values.display_value(name, running.value)} instead "
@@ -106,24 +108,24 @@ def remembered(context: Context) -> Iterator[Reason]:
 
 def _wanted(context: Context) -> dict[str, dict[str, str]]:
     """Return the values in `cephConfig`, by name and section."""
-    found: dict[str, dict[str, str]] = {}
+    values: dict[str, dict[str, str]] = {}
     for given, options in context.spec.ceph_config.items():
         for written, value in options.items():
             section, name = option_key(given, written)
-            found.setdefault(name, {})[section] = value
-    return found
+            values.setdefault(name, {})[section] = value
+    return values
 
 
 def _moving(context: Context) -> Iterator[ConfigSetting]:
     wanted = _wanted(context)
-    for one in file_options.options_in_files(context.view) if wanted else ():
-        given = wanted.get(one.name, {})
-        if not one.obstacle and all(
+    for option in file_options.options_in_files(context.view) if wanted else ():
+        given = wanted.get(option.name, {})
+        if not option.obstacle and all(
             section in given and option_values.are_equivalent(value, given[section])
-            for section, value in one.values.items()
+            for section, value in option.values.items()
         ):
-            for section in one.values:
-                yield ConfigSetting(section=section, name=one.name, value=given[section])
+            for section in option.values:
+                yield ConfigSetting(section=section, name=option.name, value=given[section])
 
 
 def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> AdoptedHost:
@@ -133,9 +135,9 @@ def _work(context: Context, host: Host, moving: Sequence[ConfigSetting]) -> Adop
         for setting in moving:
             for section, value in file_options.values_by_section(host, setting.name).items():
                 options.setdefault(section, {})[setting.name] = value
-        for one in _stale(context, host):
-            if one.moved:
-                running.setdefault(one.daemon, {})[one.name] = one.wanted
+        for stale in _stale(context, host):
+            if stale.moved:
+                running.setdefault(stale.daemon, {})[stale.name] = stale.wanted
     return AdoptedHost(host=host.name, options=options, running=running)
 
 
@@ -173,7 +175,7 @@ def _expected(context: Context, daemon: Daemon, name: str, given: Mapping[str, s
     - Another entry of the config database overrides the value.
     """
     config = context.view.cluster.config if context.view.cluster else ()
-    values = {**{one.who: one.value for one in config if one.name == name}, **given}
+    values = {**{entry.who: entry.value for entry in config if entry.name == name}, **given}
     value = file_options.value_for(daemon, {}, given)
     plain = "$" not in (value or "") and not any("/" in who for who in values)
     return value if plain and value == file_options.value_for(daemon, {}, values) else None

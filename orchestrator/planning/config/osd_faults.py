@@ -32,7 +32,9 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
         for name, host in context.view.hosts.items()
         if parse_version(host.ceph_version) in FAULT
     )
-    concerned = any(one.wanted for name in faulty for one in context.survey.decisions.get(name, ()))
+    concerned = any(
+        decision.wanted for name in faulty for decision in context.survey.decisions.get(name, ())
+    )
     mons = mon_release.oldest_version(context)
     if concerned and mons and mons >= FAULT.first and not _is_set_by_others(context):
         yield ConfigSetting(section="osd", name=OPTION, value="false", owned=False)
@@ -40,7 +42,7 @@ def workaround_settings(context: Context) -> Iterator[ConfigSetting]:
 
 def _is_set_by_others(context: Context) -> bool:
     cluster = context.view.cluster
-    stored = {one.name for one in cluster.config} if cluster else set()
+    stored = {entry.name for entry in cluster.config} if cluster else set()
     given = context.spec.ceph_config.items()
     named = {option_key(section, name)[1] for section, options in given for name in options}
     return OPTION in stored | named

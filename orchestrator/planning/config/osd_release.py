@@ -26,12 +26,12 @@ def release_to_require(cluster: Cluster | None) -> str:
     """
     if cluster is None or not cluster.required_osd_release or "osds" in cluster.unanswered:
         return ""
-    found = _releases(cluster, "osd")
-    if len(found) != 1 or _releases(cluster, "mon") != found:
+    osd_releases = _releases(cluster, "osd")
+    if len(osd_releases) != 1 or _releases(cluster, "mon") != osd_releases:
         return ""
     if any(osd.in_ and not osd.up for osd in cluster.osds):
         return ""
-    release = found.pop()
+    release = osd_releases.pop()
     return release if release > cluster.required_osd_release else ""
 
 
@@ -51,4 +51,4 @@ def _releases(cluster: Cluster, kind: str) -> set[str]:
     If a version has no release name, its whole text is used.
     """
     matches = ((text, _RELEASE.match(text)) for text in mapping_at(cluster.versions, kind))
-    return {found[1] if found else text for text, found in matches}
+    return {match[1] if match else text for text, match in matches}

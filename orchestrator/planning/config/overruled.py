@@ -40,22 +40,28 @@ def find_overrides(context: Context, wanted: Sequence[ConfigSetting]) -> Lines:
 
     The result maps each line to the hosts that have this line.
     """
-    found: dict[Line, list[HostName]] = {}
+    overrides: dict[Line, list[HostName]] = {}
     for host in context.view.hosts.values():
         for line in dict.fromkeys(_overrides_on_host(host, wanted)):
-            found.setdefault(line, []).append(host.name)
-    return found
+            overrides.setdefault(line, []).append(host.name)
+    return overrides
 
 
 def _overrides_on_host(host: Host, wanted: Sequence[ConfigSetting]) -> Iterator[Line]:
     sections = host.conf.sections
     named = {name for options in sections.values() for name in options}
-    here = [one for one in wanted if one.name in named and not _is_for_other_host(one, host)]
+    here = [
+        setting
+        for setting in wanted
+        if setting.name in named and not _is_for_other_host(setting, host)
+    ]
     for places in _sections_per_reader(host, here):
-        for name in {one.name for one in here}:
+        for name in {setting.name for setting in here}:
             section = next((place for place in places if name in sections.get(place, {})), "")
             meant = [
-                one for one in here if one.name == name and _section_without_mask(one) in places
+                setting
+                for setting in here
+                if setting.name == name and _section_without_mask(setting) in places
             ]
             if section and meant:
                 yield _pair_with_setting(section, sections[section][name], meant, places)
@@ -79,15 +85,17 @@ def _pair_with_setting(
     so that no conflict is reported. Otherwise take the candidate whose section has the
     highest priority.
     """
-    found = sorted(
+    by_priority = sorted(
         candidates,
-        key=lambda one: (
-            sections_by_priority.index(_section_without_mask(one)),
-            "/" not in one.section,
+        key=lambda setting: (
+            sections_by_priority.index(_section_without_mask(setting)),
+            "/" not in setting.section,
         ),
     )
-    same = (one for one in found if option_values.are_equivalent(value, one.value))
-    return Line(section=section, value=value, setting=next(same, found[0]))
+    same = (
+        setting for setting in by_priority if option_values.are_equivalent(value, setting.value)
+    )
+    return Line(section=section, value=value, setting=next(same, by_priority[0]))
 
 
 def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterator[tuple[str, ...]]:
@@ -98,9 +106,9 @@ def _sections_per_reader(host: Host, wanted: Iterable[ConfigSetting]) -> Iterato
     for daemon in host.daemons:
         yield file_options.sections_of(daemon)
     for base in {
-        _section_without_mask(one)
-        for one in wanted
-        if _section_without_mask(one).startswith("client")
+        _section_without_mask(setting)
+        for setting in wanted
+        if _section_without_mask(setting).startswith("client")
     }:
         yield base, "client"
 
@@ -109,9 +117,9 @@ def _section_without_mask(setting: ConfigSetting) -> str:
     return setting.section.partition("/")[0]
 
 
-def reasons(found: Lines) -> Iterator[Reason]:
+def reasons(overrides: Lines) -> Iterator[Reason]:
     """Report settings that have no effect, because ceph.conf on a host has another value."""
-    for line, hosts in found.items():
+    for line, hosts in overrides.items():
         if not line.agrees:
             name = line.setting.name
             value = option_values.display_value(name, line.value)
