@@ -1,7 +1,7 @@
 """Decides whether the PersistentVolumeClaims of mons and OSDs are deleted with the cluster.
 
-The claims stay unless the manifest confirms that data may be destroyed. Even then, a
-claim is deleted only if it is known to hold data of this cluster.
+The PVCs stay unless the manifest confirms that data may be destroyed. Even then, a
+PVC is deleted only if it is known to hold data of this cluster.
 """
 
 from collections.abc import Iterator
@@ -18,15 +18,15 @@ _DELETED = "the cluster is deleted"
 
 
 def steps(facts: Facts, fsid: Fsid, *, destroy: bool) -> Iterator[ClaimStep]:
-    claims = facts.claims or ()
-    work = [claim_steps.job_removal(one.job, _DELETED) for one in claims if one.job]
-    work += [claim_steps.rotation_removal(one.rotation, _DELETED) for one in claims if one.rotation]
-    for one in claims:
-        if destroy and one.fsid == fsid and not one.deleting:
+    pvcs = facts.claims or ()
+    work = [claim_steps.job_removal(pvc.job, _DELETED) for pvc in pvcs if pvc.job]
+    work += [claim_steps.rotation_removal(pvc.rotation, _DELETED) for pvc in pvcs if pvc.rotation]
+    for pvc in pvcs:
+        if destroy and pvc.fsid == fsid and not pvc.deleting:
             why = "confirmed by cleanupPolicy"
-            subject = Subject(Noun.VOLUME_CLAIM, one.name)
+            subject = Subject(Noun.VOLUME_CLAIM, pvc.name)
             change = Change(action=Action.DESTROY, subject=subject, reason=why)
-            work.append(((change,), {"action": "delete", "name": one.name}))
+            work.append(((change,), {"action": "delete", "name": pvc.name}))
     if work:
         host = next(host for host in facts.hosts.values() if host.claims is not None)
         yield from claim_orders.step(Phase.REMOVAL, work, fsid, host.name)

@@ -58,11 +58,13 @@ def fsid_of(facts: Facts) -> Fsid | None:
         return facts.cluster.fsid
     if facts.identity:
         return facts.identity.fsid
-    return next((one.fsid for host in facts.hosts.values() for one in fsids_on_host(host)), None)
+    return next(
+        (source.fsid for host in facts.hosts.values() for source in fsids_on_host(host)), None
+    )
 
 
 def data_of_any_cluster(facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield the fsid and the place of each disk, claim and folder that a wipe could concern."""
+    """Yield the fsid and the place of each disk, PVC and folder that a wipe could concern."""
     for host in facts.hosts.values():
         places = (
             *((disk.osd.fsid, disk.stable_path) for disk in host.devices if disk.osd),
@@ -78,10 +80,10 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
     """Return everything on `host` that belongs to the cluster.
 
     The host must be reachable. `claimed` has the uuids of OSDs on PersistentVolumeClaims.
-    The disks of these OSDs are left out, because the disks belong to the claims.
+    The disks of these OSDs are left out, because the disks belong to the PVCs.
     """
     volumes = {
-        one.uuid: one for one in host.osds_lvm if one.fsid == fsid and one.uuid not in claimed
+        osd.uuid: osd for osd in host.osds_lvm if osd.fsid == fsid and osd.uuid not in claimed
     }
     raw = {
         disk.stable_path: disk.osd.id
@@ -93,11 +95,13 @@ def find_on_host(host: Host, fsid: Fsid, claimed: Collection[str] = ()) -> Clust
         and disk.osd.uuid not in claimed
     }
     disks = (*raw.items(), *((osd.path, osd.id) for osd in volumes.values()))
-    daemons = tuple(one for one in host.daemons if _is_ours(host, one, fsid))
-    old_data = tuple(one for one in host.put_aside if one.fsid == fsid)
+    daemons = tuple(daemon for daemon in host.daemons if _is_ours(host, daemon, fsid))
+    old_data = tuple(folder for folder in host.put_aside if folder.fsid == fsid)
     member = host.conf.fsid == fsid or bool(daemons or disks or old_data)
     # Kubernetes removes the budgets with the CephCluster.
-    services = (one.name for one in host.services if one.record and one.name != BUDGETS)
+    services = (
+        service.name for service in host.services if service.record and service.name != BUDGETS
+    )
     return ClusterParts(
         host=host,
         daemons=daemons,
@@ -153,10 +157,10 @@ def installed_daemons(
     A daemon is set up if it runs, may start again, or still has its configuration.
     """
     return [
-        (one.host, daemon)
+        (host_parts.host, daemon)
         for kind in kinds
-        for one in parts
-        for daemon in one.daemons
+        for host_parts in parts
+        for daemon in host_parts.daemons
         if daemon.type is kind and _is_set_up(daemon)
     ]
 

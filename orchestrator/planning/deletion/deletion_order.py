@@ -56,25 +56,25 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING
     spec, facts, fsid = inputs.spec, inputs.views.usable, inputs.layout.fsid
     destroy = _sanitize_settings(spec)
-    silent = tuple(_unreachable_host_reasons(facts, destroy))
+    unreachable = tuple(_unreachable_host_reasons(facts, destroy))
     if fsid is None:
-        return Proposal(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *silent))
+        return Proposal(blocked=(*(_unwiped_data_reasons(facts) if destroy else ()), *unreachable))
     claimed = volume_claims.osd_uuids(facts.claims)
-    found = [
+    parts = [
         cluster_parts.find_on_host(host, fsid, claimed)
         for host in facts.hosts.values()
         if host.reachable
     ]
-    holding = tuple(volumes.blocking_reasons(spec, facts, found)) if destroy else ()
-    if holding:
-        return Proposal(blocked=(*holding, *silent))
+    volume_blockers = tuple(volumes.blocking_reasons(spec, facts, parts)) if destroy else ()
+    if volume_blockers:
+        return Proposal(blocked=(*volume_blockers, *unreachable))
     steps: tuple[Step, ...] = (
-        *_stop_steps(found, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
-        *_stop_steps(found, fsid, (DaemonType.MON,)),
-        *_cleanup_steps(found, fsid, destroy),
+        *_stop_steps(parts, fsid, tuple(kind for kind in DaemonType if kind is not DaemonType.MON)),
+        *_stop_steps(parts, fsid, (DaemonType.MON,)),
+        *_cleanup_steps(parts, fsid, destroy),
         *claims.steps(facts, fsid, destroy=destroy is not None),
     )
-    return Proposal(steps=steps, blocked=silent, notices=tuple(_foreign_daemon_notices(facts)))
+    return Proposal(steps=steps, blocked=unreachable, notices=tuple(_foreign_daemon_notices(facts)))
 
 
 def _unwiped_data_reasons(facts: Facts) -> Iterator[Reason]:
@@ -107,14 +107,14 @@ def _foreign_daemons(facts: Facts) -> Iterator[str]:
 
     An example is an MDS or an RGW that somebody runs on another machine.
     """
-    held = [daemon for host in facts.hosts.values() for daemon in host.daemons]
-    names = {daemon.name for daemon in held}
-    told = facts.cluster.status if facts.cluster else {}
-    ranks = (told.get("fsmap") or {}).get("by_rank") or ()
-    active = (f"mds.{one.get('name', '?')}" for one in ranks if isinstance(one, Mapping))
+    daemons = [daemon for host in facts.hosts.values() for daemon in host.daemons]
+    names = {daemon.name for daemon in daemons}
+    status = facts.cluster.status if facts.cluster else {}
+    ranks = (status.get("fsmap") or {}).get("by_rank") or ()
+    active = (f"mds.{rank.get('name', '?')}" for rank in ranks if isinstance(rank, Mapping))
     yield from (name for name in active if name not in names)
-    services = (told.get("servicemap") or {}).get("services") or {}
-    types = {daemon.type.about.service for daemon in held} | EVERYWHERE
+    services = (status.get("servicemap") or {}).get("services") or {}
+    types = {daemon.type.about.service for daemon in daemons} | EVERYWHERE
     yield from (str(name) for name in services if name not in types)
 
 
@@ -153,17 +153,23 @@ def _stop_steps(
     """
     pairs = cluster_parts.installed_daemons(parts, *kinds)
     if pairs:
-        gone = [(host, daemon, DELETED) for host, daemon in pairs]
-        yield daemon_removal.step(Phase.REMOVAL, gone, Remains.KEEP, fsid, (), pairs[0][0].name)
+        removals = [(host, daemon, DELETED) for host, daemon in pairs]
+        yield daemon_removal.step(Phase.REMOVAL, removals, Remains.KEEP, fsid, (), pairs[0][0].name)
 
 
 def _cleanup_steps(
     parts: Sequence[ClusterParts], fsid: Fsid, destroy: Sanitizing | None
 ) -> Iterator[CleanupStep]:
-    work = [one for one in parts if one.configured or (destroy and one.holds_data)]
+    work = [
+        host_parts
+        for host_parts in parts
+        if host_parts.configured or (destroy and host_parts.holds_data)
+    ]
     if work:
         yield CleanupStep(
-            changes=tuple(line for one in work for line in _cleanup_changes(one, destroy)),
+            changes=tuple(
+                change for host_parts in work for change in _cleanup_changes(host_parts, destroy)
+            ),
             fsid=fsid,
             mons=(),
             admin_host=work[0].host.name,

@@ -24,7 +24,7 @@ REMEDY = "set spec.cleanupPolicy.allowUninstallWithVolumes"
 
 
 def blocking_reasons(
-    spec: CephClusterSpec, facts: Facts, found: Sequence[ClusterParts]
+    spec: CephClusterSpec, facts: Facts, parts: Sequence[ClusterParts]
 ) -> Iterator[Reason]:
     """Yield a reason to delay the cluster's deletion if its pools have data, or might have data.
 
@@ -35,8 +35,8 @@ def blocking_reasons(
     pools = facts.cluster.df.get("pools") if facts.cluster else None
     if isinstance(pools, dict):
         yield from _nonempty_pool_reasons(pools)
-    elif cluster_parts.installed_daemons(found, DaemonType.OSD) and _may_quorum_return(
-        facts, found
+    elif cluster_parts.installed_daemons(parts, DaemonType.OSD) and _may_quorum_return(
+        facts, parts
     ):
         yield _pools_unknown_reason(facts)
 
