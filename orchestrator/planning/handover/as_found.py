@@ -25,7 +25,7 @@ _OWN_USERS = ("mgr.", "osd.", "mds.", "client.rgw.", "client.admin", CRASH)
 
 def is_untouched(host: Host) -> bool:
     """Return whether another tool has configured the host and we have not changed it yet."""
-    written = host.adoption.recorded or any(one.record for one in host.daemons)
+    written = host.adoption.recorded or any(daemon.record for daemon in host.daemons)
     foreign = host.conf.present and host.conf.ours == "nothing"
     return host.reachable and foreign and not written and not host.platform.owns_all_daemons
 
@@ -35,8 +35,8 @@ def is_adopted(facts: Facts) -> bool:
     hosts = facts.hosts.values()
     if facts.requests.adoption or any(host.adoption.recorded for host in hosts):
         return True
-    built = any(one.data for host in hosts if is_untouched(host) for one in host.daemons)
-    return built and not any(one.record for host in hosts for one in host.daemons)
+    built = any(daemon.data for host in hosts if is_untouched(host) for daemon in host.daemons)
+    return built and not any(daemon.record for host in hosts for daemon in host.daemons)
 
 
 def build_record(cluster: Cluster) -> AdoptionRecord:

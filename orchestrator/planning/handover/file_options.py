@@ -61,28 +61,32 @@ def options_in_files(facts: Facts) -> list[FileOption]:
     Options that must always stay in ceph.conf, such as `fsid`, are left out.
     """
     hosts = [host for host in facts.hosts.values() if host.daemons]
-    found: dict[str, dict[str, str]] = {}
+    values_by_name: dict[str, dict[str, str]] = {}
     for host in hosts:
         for section, options in host.conf.sections.items():
             for name, value in options.items():
-                found.setdefault(name, {}).setdefault(section, value)
+                values_by_name.setdefault(name, {}).setdefault(section, value)
     return [
-        FileOption(name=name, values=values, obstacle=_obstacle(name, values, hosts, facts))
-        for name, values in sorted(found.items())
+        FileOption(name=name, values=values, obstacle=_why_not_movable(name, values, hosts, facts))
+        for name, values in sorted(values_by_name.items())
         if not is_local(name)
     ]
 
 
 def values_by_section(host: Host, name: str) -> dict[str, str]:
     """Return the values of one option in the host's ceph.conf, by section."""
-    return {section: found[name] for section, found in host.conf.sections.items() if name in found}
+    return {
+        section: options[name] for section, options in host.conf.sections.items() if name in options
+    }
 
 
-def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts: Facts) -> str:
+def _why_not_movable(
+    name: str, values: Mapping[str, str], hosts: Sequence[Host], facts: Facts
+) -> str:
     config = facts.cluster.config if facts.cluster else ()
-    stored = {one.who: one.value for one in config if one.name == name}
+    stored = {entry.who: entry.value for entry in config if entry.name == name}
     texts = " ".join(values.values())
-    obstacles = {
+    blockers = {
         "it is a secret": DIGEST_PREFIX in texts,
         "it is set for a client or an RGW": not all(map(_SECTION.fullmatch, values)),
         "it would reach clients on other hosts": name.startswith(_OF_CLIENTS),
@@ -95,13 +99,13 @@ def _obstacle(name: str, values: Mapping[str, str], hosts: Sequence[Host], facts
             for daemon in host.daemons
         ),
     }
-    return next((text for text, applies in obstacles.items() if applies), "")
+    return next((text for text, applies in blockers.items() if applies), "")
 
 
 def _keeps_value(
-    daemon: Daemon, own: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
+    daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, str], moving: Mapping[str, str]
 ) -> bool:
-    before, after = value_for(daemon, own, stored), value_for(daemon, {}, {**stored, **moving})
+    before, after = value_for(daemon, in_file, stored), value_for(daemon, {}, {**stored, **moving})
     return (
         before == after
         if before is None or after is None
@@ -116,5 +120,7 @@ def value_for(daemon: Daemon, in_file: Mapping[str, str], stored: Mapping[str, s
     `{"global": "1", "osd": "2"}`. The file wins.
     """
     sources = ((in_file, sections_of(daemon)), (stored, stored_sections_of(daemon)))
-    found = (one[name] for one, sections in sources for name in sections if name in one)
-    return next(found, None)
+    candidates = (
+        values[name] for values, sections in sources for name in sections if name in values
+    )
+    return next(candidates, None)

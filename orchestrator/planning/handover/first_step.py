@@ -36,30 +36,30 @@ def propose(inputs: Inputs) -> Proposal:
         return NOTHING
     changed, cluster = inputs.outlook.changed_hosts, facts.cluster
     hosts = [
-        one
-        for one in facts.hosts.values()
-        if (one.daemons or one.name in changed) and as_found.is_untouched(one)
+        host
+        for host in facts.hosts.values()
+        if (host.daemons or host.name in changed) and as_found.is_untouched(host)
     ]
     unknown = cluster and (not cluster.auth or not cluster.requests.are_known)
     if unknown and hosts:
         return Proposal(blocked=(UNANSWERED,), vetoes=True)
-    due = cluster and not unknown and not cluster.requests.adoption
-    seen = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
-    if due and cluster and not seen.issuperset(cluster.quorum_names):
+    must_record = cluster and not unknown and not cluster.requests.adoption
+    located_mons = {mon.id for _, mon in facts.daemons(DaemonType.MON)}
+    if must_record and cluster and not located_mons.issuperset(cluster.quorum_names):
         # A mon in quorum was found on no host, perhaps because its host is missing from the
         # inventory. Block the plan, because it would replace this healthy mon.
         missing = whole_cluster.missing_daemons(facts, cluster)
         return Proposal(blocked=tuple(missing), vetoes=True)
-    if not hosts and not due:
+    if not hosts and not must_record:
         return NOTHING
     step = AdoptionStep(
         phase=Phase.ADOPTION_RECORD,
-        changes=(*([RECORD] if due else []), *map(_copy, hosts)),
+        changes=(*([RECORD] if must_record else []), *map(_copy, hosts)),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host,
         hosts=tuple(AdoptedHost(host=host.name) for host in hosts),
-        record=as_found.build_record(cluster).document if due and cluster else {},
+        record=as_found.build_record(cluster).document if must_record and cluster else {},
     )
     return Proposal(steps=(step,))
 

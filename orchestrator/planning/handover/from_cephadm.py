@@ -28,17 +28,20 @@ _OFF = Change(
 
 
 def is_in_charge(facts: Facts) -> bool:
-    """The module alone manages nothing: some clusters from packages have it on without hosts."""
+    """Return whether cephadm manages the cluster: its module is on, and has deployed daemons.
+
+    The module alone proves nothing. Some clusters from packages have it on without any hosts.
+    """
     is_on = facts.cluster is not None and MODULE.name in facts.cluster.mgr_modules.enabled
     hosts = facts.hosts.values()
-    return is_on and any(one.unit for host in hosts for one in host.daemons)
+    return is_on and any(daemon.unit for host in hosts for daemon in host.daemons)
 
 
 def host_called(name: str, facts: Facts) -> Host | None:
     short = name.partition(".")[0].lower()
     hosts = facts.hosts.values()
     return next(
-        (one for one in hosts if (one.hostname or one.name).partition(".")[0].lower() == short),
+        (host for host in hosts if (host.hostname or host.name).partition(".")[0].lower() == short),
         None,
     )
 
@@ -57,16 +60,18 @@ def refusals(facts: Facts) -> Iterator[Reason]:
         yield _refusal("cephadm's state could not be read; try again")
         return
     yield from (_refusal(f"cephadm keeps the cluster: {text}") for text in state.obstacles)
-    found = {name: host_called(name, facts) for name in state.hosts}
-    if unfit := [name for name, one in found.items() if not one or not one.runtime.has_containers]:
+    managed_hosts = {name: host_called(name, facts) for name in state.hosts}
+    if unfit := [
+        name for name, host in managed_hosts.items() if not host or not host.runtime.has_containers
+    ]:
         yield _refusal(
             f"cephadm manages this cluster, and the inventory lacks {join_limited(unfit)} with "
             "ceph_runtime: podman or docker; `orchestrator adopt` writes one for a take-over"
         )
         return
-    for silent in (one for one in found.values() if one and not one.reachable):
-        text = f"a take-over needs all of cephadm's hosts: {silent.error}"
-        yield Reason(code=silent.refusal, host=silent.name, message=text)
+    for unreachable in (host for host in managed_hosts.values() if host and not host.reachable):
+        text = f"a take-over needs all of cephadm's hosts: {unreachable.error}"
+        yield Reason(code=unreachable.refusal, host=unreachable.name, message=text)
     yield from whole_cluster.missing_daemons(facts, facts.cluster)
 
 
@@ -83,7 +88,7 @@ def propose(inputs: Inputs) -> Proposal:
     mgrs = _mgr_targets(facts, facts.cluster)
     changes = [
         *[_OFF] * is_in_charge(facts),
-        *(one for host in hosts for one in _changes(host, mgrs)),
+        *(change for host in hosts for change in _changes(host, mgrs)),
     ]
     notices = tuple(_unmanaged(hosts))
     if not changes or layout.admin_host is None:
@@ -107,19 +112,22 @@ def propose(inputs: Inputs) -> Proposal:
 
 def _mgr_targets(facts: Facts, cluster: Cluster) -> list[str]:
     port = next(
-        (one.value for one in cluster.config if one.name == "mgr/prometheus/server_port"), 9283
+        (entry.value for entry in cluster.config if entry.name == "mgr/prometheus/server_port"),
+        9283,
     )
-    found = {address_of(host) for host, _ in facts.daemons(DaemonType.MGR)}
-    return sorted(f"{bracket_ipv6(one)}:{port}" for one in found)
+    addresses = {address_of(host) for host, _ in facts.daemons(DaemonType.MGR)}
+    return sorted(f"{bracket_ipv6(address)}:{port}" for address in addresses)
 
 
 def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
-    own = host.containers
-    if own.own_confs:
+    containers = host.containers
+    if containers.own_confs:
         why = "each becomes a link to /etc/ceph/ceph.conf, which gets its options"
         subject = Subject(Noun.PART, "ceph.conf of the containers")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
-    if "prometheus" in own.services.values() and not {*mgrs} <= {*(own.scraped_mgrs or ())}:
+    if "prometheus" in containers.services.values() and not {*mgrs} <= {
+        *(containers.scraped_mgrs or ())
+    }:
         why = "it reads them from files, which name all mgrs; no restart"
         subject = Subject(Noun.PART, "targets of Prometheus")
         yield Change(action=Action.UPDATE, subject=subject, host=host.name, reason=why)
@@ -127,18 +135,25 @@ def _changes(host: Host, mgrs: Collection[str]) -> Iterator[Change]:
 
 def _unmanaged(hosts: Collection[Host]) -> Iterator[Reason]:
     names = {
-        host.containers.services[one] or one for host in hosts for one in host.containers.unmanaged
+        host.containers.services[name] or name
+        for host in hosts
+        for name in host.containers.unmanaged
     }
     if names:
         text = "cephadm has made these; they are neither stopped, moved nor upgraded"
         yield Reason(code="ServicesNotManaged", message=f"{', '.join(sorted(names))}: {text}")
     for host in hosts:
-        yield from (_down(host, one) for one in host.containers.others if not one.running)
-        yield from (_down(host, one) for one in host.daemons if is_left_stopped(host, one))
+        yield from (
+            _down(host, container) for container in host.containers.others if not container.running
+        )
+        yield from (_down(host, daemon) for daemon in host.daemons if is_left_stopped(host, daemon))
 
 
 def is_left_stopped(host: Host, daemon: Daemon) -> bool:
-    """An OSD that was stopped before the take-over may have a bad disk."""
+    """Return whether this is an OSD of cephadm that was stopped before the take-over.
+
+    No run starts such an OSD, because its disk may be bad.
+    """
     is_cephadms = daemon.unit and daemon.name not in host.containers.made_here
     is_untouched = not (daemon.record or daemon.running)
     return bool(daemon.type is DaemonType.OSD and is_cephadms and is_untouched)

@@ -35,23 +35,23 @@ CRASH_USER = Change(
 
 
 def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
-    """Propose the step that undoes the adoption. `operations` are open, and must end first."""
+    """Propose the step that undoes the adoption. Any open `operations` must end first."""
     cluster = facts.cluster
     if layout.admin_host is None:
         return NOTHING  # the search for the cluster has said why
     if cluster is None:
         return Proposal(blocked=(NO_ANSWER,))
-    if refused := tuple(_obstacles(facts, cluster, operations)):
+    if refused := tuple(_blockers(facts, cluster, operations)):
         return Proposal(blocked=refused)
     if any(daemon.unit for host in facts.hosts.values() for daemon in host.daemons):
         return to_cephadm.plan(layout, facts, cluster, layout.admin_host)
     hosts = [host for host in facts.hosts.values() if _has_records(host)]
-    found, now = cluster.requests.adoption, as_found.build_record(cluster)
+    at_adoption, now = cluster.requests.adoption, as_found.build_record(cluster)
     notices = tuple(_dependent_osds(facts))
-    if not found:
+    if not at_adoption:
         return Proposal(blocked=(NOT_ADOPTED,)) if hosts else Proposal(notices=notices)
-    moved = found.mons != now.mons
-    added = now.had_crash_user and not found.had_crash_user
+    moved = at_adoption.mons != now.mons
+    added = now.had_crash_user and not at_adoption.had_crash_user
     step = AdoptionStep(
         phase=Phase.REMOVAL,
         changes=(
@@ -62,7 +62,9 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=layout.admin_host,
-        hosts=tuple(AdoptedHost(host=one.name, options=_returning(one, cluster)) for one in hosts),
+        hosts=tuple(
+            AdoptedHost(host=host.name, options=_returning(host, cluster)) for host in hosts
+        ),
         releases=True,
         mons_changed=moved,
         removed_users=(as_found.CRASH,) if added else (),
@@ -70,7 +72,7 @@ def plan(layout: Layout, facts: Facts, operations: Sequence[str]) -> Proposal:
     return Proposal(steps=(step,), notices=notices)
 
 
-def _obstacles(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
+def _blockers(facts: Facts, cluster: Cluster, operations: Sequence[str]) -> Iterator[Reason]:
     if not cluster.requests.are_known or cluster.unanswered or not cluster.auth:
         yield NO_ANSWER
     yield from whole_cluster.missing_daemons(facts, cluster)
@@ -89,7 +91,10 @@ def _unfinished_work(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 
 def _has_records(host: Host) -> bool:
-    daemons, services = (one.record for one in host.daemons), (one.record for one in host.services)
+    daemons, services = (
+        (daemon.record for daemon in host.daemons),
+        (service.record for service in host.services),
+    )
     return host.adoption.recorded or any(daemons) or any(services)
 
 
@@ -99,7 +104,7 @@ def _returning(host: Host, cluster: Cluster) -> Sections:
     These are the options that the orchestrator moved to the database earlier. An option is
     left out if its value in the database has changed since then.
     """
-    stored = {(one.who, one.name): one.value for one in cluster.config}
+    stored = {(entry.who, entry.name): entry.value for entry in cluster.config}
     changed = {
         name
         for section, options in host.adoption.moved.items()

@@ -28,9 +28,7 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     taken_over = cluster.requests.cephadm
     if from_cephadm.is_in_charge(facts) and taken_over is None:
         return NOTHING
-    if refused := [
-        Reason(code="ReleaseWaits", message=text) for text in _obstacles(facts, cluster)
-    ]:
+    if refused := [Reason(code="ReleaseWaits", message=text) for text in _blockers(facts, cluster)]:
         return Proposal(blocked=tuple(refused))
     hosts = [
         host for host in facts.hosts.values() if host.containers.services or host.containers.in_use
@@ -38,7 +36,9 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     daemons = {host.hostname: dict(_services(host, cluster)) for host in hosts}
     changed = _changed_services(taken_over.daemons if taken_over else {}, daemons)
     adoption = cluster.requests.adoption or AdoptionRecord()
-    collects = any(one.startswith("crash.") for host in hosts for one in host.containers.made_here)
+    collects = any(
+        name.startswith("crash.") for host in hosts for name in host.containers.made_here
+    )
     variables = {
         "cephadm_task": "hand_back",
         "cephadm_hosts": {host.hostname: _host(host) for host in hosts},
@@ -60,16 +60,21 @@ def plan(layout: Layout, facts: Facts, cluster: Cluster, admin_host: HostName) -
     return Proposal(steps=(step,))
 
 
-def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[str]:
+def _blockers(facts: Facts, cluster: Cluster) -> Iterator[str]:
     hosts = facts.hosts.values()
     if names := [
-        one.name for host in hosts for one in host.daemons if one.running and not one.unit
+        daemon.name
+        for host in hosts
+        for daemon in host.daemons
+        if daemon.running and not daemon.unit
     ]:
         yield (
             f"cephadm knows only containers, and not {join_limited(names)}; give all hosts "
             "ceph_runtime: podman, and let `orchestrator run` finish"
         )
-    if both := [x.name for x in hosts if x.runtime is Runtime.DOCKER and x.containers.has_podman]:
+    if both := [
+        host.name for host in hosts if host.runtime is Runtime.DOCKER and host.containers.has_podman
+    ]:
         yield (
             f"cephadm would use podman on {join_limited(both)}, and not find Docker's containers; "
             "remove podman there"
@@ -82,11 +87,11 @@ def _obstacles(facts: Facts, cluster: Cluster) -> Iterator[str]:
 
 def _services(host: Host, cluster: Cluster) -> Iterator[tuple[str, str]]:
     filesystems = {
-        f"mds.{mds}": one.name
-        for one in cluster.filesystems or ()
-        for mds in one.mds_states or one.active
+        f"mds.{mds}": filesystem.name
+        for filesystem in cluster.filesystems or ()
+        for mds in filesystem.mds_states or filesystem.active
     }
-    names = [f"mds.{one.name}" for one in cluster.filesystems or ()]
+    names = [f"mds.{filesystem.name}" for filesystem in cluster.filesystems or ()]
     for name, service in host.containers.services.items():
         if name.startswith("osd.") and service in {"", "osd"}:
             yield name, _OSDS
@@ -110,9 +115,13 @@ def _host(host: Host) -> dict[str, Any]:
 
 
 def _changed_services(before: Daemons, now: Daemons) -> list[str]:
-    """With another set of hosts, even an unchanged placement could move daemons."""
+    """Return the services whose cephadm spec no longer fits their daemons. OSDs are left out.
+
+    If the set of hosts has changed, all of Ceph's services count: even an unchanged placement
+    could then move daemons.
+    """
     old, new = (
-        {(host, *pair) for host, own in daemons.items() for pair in own.items()}
+        {(host, *pair) for host, services in daemons.items() for pair in services.items()}
         for daemons in (before, now)
     )
     changed = {service for _, _, service in old ^ new}
@@ -123,8 +132,12 @@ def _changed_services(before: Daemons, now: Daemons) -> list[str]:
 
 def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, Any]:
     for host in hosts:
-        for name in (name for name, one in host.containers.services.items() if one == service):
-            options = {one.name: one.value for one in cluster.config if one.who == f"client.{name}"}
+        for name in (
+            name for name, its_service in host.containers.services.items() if its_service == service
+        ):
+            options = {
+                entry.name: entry.value for entry in cluster.config if entry.who == f"client.{name}"
+            }
             options |= host.conf.sections.get(f"client.{name}", {})
             port = re.search(
                 r"(?<!_)(?:port=|endpoint=\S{1,60}:)(\d{1,5})", options.get("rgw_frontends", "")
@@ -138,8 +151,8 @@ def _settings(service: str, hosts: list[Host], cluster: Cluster) -> dict[str, An
 def _changes(hosts: list[Host], changed: list[str], daemons: Daemons) -> Iterator[Change]:
     why = "it acts once it sees every daemon; a pause from before needs `ceph orch resume`"
     yield Change(action=Action.ENABLE, subject=from_cephadm.MODULE, reason=why)
-    present = {service for own in daemons.values() for service in own.values()}
-    for name in sorted({*changed, *(one for one in present if one.startswith("osd"))}):
+    present = {service for services in daemons.values() for service in services.values()}
+    for name in sorted({*changed, *(service for service in present if service.startswith("osd"))}):
         why = (
             f"unmanaged until `ceph orch set-managed {quote(name)}`, so that its daemons stay "
             "as they are"

@@ -13,14 +13,14 @@ def missing_daemons(facts: Facts, cluster: Cluster) -> Iterator[Reason]:
     Adoption is unsafe while a daemon is missing. For example, the orchestrator would replace a
     missing mon. Later, `orchestrator release` would not restore the host of the old mon.
     """
-    seen = {one.name for host in facts.hosts.values() for one in host.daemons}
+    located = {daemon.name for host in facts.hosts.values() for daemon in host.daemons}
     known = (
         *(f"mon.{mon.name}" for mon in cluster.mons),
         *(f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
         *(f"osd.{osd.id}" for osd in cluster.osds if osd.up or osd.in_),
-        *(f"mds.{name}" for one in cluster.filesystems or () for name in one.active),
+        *(f"mds.{name}" for filesystem in cluster.filesystems or () for name in filesystem.active),
     )
-    if missing := [name for name in known if name not in seen]:
+    if missing := [name for name in known if name not in located]:
         text = (
             f"{join_limited(missing)}: part of the cluster, "
             "but on no reachable host; add the "
