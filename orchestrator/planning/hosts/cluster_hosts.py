@@ -31,8 +31,8 @@ def drop_unrelated_hosts(facts: Facts, *, deleting: bool = False) -> View:
     If that would leave no hosts, keep all of them. A machine with two names in the inventory
     appears only once in the result.
     """
-    own = _keep_cluster_hosts(facts, deleting=deleting)
-    return same_machine.merge_duplicates(own, same_machine.find_duplicates(own))
+    view = _keep_cluster_hosts(facts, deleting=deleting)
+    return same_machine.merge_duplicates(view, same_machine.find_duplicates(view))
 
 
 def duplicate_machine_reasons(facts: Facts) -> tuple[Reason, ...]:
@@ -142,10 +142,10 @@ class _Inventory:
         """
         if not self._fsid:
             return any(mon.data for mon in host.daemons_of(DaemonType.MON))
-        found = {one.fsid for one in host.daemons if one.data or one.running}
-        found |= {disk.osd.fsid for disk in host.devices if disk.osd}
-        found |= {osd.fsid for osd in host.osds_lvm}
-        return self._fsid in found
+        fsids = {daemon.fsid for daemon in host.daemons if daemon.data or daemon.running}
+        fsids |= {disk.osd.fsid for disk in host.devices if disk.osd}
+        fsids |= {osd.fsid for osd in host.osds_lvm}
+        return self._fsid in fsids
 
     @property
     def _fsid(self) -> Fsid:
@@ -174,7 +174,7 @@ class _Inventory:
             return
         yield from (f"mon.{mon.name}" for mon in cluster.mons)
         yield from (f"mgr.{name}" for name in (cluster.mgr.active, *cluster.mgr.standbys) if name)
-        yield from (one.entity for one in cluster.auth if one.entity.startswith("mgr."))
+        yield from (user.entity for user in cluster.auth if user.entity.startswith("mgr."))
         yield from (f"osd.{osd.id}" for osd in cluster.osds)
 
 

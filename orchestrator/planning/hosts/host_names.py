@@ -56,28 +56,31 @@ def _resolve_placement(
     if affinity is None:
         return placement
 
-    def term(one: NodeSelectorTerm) -> NodeSelectorTerm:
+    def resolve_term(term: NodeSelectorTerm) -> NodeSelectorTerm:
         return NodeSelectorTerm(
             match_expressions=tuple(
-                _resolve_requirement(each, HOSTNAME_LABEL, hosts, hosts_with_daemon)
-                for each in one.match_expressions
+                _resolve_requirement(requirement, HOSTNAME_LABEL, hosts, hosts_with_daemon)
+                for requirement in term.match_expressions
             ),
             match_fields=tuple(
-                _resolve_requirement(each, NAME_FIELD, hosts, hosts_with_daemon)
-                for each in one.match_fields
+                _resolve_requirement(requirement, NAME_FIELD, hosts, hosts_with_daemon)
+                for requirement in term.match_fields
             ),
         )
 
     required = affinity.required_during_scheduling_ignored_during_execution
     preferred = affinity.preferred_during_scheduling_ignored_during_execution
-    found = NodeAffinity(
+    resolved = NodeAffinity(
         required_during_scheduling_ignored_during_execution=required
-        and NodeSelector(node_selector_terms=tuple(map(term, required.node_selector_terms))),
+        and NodeSelector(
+            node_selector_terms=tuple(map(resolve_term, required.node_selector_terms))
+        ),
         preferred_during_scheduling_ignored_during_execution=tuple(
-            one.model_copy(update={"preference": term(one.preference)}) for one in preferred
+            weighted.model_copy(update={"preference": resolve_term(weighted.preference)})
+            for weighted in preferred
         ),
     )
-    return placement.model_copy(update={"node_affinity": found})
+    return placement.model_copy(update={"node_affinity": resolved})
 
 
 def _resolve_requirement(
@@ -96,11 +99,11 @@ def _resolve_requirement(
     if requirement.key != key or requirement.operator not in {IN, NOT_IN}:
         return requirement
     values: list[str] = []
-    for name, meant in zip(
+    for name, matches in zip(
         requirement.values, storage_nodes.matching_hosts(requirement.values, hosts), strict=True
     ):
         if requirement.operator == IN:
-            values += meant if len(meant) == 1 else [name]
+            values += matches if len(matches) == 1 else [name]
         else:
-            values += [name, *(one for one in meant if one not in hosts_with_daemon)]
+            values += [name, *(match for match in matches if match not in hosts_with_daemon)]
     return requirement.model_copy(update={"values": tuple(dict.fromkeys(map(str, values)))})

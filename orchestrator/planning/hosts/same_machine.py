@@ -20,12 +20,12 @@ def find_duplicates(facts: Facts) -> Doubled:
 
     Such hosts have the same hostname, addresses and boot id.
     """
-    found: dict[object, list[Host]] = {}
+    hosts_by_machine: dict[object, list[Host]] = {}
     for host in facts.hosts.values():
         if host.reachable and host.hostname and host.addresses and host.platform.has_inventory:
-            known = (host.hostname, host.fqdn, frozenset(host.addresses), host.boot_id)
-            found.setdefault(known, []).append(host)
-    return tuple(hosts for hosts in found.values() if len(hosts) > 1)
+            machine = (host.hostname, host.fqdn, frozenset(host.addresses), host.boot_id)
+            hosts_by_machine.setdefault(machine, []).append(host)
+    return tuple(hosts for hosts in hosts_by_machine.values() if len(hosts) > 1)
 
 
 def reasons(duplicates: Doubled) -> Iterator[Reason]:
@@ -44,7 +44,7 @@ def merge_duplicates(view: View, duplicates: Doubled) -> View:
         return view
     first = {hosts[0].name: _merge_hosts(hosts) for hosts in duplicates}
     others = {host.name for hosts in duplicates for host in hosts[1:]}
-    kept = {name: first.get(name, one) for name, one in view.hosts.items() if name not in others}
+    kept = {name: first.get(name, host) for name, host in view.hosts.items() if name not in others}
     return view.with_hosts(kept)
 
 

@@ -19,11 +19,11 @@ def refusals(facts: Facts) -> Iterator[Reason]:
     marked = (host for host in facts.hosts.values() if host.conf_mark)
     for mark, hosts in grouped(marked, lambda host: host.conf_mark).items():
         if mark == PROXMOX:
-            found, remedy = "one file for all nodes of Proxmox", "Leave this cluster to Proxmox"
+            sharing, remedy = "one file for all nodes of Proxmox", "Leave this cluster to Proxmox"
         elif len({host.hostname for host in hosts}) > 1:  # not one machine with two names
-            found, remedy = "one file for all of them", "Give each host a copy of its own"
+            sharing, remedy = "one file for all of them", "Give each host a copy of its own"
         else:
             continue
         names = ", ".join(host.name for host in hosts)
-        text = f"{names}: /etc/ceph/ceph.conf is {found}. {_HARM}. {remedy}; {_READING}"
+        text = f"{names}: /etc/ceph/ceph.conf is {sharing}. {_HARM}. {remedy}; {_READING}"
         yield Reason(code="SharedConf", message=text)
