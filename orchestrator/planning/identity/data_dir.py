@@ -17,8 +17,8 @@ DEFAULT = "/var/lib/rook"
 def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     """Report an error if `dataDirHostPath` differs from the mons' present data folder."""
     wanted = posixpath.normpath(spec.data_dir_host_path or DEFAULT)
-    held = {posixpath.normpath(one) for host in facts.hosts.values() for one in host.data_dirs}
-    others = sorted(held - {wanted})
+    in_use = {posixpath.normpath(path) for host in facts.hosts.values() for path in host.data_dirs}
+    others = sorted(in_use - {wanted})
     if others:
         text = (
             f"spec.dataDirHostPath is {wanted}, and mons keep their data below "

@@ -23,10 +23,10 @@ Foreign = Mapping[HostName, Sequence[Claim]]
 def exclude(view: View) -> tuple[View, tuple[Reason, ...]]:
     """Return the view in which hosts of other clusters are unreachable, and a reason for each."""
     ours = _our_fsid(view)
-    found = _foreign_fsids_by_host(view, ours) if ours else {}
-    if view.cluster is None and _has_running_daemon(found):
+    foreign = _foreign_fsids_by_host(view, ours) if ours else {}
+    if view.cluster is None and _has_running_daemon(foreign):
         return view, ()
-    reasons = {name: _reason(name, ours, claims) for name, claims in found.items()}
+    reasons = {name: _reason(name, ours, sources) for name, sources in foreign.items()}
     if view.cluster is not None:
         reasons |= _hosts_of_other_tools(view, ours)
     if not reasons:
@@ -52,21 +52,21 @@ def _hosts_of_other_tools(facts: Facts, our_fsid: Fsid) -> dict[HostName, Reason
 
 def _our_fsid(facts: Facts) -> Fsid:
     """Return the fsid of our cluster if it is certain, else empty."""
-    seen = facts.cluster.fsid if facts.cluster else Fsid("")
+    reported = facts.cluster.fsid if facts.cluster else Fsid("")
     stored = facts.identity.fsid if facts.identity else Fsid("")
-    return Fsid("") if seen and stored and seen != stored else seen or stored
+    return Fsid("") if reported and stored and reported != stored else reported or stored
 
 
 def _foreign_fsids_by_host(facts: Facts, our_fsid: Fsid) -> Foreign:
-    claims = {
-        host.name: tuple(claim for claim in fsids_on_host(host) if claim.fsid != our_fsid)
+    sources_by_host = {
+        host.name: tuple(source for source in fsids_on_host(host) if source.fsid != our_fsid)
         for host in facts.hosts.values()
     }
-    return {name: found for name, found in claims.items() if found}
+    return {name: sources for name, sources in sources_by_host.items() if sources}
 
 
-def _has_running_daemon(claims_by_host: Foreign) -> bool:
-    return any(claim.alive for claims in claims_by_host.values() for claim in claims)
+def _has_running_daemon(sources_by_host: Foreign) -> bool:
+    return any(source.alive for sources in sources_by_host.values() for source in sources)
 
 
 def _mark_unreachable(host: Host) -> Host:
@@ -75,9 +75,9 @@ def _mark_unreachable(host: Host) -> Host:
     )
 
 
-def _reason(name: HostName, our_fsid: Fsid, claims: Sequence[Claim]) -> Reason:
-    theirs = ", ".join(dict.fromkeys(claim.fsid for claim in claims))
-    places = format_locations([claim.where for claim in claims])
+def _reason(name: HostName, our_fsid: Fsid, sources: Sequence[Claim]) -> Reason:
+    theirs = ", ".join(dict.fromkeys(source.fsid for source in sources))
+    places = format_locations([source.where for source in sources])
     return Reason(
         code="FsidMismatch",
         host=name,

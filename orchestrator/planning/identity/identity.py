@@ -71,15 +71,15 @@ def identify(
     contained = tuple(_containerized_reasons(facts))
     if contained:
         return Unknown(reasons=contained)
-    claims = tuple(_claims(facts))
-    if len({claim.fsid for claim in claims}) > 1:
-        return Unknown(reasons=(_mismatch(claims),))
-    if claims and _was_in_quorum(facts):
-        return Known(fsid=claims[0].fsid)  # this holds even if one mon cannot be read
+    sources = tuple(_fsid_sources(facts))
+    if len({source.fsid for source in sources}) > 1:
+        return Unknown(reasons=(_mismatch(sources),))
+    if sources and _was_in_quorum(facts):
+        return Known(fsid=sources[0].fsid)  # this holds even if one mon cannot be read
     unreadable = tuple(_unreadable_mon_reasons(facts))
     if unreadable:
         return Unknown(reasons=unreadable)
-    return _identify_new_cluster(facts, mon_hosts, claims, tolerated_fsids)
+    return _identify_new_cluster(facts, mon_hosts, sources, tolerated_fsids)
 
 
 def fsid_conflict(facts: Facts) -> Reason | None:
@@ -88,10 +88,10 @@ def fsid_conflict(facts: Facts) -> Reason | None:
     We trust two sources most: the mon quorum, and the orchestrator's own store. We look at the
     fsids on the hosts only if neither source has an fsid.
     """
-    claims = tuple(_claims(facts))
-    sure = [claim for claim in claims if claim.where in {STORED, QUORUM}]
-    asked = sure or claims
-    return _mismatch(asked) if len({claim.fsid for claim in asked}) > 1 else None
+    sources = tuple(_fsid_sources(facts))
+    sure = [source for source in sources if source.where in {STORED, QUORUM}]
+    compared = sure or sources
+    return _mismatch(compared) if len({source.fsid for source in compared}) > 1 else None
 
 
 def _was_in_quorum(facts: Facts) -> bool:
@@ -100,8 +100,8 @@ def _was_in_quorum(facts: Facts) -> bool:
     Before the first quorum, every monmap has epoch 0. If an epoch cannot be read, an earlier quorum
     is assumed.
     """
-    held = facts.daemons(DaemonType.MON)
-    return facts.cluster is not None or any(mon.fsid and mon.monmap_epoch for _, mon in held)
+    mons = facts.daemons(DaemonType.MON)
+    return facts.cluster is not None or any(mon.fsid and mon.monmap_epoch for _, mon in mons)
 
 
 STORED = "the stored identity"
@@ -118,7 +118,7 @@ NO_MEMBER = (
 )
 
 
-def _claims(facts: Facts) -> Iterator[Claim]:
+def _fsid_sources(facts: Facts) -> Iterator[Claim]:
     if facts.cluster and facts.cluster.fsid:
         yield Claim(fsid=facts.cluster.fsid, where=QUORUM, alive=True)
     for host in facts.hosts.values():
@@ -143,14 +143,14 @@ def fsids_on_host(host: Host) -> Iterator[Claim]:
             yield Claim(fsid=osd.fsid, where=f"{host.name}:{osd.name} (it runs)", alive=True)
 
 
-def _mismatch(claims: Sequence[Claim]) -> Reason:
+def _mismatch(sources: Sequence[Claim]) -> Reason:
     places: dict[Fsid, list[str]] = {}
-    for claim in claims:
-        places.setdefault(claim.fsid, []).append(claim.where)
-    found = "; ".join(f"{fsid} in {format_locations(wheres)}" for fsid, wheres in places.items())
+    for source in sources:
+        places.setdefault(source.fsid, []).append(source.where)
+    clusters = "; ".join(f"{fsid} in {format_locations(wheres)}" for fsid, wheres in places.items())
     return Reason(
         code="FsidMismatch",
-        message=f"hosts belong to more than one Ceph cluster: {found}. "
+        message=f"hosts belong to more than one Ceph cluster: {clusters}. "
         "Remove the remains of the other cluster from its host, or leave that host out of the "
         "inventory; nothing was changed",
     )
@@ -189,31 +189,31 @@ def _containerized_reasons(facts: Facts) -> Iterator[Reason]:
 def _identify_new_cluster(
     facts: Facts,
     mon_hosts: Sequence[Host],
-    claims: Sequence[Claim],
+    sources: Sequence[Claim],
     tolerated_fsids: Collection[Fsid],
 ) -> Identity:
     stored = facts.identity
     if stored and stored.established and stored.fsid in tolerated_fsids:
         stored = None  # the user has given up this cluster
-        claims = [claim for claim in claims if claim.where != STORED]
+        sources = [source for source in sources if source.where != STORED]
     begun = stored or any(mon.data for _, mon in facts.daemons(DaemonType.MON))
     others = other_clusters.blocking_reasons(
-        facts, tolerated_fsids, begun=bool(begun), claimed={claim.fsid for claim in claims}
+        facts, tolerated_fsids, begun=bool(begun), claimed={source.fsid for source in sources}
     )
     if others:
         return Unknown(reasons=others)
-    silent = tuple(host for host in mon_hosts if not host.reachable)
-    if silent:
-        return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in silent))
-    where = next(_osds_of(facts, claims[0].fsid), "") if claims else ""
+    unreachable = tuple(host for host in mon_hosts if not host.reachable)
+    if unreachable:
+        return Unknown(reasons=tuple(_unreachable_host_reason(host) for host in unreachable))
+    where = next(_osds_of(facts, sources[0].fsid), "") if sources else ""
     if stored and stored.established and (facts.platform.has_secrets or not where):
         lost = _secret_lost_reason if facts.platform.has_secrets else _mons_lost_reason
         return Unknown(reasons=(lost(stored.fsid),))
     if where:
-        return Unknown(reasons=(_osds_without_mons_reason(claims[0].fsid, where),))
-    if claims and not begun:
-        return Unknown(reasons=(_orphaned_fsid_reason(claims[0]),))
-    return Fresh(fsid=claims[0].fsid if claims else None)
+        return Unknown(reasons=(_osds_without_mons_reason(sources[0].fsid, where),))
+    if sources and not begun:
+        return Unknown(reasons=(_orphaned_fsid_reason(sources[0]),))
+    return Fresh(fsid=sources[0].fsid if sources else None)
 
 
 def _osds_of(facts: Facts, fsid: Fsid) -> Iterator[str]:
@@ -281,10 +281,10 @@ def _osds_without_mons_reason(fsid: Fsid, where: str) -> Reason:
     )
 
 
-def _orphaned_fsid_reason(claim: Claim) -> Reason:
+def _orphaned_fsid_reason(source: Claim) -> Reason:
     return Reason(
         code="MonsLost",
-        message=f"{claim.where} names cluster {claim.fsid}, yet no host holds one of its mons. "
+        message=f"{source.where} names cluster {source.fsid}, yet no host holds one of its mons. "
         "Add the hosts of its mons to the inventory, or remove what is left of it to begin a new "
         "cluster",
     )

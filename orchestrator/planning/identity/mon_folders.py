@@ -37,18 +37,18 @@ def leftover_data_reasons(
     are ignored if their cluster is in `tolerated_fsids`.
     """
     places = {(mon.host, mon.name) for mon in mons}
-    found: dict[Fsid, list[Folder]] = {}
+    folders_by_fsid: dict[Fsid, list[Folder]] = {}
     for name in dict.fromkeys(mon.host for mon in mons if mon.host):
-        for one in facts.hosts[name].other_mons:
-            needed = (name, one.id) in places
-            if needed or one.fsid not in tolerated_fsids:
-                folder = Folder(where=f"{name}:{one.path}", needed=needed)
-                found.setdefault(one.fsid, []).append(folder)
-    return (_reason(fsid, folders) for fsid, folders in found.items())
+        for other_mon in facts.hosts[name].other_mons:
+            needed = (name, other_mon.id) in places
+            if needed or other_mon.fsid not in tolerated_fsids:
+                folder = Folder(where=f"{name}:{other_mon.path}", needed=needed)
+                folders_by_fsid.setdefault(other_mon.fsid, []).append(folder)
+    return (_reason(fsid, folders) for fsid, folders in folders_by_fsid.items())
 
 
 def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
-    places = join_limited([one.where for one in folders], SHOWN)
+    places = join_limited([folder.where for folder in folders], SHOWN)
     text = (
         f"nodes hold mons of another Ceph cluster: {fsid or 'its fsid cannot be read'} ({places}); "
         "nothing of it is touched. To go on with that cluster, run `orchestrator recover`. "
@@ -57,5 +57,5 @@ def _reason(fsid: Fsid, folders: Sequence[Folder]) -> Reason:
         "spec.dataDirHostPath"
     )
     words = f", or say so in the manifest: metadata.annotations {DESPITE}: {fsid}"
-    has_room = fsid and not any(one.needed for one in folders)
-    return Reason(code="OtherCluster", message=f"{text}{words if has_room else ''}")
+    can_coexist = fsid and not any(folder.needed for folder in folders)
+    return Reason(code="OtherCluster", message=f"{text}{words if can_coexist else ''}")

@@ -49,15 +49,15 @@ def blocking_reasons(
     3. `begun` is true, so our cluster is partly created: report only running daemons.
     4. Otherwise report it.
     """
-    found: dict[Fsid, list[Sign]] = {}
+    signs_by_fsid: dict[Fsid, list[Sign]] = {}
     for host in facts.hosts.values():
         for sign in _signs(host):
             ours = sign.fsid in claimed
             counts = bool(sign.keeper) if ours else sign.running or not begun
             if counts and sign.fsid not in tolerated_fsids:
-                found.setdefault(sign.fsid, []).append(sign)
+                signs_by_fsid.setdefault(sign.fsid, []).append(sign)
     left = tuple(_enabled_unformed_mons(facts)) if begun else ()
-    return tuple(_reason(fsid, signs, left) for fsid, signs in found.items())
+    return tuple(_reason(fsid, signs, left) for fsid, signs in signs_by_fsid.items())
 
 
 def find_containerized_cluster(host: Host) -> OtherCluster | None:
@@ -66,13 +66,13 @@ def find_containerized_cluster(host: Host) -> OtherCluster | None:
     ceph-ansible gives its systemd units the same names as Ceph's packages do. Without this
     check, we would mistake the containers for our own daemons.
     """
-    return next((one for one in host.other_clusters if one.keeper == CONTAINERS), None)
+    return next((other for other in host.other_clusters if other.keeper == CONTAINERS), None)
 
 
 def find_other_manager(host: Host, fsid: Fsid) -> OtherCluster | None:
     """Return evidence that another tool runs this cluster's daemons on the host, or None."""
-    found = (one for one in host.other_clusters if one.running and one.fsid == fsid)
-    return find_containerized_cluster(host) or next(found, None)
+    running = (other for other in host.other_clusters if other.running and other.fsid == fsid)
+    return find_containerized_cluster(host) or next(running, None)
 
 
 def other_manager_reason(host: Host, other: OtherCluster) -> Reason:
@@ -87,11 +87,11 @@ def port_conflict_reasons(facts: Facts, mons: Sequence[PlacedMon]) -> Iterator[R
     """Report ports that new mons need, but that another program uses."""
     for mon in mons:
         host = facts.hosts.get(mon.host) if mon.host else None
-        for one in host.mon_ports if host else ():
-            if _has_port_conflict(mon, one):
+        for listener in host.mon_ports if host else ():
+            if _has_port_conflict(mon, listener):
                 text = (
-                    f"{one.program or 'another program'} listens on port {one.port}, which "
-                    f"mon.{mon.name} needs; stop it, or keep mons off this host with "
+                    f"{listener.program or 'another program'} listens on port {listener.port}, "
+                    f"which mon.{mon.name} needs; stop it, or keep mons off this host with "
                     "spec.placement or the group mons"
                 )
                 yield Reason(code="PortInUse", host=mon.host, message=text)
@@ -103,9 +103,13 @@ def _has_port_conflict(mon: PlacedMon, listener: Listener) -> bool:
 
 
 def _signs(host: Host) -> Iterator[Sign]:
-    for one in host.other_clusters:
+    for other in host.other_clusters:
         yield Sign(
-            fsid=one.fsid, host=host.name, what=one.path, keeper=one.keeper, running=one.running
+            fsid=other.fsid,
+            host=host.name,
+            what=other.path,
+            keeper=other.keeper,
+            running=other.running,
         )
     for port in host.mon_ports if not host.other_clusters else ():
         if port.program == "ceph-mon":
@@ -139,11 +143,11 @@ def _format_locations(signs: Sequence[Sign]) -> Iterator[str]:
 
     Hosts with the same traces share one string.
     """
-    held: dict[HostName, list[str]] = {}
+    traces_by_host: dict[HostName, list[str]] = {}
     for sign in signs:
-        held.setdefault(sign.host, []).append(sign.what)
+        traces_by_host.setdefault(sign.host, []).append(sign.what)
     alike: dict[str, list[HostName]] = {}
-    for host, what in held.items():
+    for host, what in traces_by_host.items():
         alike.setdefault(join_limited(what, SHOWN), []).append(host)
     return (f"{join_limited(hosts, SHOWN)}: {what}" for what, hosts in alike.items())
 
