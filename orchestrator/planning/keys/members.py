@@ -57,51 +57,55 @@ class Member:
 
 
 def in_rotation_order(view: View, cluster: Cluster) -> list[Member]:
-    users = {"mon.", *(one.entity for one in cluster.auth)}
+    users = {"mon.", *(user.entity for user in cluster.auth)}
     daemons = list(_daemons(view, cluster))
-    found = (*_shared_keys(view, cluster), *daemons, *_without_host(cluster, daemons))
+    candidates = (*_shared_keys(view, cluster), *daemons, *_without_host(cluster, daemons))
     return sorted(
-        (one for one in found if one.name in users or not one.has_key),
-        key=lambda one: (GROUPS.index(one.group), one.name == f"mgr.{cluster.mgr.active}"),
+        (member for member in candidates if member.name in users or not member.has_key),
+        key=lambda member: (GROUPS.index(member.group), member.name == f"mgr.{cluster.mgr.active}"),
     )
 
 
 def _shared_keys(facts: Facts, cluster: Cluster) -> Iterator[Member]:
-    ours = [one for one in facts.hosts.values() if one.reachable and one.conf.fsid == cluster.fsid]
-    mons = tuple(one.name for one in ours if one.daemons_of(DaemonType.MON))
-    admins = tuple(one.name for one in ours if one.admin_keyring or one.name in mons)
+    ours = [
+        host for host in facts.hosts.values() if host.reachable and host.conf.fsid == cluster.fsid
+    ]
+    mons = tuple(host.name for host in ours if host.daemons_of(DaemonType.MON))
+    admins = tuple(host.name for host in ours if host.admin_keyring or host.name in mons)
     yield Member(group="admin", name="client.admin", hosts=admins, shared=True)
     yield Member(group="mon", name="mon.", hosts=mons, shared=True)
     for name, user in SERVICE_USERS.items():
-        services = {host.name: one for host in ours for one in host.services if one.name == name}
-        if any(one.record for one in services.values()):
-            hosts = tuple(host for host, one in services.items() if one.keyring)
+        services = {
+            host.name: service for host in ours for service in host.services if service.name == name
+        }
+        if any(service.record for service in services.values()):
+            hosts = tuple(host for host, service in services.items() if service.keyring)
             # The crash collector reads its keyring again for each report.
             yield Member(group=name, name=user, hosts=hosts, shared=True, restarts=name != "crash")
 
 
 def _daemons(view: View, cluster: Cluster) -> Iterator[Member]:
-    uuids = {f"osd.{one.id}": one.uuid for one in cluster.osds}
-    down = {f"osd.{one.id}" for one in cluster.osds if not one.up}
+    uuids = {f"osd.{osd.id}": osd.uuid for osd in cluster.osds}
+    down = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up}
     for host in view.hosts.values():
-        for one in host.daemons if host.reachable else ():
-            if parts.is_managed(host, one) and one.osd_uuid == uuids.get(one.name, ""):
-                endangered = one.claim and deleted_claims.endangers(view, one)
-                obstacle = "its PVC was deleted" if endangered else ""
-                obstacle = "it is down" if one.name in down else obstacle
-                yield _daemon(host, one, view.turn(host, one).rest, obstacle)
+        for daemon in host.daemons if host.reachable else ():
+            if parts.is_managed(host, daemon) and daemon.osd_uuid == uuids.get(daemon.name, ""):
+                endangered = daemon.claim and deleted_claims.endangers(view, daemon)
+                blocker = "its PVC was deleted" if endangered else ""
+                blocker = "it is down" if daemon.name in down else blocker
+                yield _daemon(host, daemon, view.turn(host, daemon).rest, blocker)
 
 
-def _daemon(host: Host, daemon: Daemon, rest: Rest | None, obstacle: str) -> Member:
+def _daemon(host: Host, daemon: Daemon, suspension: Rest | None, blocker: str) -> Member:
     live = daemon.type in {DaemonType.OSD, DaemonType.MDS}
-    if rest:
-        obstacle = rest
+    if suspension:
+        blocker = suspension
     elif not daemon.record:
-        obstacle = "it is not taken over yet"
+        blocker = "it is not taken over yet"
     elif not daemon.running or supervisor.awaits_process(host, daemon):
-        obstacle = "it does not run"
+        blocker = "it does not run"
     elif daemon.not_serving:
-        obstacle = f"it does not serve: {daemon.not_serving}"
+        blocker = f"it does not serve: {daemon.not_serving}"
     return Member(
         group=str(daemon.type),
         name=daemon.type.about.entity(daemon.id),
@@ -112,23 +116,23 @@ def _daemon(host: Host, daemon: Daemon, rest: Rest | None, obstacle: str) -> Mem
         or (supervisor.restarts_osd_for_key(host) and daemon.type is DaemonType.OSD),
         listed=daemon.type is not DaemonType.NFS,
         daemon=daemon.name,
-        obstacle=obstacle,
+        obstacle=blocker,
     )
 
 
-def _without_host(cluster: Cluster, found: list[Member]) -> Iterator[Member]:
-    """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `found`.
+def _without_host(cluster: Cluster, located: list[Member]) -> Iterator[Member]:
+    """Yield a `Member` for each mon, mgr or OSD that is in Ceph but not in `located`.
 
     Such a daemon is on no reachable host, so its keyring cannot be updated. Its `Member`
-    gets an `obstacle`, which prevents the key rotation.
+    gets a blocker, which prevents the key rotation.
     """
-    names = {one.name for one in found}
+    names = {member.name for member in located}
     listed = (
-        *(("mon", one.name) for one in cluster.mons),
+        *(("mon", mon.name) for mon in cluster.mons),
         *(("mgr", name) for name in (cluster.mgr.active, *cluster.mgr.standbys) if name),
-        *(("osd", str(one.id)) for one in cluster.osds),
+        *(("osd", str(osd.id)) for osd in cluster.osds),
     )
-    obstacle = "it is not set up on any reachable host"
+    blocker = "it is not set up on any reachable host"
     for group, daemon_id in listed:
         if (name := f"{group}.{daemon_id}") not in names:
-            yield Member(group=group, name=name, has_key=group != "mon", obstacle=obstacle)
+            yield Member(group=group, name=name, has_key=group != "mon", obstacle=blocker)

@@ -61,12 +61,12 @@ class Rotation:
     cluster: Cluster
 
     def resumed_steps(self) -> Iterator[KeyStep]:
-        for one in self._unfinished:
-            record = key_generations.record(self.context.view, one.record_name)
-            served = set(one.hosts) <= set(record.hosts)
-            in_reach = one.hosts and not isinstance(one.obstacle, Rest)
-            if in_reach and not (served and self._silent_hosts):
-                yield self._step([one], record.generation)
+        for member in self._unfinished:
+            stored = key_generations.record(self.context.view, member.record_name)
+            served = set(member.hosts) <= set(stored.hosts)
+            in_reach = member.hosts and not isinstance(member.obstacle, Rest)
+            if in_reach and not (served and self._unreachable_hosts):
+                yield self._step([member], stored.generation)
         yield from self._restarts_of_excluded_mons()
 
     def _restarts_of_excluded_mons(self) -> Iterator[KeyStep]:
@@ -79,45 +79,52 @@ class Rotation:
         if not key or key.is_unfinished:
             return
         quorum = {f"mon.{name}" for name in self.cluster.quorum_names}
-        for one in self._members:
-            excluded = not one.has_key and not one.obstacle and one.name not in quorum
-            if excluded and key_generations.record(facts, one.record_name) != key:
-                yield self._step([one], key.generation)
+        for member in self._members:
+            excluded = not member.has_key and not member.obstacle and member.name not in quorum
+            if excluded and key_generations.record(facts, member.record_name) != key:
+                yield self._step([member], key.generation)
 
     def new_steps(self) -> Iterator[KeyStep]:
-        if not self._due_groups or self._obstacle:
+        if not self._pending_groups or self._blocker:
             return
-        weak = {one.group for one in self._members if self._holds_up_its_group(one)}
-        ready = (one for one in self._due if not one.obstacle and one.group not in weak)
+        delayed_groups = {
+            member.group for member in self._members if self._delays_its_group(member)
+        }
+        ready = (
+            member
+            for member in self._pending
+            if not member.obstacle and member.group not in delayed_groups
+        )
         for _, batch in groupby(ready, _batch_key):
             yield self._step(list(batch), self._generation)
-        if not self._due and not self._unfinished:
+        if not self._pending and not self._unfinished:
             yield self._step([], self._generation)
 
     def blocked(self) -> Iterator[Reason]:
-        if not self._due_groups:
+        if not self._pending_groups:
             return
-        if self._obstacle:
-            yield self._obstacle
+        if self._blocker:
+            yield self._blocker
             return
-        waiting = {*self._due, *self._unfinished}
-        held = {one.group for one in waiting}
-        for one in self._members:
-            if one.obstacle and (
-                one in waiting or (one.group in held and self._holds_up_its_group(one))
+        waiting = {*self._pending, *self._unfinished}
+        waiting_groups = {member.group for member in waiting}
+        for member in self._members:
+            if member.obstacle and (
+                member in waiting
+                or (member.group in waiting_groups and self._delays_its_group(member))
             ):
-                yield _waits(f"the rotation of keys waits for {one.name}: {one.obstacle}")
+                yield _waits(f"the rotation of keys waits for {member.name}: {member.obstacle}")
 
     def notices(self) -> Iterator[Reason]:
         too_old = releases.why_too_old(self.cluster)
-        if self._is_behind("mon") and "mon" not in self._due_groups and not too_old:
+        if self._is_behind("mon") and "mon" not in self._pending_groups and not too_old:
             yield MON_KEY_STAYS
         if self._generation > key_generations.FIRST and (others := self._unmanaged_users()):
             text = f"{FIELD} does not cover daemons that others manage: {', '.join(others)}"
             yield Reason(code="KeysNotCovered", message=text)
-        if self._key_type and not self._due_groups:
-            other = {one.entity for one in self.cluster.auth if one.key_type != self._key_type}
-            if names := [one.name for one in self._members if one.name in other]:
+        if self._key_type and not self._pending_groups:
+            other = {user.entity for user in self.cluster.auth if user.key_type != self._key_type}
+            if names := [member.name for member in self._members if member.name in other]:
                 text = (
                     f"{FIELD}.keyType is {self._key_type}, and {names[0]} has a key of another "
                     "type; set keyRotationPolicy: KeyGeneration and raise keyGeneration"
@@ -132,7 +139,7 @@ class Rotation:
     def _key_type(self) -> str:
         return self.context.spec.security.cephx.daemon.key_type or ""
 
-    def _holds_up_its_group(self, member: Member) -> bool:
+    def _delays_its_group(self, member: Member) -> bool:
         """Return whether `member` delays the key rotation of the other daemons of its type.
 
         An unavailable OSD delays the other OSDs only if it already has its new key. The new key
@@ -141,21 +148,27 @@ class Rotation:
         An unavailable daemon of any other type always causes a delay. A rotation may restart a
         second daemon, and two missing daemons could interrupt the service.
         """
-        return bool(member.obstacle) and (member.group != "osd" or member not in self._due)
+        return bool(member.obstacle) and (member.group != "osd" or member not in self._pending)
 
     def _unmanaged_users(self) -> list[str]:
         prefixes = ("mgr.", "mds.", "client.rgw.", *members.SERVICE_USERS.values())
-        users = {one.entity for one in self.cluster.auth if one.entity.startswith(prefixes)}
-        return [] if self._silent_hosts else sorted(users - {one.name for one in self._members})
+        users = {user.entity for user in self.cluster.auth if user.entity.startswith(prefixes)}
+        return (
+            []
+            if self._unreachable_hosts
+            else sorted(users - {member.name for member in self._members})
+        )
 
     def _is_behind(self, group: str) -> bool:
         status = key_generations.group_status(self.context.view, group)
         return status.generation < self._generation
 
     @cached_property
-    def _due_groups(self) -> list[str]:
+    def _pending_groups(self) -> list[str]:
         mons = releases.can_rotate_mon_key(self.cluster)
-        return [one for one in members.GROUPS if self._is_behind(one) and (one != "mon" or mons)]
+        return [
+            group for group in members.GROUPS if self._is_behind(group) and (group != "mon" or mons)
+        ]
 
     @cached_property
     def _members(self) -> list[Member]:
@@ -164,42 +177,45 @@ class Rotation:
     @cached_property
     def _unfinished(self) -> list[Member]:
         facts, known = self.context.view, self._members if self.cluster.requests.cephx_keys else ()
-        return [one for one in known if key_generations.is_unfinished(facts, one.record_name)]
-
-    @cached_property
-    def _due(self) -> list[Member]:
         return [
-            one
-            for one in self._members
-            if one.group in self._due_groups and one not in self._unfinished
-            for record in [key_generations.record(self.context.view, one.record_name)]
-            if record.generation < self._generation
+            member for member in known if key_generations.is_unfinished(facts, member.record_name)
         ]
 
     @cached_property
-    def _silent_hosts(self) -> list[str]:
+    def _pending(self) -> list[Member]:
+        return [
+            member
+            for member in self._members
+            if member.group in self._pending_groups and member not in self._unfinished
+            for stored in [key_generations.record(self.context.view, member.record_name)]
+            if stored.generation < self._generation
+        ]
+
+    @cached_property
+    def _unreachable_hosts(self) -> list[str]:
         """The names of unreachable hosts that may have keyrings.
 
         Empty in Kubernetes, where pods get their keys from Secrets.
         """
         hosts = () if self.context.view.platform.has_secrets else self.context.view.hosts.values()
-        return [one.name for one in hosts if not one.reachable and one.refusal in SILENT]
+        return [host.name for host in hosts if not host.reachable and host.refusal in SILENT]
 
     @cached_property
-    def _obstacle(self) -> Reason | None:
+    def _blocker(self) -> Reason | None:
         """The reason why a key rotation must not begin now, or None."""
-        if why := releases.why_too_old(self.cluster) or self._key_type_refusal():
+        if why := releases.why_too_old(self.cluster) or self._key_type_error():
             return Reason(code="KeyRotationRefused", message=f"{FIELD}: no key is rotated: {why}")
-        if self._silent_hosts:
+        if self._unreachable_hosts:
             text = (
-                f"no further key is rotated until {', '.join(self._silent_hosts)} can get the new "
-                "keys; bring each host back, or take it out of the cluster and the inventory"
+                f"no further key is rotated until {', '.join(self._unreachable_hosts)} can "
+                "get the new keys; bring each host back, or take it out of the cluster and the "
+                "inventory"
             )
             return Reason(code="KeyRotationWaits", message=text)
         why = next(self._disturbances(), "")
         return _waits(f"no further key is rotated while {why}") if why else None
 
-    def _key_type_refusal(self) -> str:
+    def _key_type_error(self) -> str:
         accepted = self.cluster.ciphers
         if self._key_type in {"", *(accepted or ("aes",))}:
             return ""
@@ -221,15 +237,15 @@ class Rotation:
             if request.goal is HostGoal.MAINTENANCE:
                 yield f"{request.host} is in maintenance"
         too_few = len(facts.daemons(DaemonType.MGR)) < self.context.spec.mgr.count
-        silent = not all(host.reachable for host in facts.hosts.values())
-        if too_few and silent and facts.platform.places_daemons:
+        has_unreachable = not all(host.reachable for host in facts.hosts.values())
+        if too_few and has_unreachable and facts.platform.places_daemons:
             yield "a mgr may be on a node that is not ready"
 
     @cached_property
     def _names_by_group(self) -> Mapping[str, Sequence[str]]:
         return {
-            group: [one.name for one in self._members if one.group == group]
-            for group in self._due_groups
+            group: [member.name for member in self._members if member.group == group]
+            for group in self._pending_groups
         }
 
     def _step(self, batch: Sequence[Member], generation: int) -> KeyStep:
@@ -239,14 +255,18 @@ class Rotation:
         `generation`.
         """
         mounted = self.context.view.platform.has_secrets
-        hosts = [] if mounted else list(dict.fromkeys(host for one in batch for host in one.hosts))
-        partial = self._silent_hosts and any(one.shared for one in batch)
-        usual = generation == self._generation and not self._obstacle
+        hosts = (
+            []
+            if mounted
+            else list(dict.fromkeys(host for member in batch for host in member.hosts))
+        )
+        partial = self._unreachable_hosts and any(member.shared for member in batch)
+        usual = generation == self._generation and not self._blocker
         variables = {
             **self._delivery_variables(batch),
             "keys_generation": generation,
             "keys_type": self._key_type if usual else "",
-            "keys_only_hosts": [str(one) for one in hosts] if partial else [],
+            "keys_only_hosts": [str(host) for host in hosts] if partial else [],
             "keys_groups": self._names_by_group if usual else {},
         }
         reason = f"all keys have generation {generation}"
@@ -254,7 +274,7 @@ class Rotation:
         closing = Change(action=Action.SET, subject=subject, reason=reason)
         return KeyStep(
             phase=Phase.KEYS,
-            changes=tuple(_change(one, generation) for one in batch) or (closing,),
+            changes=tuple(_change(member, generation) for member in batch) or (closing,),
             fsid=self.context.fsid,
             mons=self.context.mons,
             admin_host=self.context.admin_host,
@@ -268,16 +288,20 @@ class Rotation:
         A daemon that is down cannot receive a key at runtime. It is restarted instead, and the role
         does not wait for it to come up.
         """
-        working = [one for one in batch if not one.obstacle and not one.shared]
-        consent = stop_consent.restart_policy(self.context.spec, len(self.cluster.osds))
+        working = [member for member in batch if not member.obstacle and not member.shared]
+        policy = stop_consent.restart_policy(self.context.spec, len(self.cluster.osds))
         return {
             "keys_group": batch[0].group if batch else "",
-            "keys_users": [one.name for one in batch if one.has_key],
-            "keys_live": [one.name for one in working if one.live],
-            "keys_restarts": [one.name for one in batch if one.restarts or one.obstacle],
-            "keys_awaited": next((one.name for one in working if one.restarts and one.listed), ""),
-            "keys_commit_first": any(one.live and one.restarts for one in batch),
-            "keys_osds_need_consent": consent.asked,
+            "keys_users": [member.name for member in batch if member.has_key],
+            "keys_live": [member.name for member in working if member.live],
+            "keys_restarts": [
+                member.name for member in batch if member.restarts or member.obstacle
+            ],
+            "keys_awaited": next(
+                (member.name for member in working if member.restarts and member.listed), ""
+            ),
+            "keys_commit_first": any(member.live and member.restarts for member in batch),
+            "keys_osds_need_consent": policy.asked,
         }
 
 
