@@ -1,1 +1,1 @@
-"""Forecasts what a plan or a failure does to the data, and paces rebalancing (a gentle move)."""
+"""Forecasts what a plan or a failure does to the data, and throttles the backfill."""

@@ -1,5 +1,6 @@
-"""Gives a plan its consequences for the data, and blocks what would do harm.
+"""Adds a forecast of the data movement to a plan, and blocks the steps that would do harm.
 
+An edit is a change to the OSD map or the CRUSH map that moves data, such as marking an OSD out.
 The plan first lists its edits. `reconcile` asks Ceph about them, and plans again with the answer.
 """
 
@@ -16,23 +17,23 @@ from orchestrator.shared.wording import join_limited
 
 
 def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
-    """Return the plan with its edits. Once Ceph has answered, those that would do harm are out."""
+    """Return the plan with its edits. Once Ceph has answered, the harmful ones are blocked."""
     facts = inputs.views.in_service
     if (cluster := facts.cluster) is None:
         return plan
     moving = cluster.move.osds if cluster.move else ()
-    found = step_edits.of_steps(plan.steps, facts)
-    found = [edit for edit in found if edit.get("osd") not in moving or edit.get("forced")]
-    found.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their capacity
-    plan, forecast = replace(plan, edits=tuple(found)), cluster.forecast
-    if not (forecast and forecast.asked and forecast.answers(found)):
+    planned = step_edits.of_steps(plan.steps, facts)
+    planned = [edit for edit in planned if edit.get("osd") not in moving or edit.get("forced")]
+    planned.sort(key=lambda edit: edit["key"] != edits.NEW)  # the others may need their capacity
+    plan, forecast = replace(plan, edits=tuple(planned)), cluster.forecast
+    if not (forecast and forecast.asked and forecast.answers(planned)):
         return plan
     # New disks may be what the cluster needs to answer again.
-    judged = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
-    blocked = {key: reason for key in judged for reason in refusals(key, cluster)}
+    checked_keys = (edits.OUT, edits.OF_OSDS, *(() if forecast.error else (edits.NEW,)))
+    blocked = {key: reason for key in checked_keys for reason in refusals(key, cluster)}
     return replace(
         plan,
-        steps=step_edits.without(plan.steps, [edit for edit in found if edit["key"] in blocked]),
+        steps=step_edits.without(plan.steps, [edit for edit in planned if edit["key"] in blocked]),
         forecast=forecast,
         blocked=(*plan.blocked, *blocked.values()),
         notices=(*plan.notices, *_notices(forecast)),
@@ -40,6 +41,7 @@ def forecast_moves(plan: Plan, inputs: Inputs) -> Plan:
 
 
 def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
+    """Return whether Ceph must be asked for a forecast now: for the next step, or `all_steps`."""
     if not plan.edits or plan.forecast:
         return False
     first = plan.first
@@ -50,20 +52,25 @@ def is_question_due(plan: Plan, facts: Facts, *, all_steps: bool) -> bool:
 def question(plan: Plan) -> dict[str, object]:
     """Return the request for a forecast of the plan's edits.
 
-    The edits are judged by the full ratios that the same plan sets.
+    The edits are checked against the full ratios that the same plan sets.
     """
     steps = (step for step in plan.steps if isinstance(step, ConfigStep))
-    ratios = {f"{name}_ratio": one.full_ratios[name] for one in steps for name in one.full_ratios}
+    ratios = {
+        f"{name}_ratio": step.full_ratios[name] for step in steps for name in step.full_ratios
+    }
     return {"edits": list(plan.edits), "ratios": ratios}
 
 
 def refusals(key: str, cluster: Cluster) -> Iterator[Reason]:
+    """Yield the blocker for the edits of the group `key`, if the forecast shows one."""
     if not (forecast := cluster.forecast) or not (why := forecast.objection(key)):
         return
     if forecast.transient:
         yield Reason(code="ConsequencesUnknown", message=f"{key}: {why}", transient=True)
     elif key == edits.OUT:
-        names = join_limited([f"osd.{x['osd']}" for x in forecast.asked if x["key"] == key])
+        names = join_limited(
+            [f"osd.{edit['osd']}" for edit in forecast.asked if edit["key"] == key]
+        )
         remedy = "Add disks, or accept fewer replicas with `osd remove --force`"
         text = f"the data of {names} has no place to go: {why}. {remedy}"
         yield Reason(code="OsdDataCannotMove", message=text)

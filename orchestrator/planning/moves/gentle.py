@@ -1,4 +1,8 @@
-"""Hands new disks and drains to the module ceph_move, if the manifest sets a pace."""
+"""Throttles the backfill for new disks and drains, if the manifest sets a pace.
+
+The Ansible module `ceph_move` does the work. It holds PGs in place with upmap entries, and
+releases a few at a time.
+"""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -21,7 +25,7 @@ UNFINISHED = Reason(
     code="DataHeld",
     message="no other tool would end the throttled backfill; let a run end it first",
 )
-_LOOK_SECONDS = 30.0
+_POLL_SECONDS = 30.0
 
 
 def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
@@ -32,31 +36,35 @@ def throttle_moves(plan: Plan, inputs: Inputs) -> Plan:
         cluster and plan.admin_host and (cluster.move or (asked and step_edits.has_data(cluster)))
     ):
         return plan
-    found = step_edits.of_steps(plan.steps, facts)
+    planned = step_edits.of_steps(plan.steps, facts)
     serving = {osd.id for osd in cluster.osds if osd.up and osd.in_}
-    drains = [edit for edit in found if edit["key"] == edits.OUT and edit["osd"] in serving]
-    new = [edit for edit in found if edit["key"] == edits.NEW and asked]
+    drains = [edit for edit in planned if edit["key"] == edits.OUT and edit["osd"] in serving]
+    new = [edit for edit in planned if edit["key"] == edits.NEW and asked]
     move, speed = cluster.move or Move(), asked or Pace()
     if why := (drains or new) and plan.forecast and plan.forecast.no_upmaps:
         text = f"backfill cannot be throttled: {why}. Or remove the annotations that set a pace"
         plan = replace(plan, blocked=(*plan.blocked, Reason(code="ClientsTooOld", message=text)))
         return _without(plan, [*drains, *new])
-    grown = [edit for edit in found if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
+    grown = [edit for edit in planned if edit["key"] == edits.OF_OSDS and edit["osd"] in move.osds]
     plan = _without(plan, [*drains, *grown])
     if plan.forecast:
         plan = replace(plan, forecast=replace(plan.forecast, pace=facts.pace * speed.part_of_day))
     up = {osd.id for osd in cluster.osds if osd.up}
-    back = [x for x in found if x.get("reweight") and "weight" not in x and x["osd"] in up]
-    if asked and back and not (plan.forecast and plan.forecast.no_upmaps):
-        plan = _without(plan, back)
-        hold = _hold(plan.layout, speed, [edit["osd"] for edit in back])
+    returning = [
+        edit
+        for edit in planned
+        if edit.get("reweight") and "weight" not in edit and edit["osd"] in up
+    ]
+    if asked and returning and not (plan.forecast and plan.forecast.no_upmaps):
+        plan = _without(plan, returning)
+        hold = _hold(plan.layout, speed, [edit["osd"] for edit in returning])
         return _with_step(plan, replace(hold, phase=Phase.RETURNING_OSDS))
-    expects = bool(new or (asked and _awaits_pvcs(wanted.spec, facts)))
-    if expects:
+    expects_osds = bool(new or (asked and _awaits_pvcs(wanted.spec, facts)))
+    if expects_osds:
         plan = _with_hold(plan, cluster, speed, [edit["osd"] for edit in new if "osd" in edit])
     is_new = any(edit["osd"] not in move.osds for edit in drains)
-    is_due = move.due or (cluster.move and pace.stored(cluster) != speed)
-    if not move.error and (is_new or (is_due and (move.osds or not expects))):
+    must_advance = move.due or (cluster.move and pace.stored(cluster) != speed)
+    if not move.error and (is_new or (must_advance and (move.osds or not expects_osds))):
         plan = _with_step(plan, _advance(plan.layout, move, speed, is_new=is_new))
     is_outdated = pace.stored(cluster) != speed and move.osds and not move.error
     return plan if is_outdated else _with_progress(plan, cluster, facts.pace)
@@ -71,13 +79,13 @@ def _with_step(plan: Plan, new: MoveStep) -> Plan:
 
 
 def _awaits_pvcs(spec: CephClusterSpec, facts: Facts) -> bool:
-    made = {claim.osd.uuid for claim in facts.claims or () if claim.osd}
+    made = {pvc.osd.uuid for pvc in facts.claims or () if pvc.osd}
     wanted = sum(group.count for group in spec.storage.storage_class_device_sets)
     return facts.claims is not None and len(made) < wanted
 
 
 def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -> Plan:
-    """Let a step that makes new OSDs start empty prepare each step that creates one."""
+    """Return the plan in which the throttle is set before each step that creates OSDs."""
     is_set = any(option.name == "osd_crush_initial_weight" for option in cluster.config)
     if cluster.move and is_set and {*replaced} <= {*pace.record(cluster).replaced}:
         return plan
@@ -85,8 +93,10 @@ def _with_hold(plan: Plan, cluster: Cluster, speed: Pace, replaced: list[int]) -
     if not any(map(makes_osds, plan.steps)):
         return _with_step(plan, hold)  # the OSDs on PVCs come in a later plan
     steps = (
-        replace(own, prepared_by=(hold, *own.prepared_by)) if makes_osds(own) else own
-        for own in plan.steps
+        replace(osd_step, prepared_by=(hold, *osd_step.prepared_by))
+        if makes_osds(osd_step)
+        else osd_step
+        for osd_step in plan.steps
     )
     return replace(plan, steps=tuple(steps))
 
@@ -99,8 +109,8 @@ def _hold(layout: Layout, speed: Pace, replaced: list[int]) -> MoveStep:
     )
 
 
-def makes_osds(one: Step) -> bool:
-    return any(change.action is Action.PREPARE for change in one.changes)
+def makes_osds(step: Step) -> bool:
+    return any(change.action is Action.PREPARE for change in step.changes)
 
 
 def _advance(layout: Layout, move: Move, speed: Pace, *, is_new: bool) -> MoveStep:
@@ -130,7 +140,7 @@ def _with_progress(plan: Plan, cluster: Cluster, rate: float) -> Plan:
     """Add the move's progress: a run waits during backfill, and ends if the move is paused."""
     if (move := cluster.move) is None:
         return plan
-    plan = replace(plan, again=min(plan.again or _LOOK_SECONDS, _LOOK_SECONDS))
+    plan = replace(plan, again=min(plan.again or _POLL_SECONDS, _POLL_SECONDS))
     text = pace.progress_text(move, cluster, rate)
     is_paused = pace.requested_state(cluster) == "pause" or not move.is_time or move.maintenances
     is_starting = any(osd.up and osd.in_ and osd.id in move.unborn for osd in cluster.osds)

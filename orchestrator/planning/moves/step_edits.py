@@ -1,4 +1,4 @@
-"""Lists the edits of steps, which make data move, and takes the work for some of them out."""
+"""Lists the map edits of steps, which make data move, and removes the work for some of them."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import replace
@@ -26,15 +26,15 @@ def without(steps: Iterable[Step], dropped: Collection[Edit]) -> tuple[Step, ...
 
 
 def _without(step: Step, dropped: Collection[Edit]) -> Step:
-    gone = [change for change in step.changes if any(edit in dropped for edit in change.moves)]
-    if not gone:
+    removed = [change for change in step.changes if any(edit in dropped for edit in change.moves)]
+    if not removed:
         return step
     if isinstance(step, OsdStep):
         changes = tuple(change for change in step.changes if change.action is not Action.PREPARE)
         hosts = tuple(replace(host, devices=()) for host in step.hosts)
         return replace(step, changes=changes, hosts=hosts)
     if isinstance(step, ConfigStep):
-        osds = {edit["osd"] for change in gone for edit in change.moves}
+        osds = {edit["osd"] for change in removed for edit in change.moves}
         names = {Subject(DaemonType.OSD, osd) for osd in osds}
         classes = step.device_classes.items()
         return replace(
@@ -43,4 +43,4 @@ def _without(step: Step, dropped: Collection[Edit]) -> Step:
             weights={osd: weight for osd, weight in step.weights.items() if osd not in osds},
             device_classes={osd: name for osd, name in classes if osd not in osds},
         )
-    return step.without(gone) if isinstance(step, RetirementStep) else step
+    return step.without(removed) if isinstance(step, RetirementStep) else step

@@ -16,10 +16,10 @@ def into_status(status: Mapping[str, Any], facts: Facts) -> dict[str, Any]:
     cluster = facts.cluster
     if cluster is None or overview.FIELD not in status:
         return dict(status)
-    seen = {name: value for name, value in status[overview.FIELD].items() if name != FIELD}
+    fields = {name: value for name, value in status[overview.FIELD].items() if name != FIELD}
     if cluster.pools and cluster.crush_rules and cluster.crush_hosts:
-        seen[FIELD] = summary(facts, cluster)
-    return {**status, overview.FIELD: seen}
+        fields[FIELD] = summary(facts, cluster)
+    return {**status, overview.FIELD: fields}
 
 
 def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
@@ -28,38 +28,49 @@ def summary(facts: Facts, cluster: Cluster) -> dict[str, Any]:
     `warning` names the losses that the pools' CRUSH rules promise to survive, but that stop
     clients.
     """
-    judge = Judge(facts, cluster)
-    promised = {one.domain for one in judge.rules.alike} - {""}
-    today = judge.by_rules([])
+    evaluator = Judge(facts, cluster)
+    rule_domains = {group.domain for group in evaluator.rules.alike} - {""}
+    today = evaluator.by_rules([])
     levels = {
-        level: [judge.by_rules([part]) for part in judge.representatives(level)] or [today]
-        for level in dict.fromkeys((*survival.levels(cluster), *sorted(promised)))
+        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)] or [today]
+        for level in dict.fromkeys((*survival.levels(cluster), *sorted(rule_domains)))
     }
     survived, unknown = "", ""
-    for level, verdicts in levels.items():
-        if not all(verdict.survives for verdict in verdicts):
-            is_sure = any(one.stops or one.damage.may_stop for one in verdicts)
-            unknown = "" if is_sure else next(text for one in verdicts for text in one.unknown)
+    for level, results in levels.items():
+        if not all(result.survives for result in results):
+            is_sure = any(result.stops or result.damage.may_stop for result in results)
+            unknown = "" if is_sure else next(text for result in results for text in result.unknown)
             break
         survived = level
     return {
         "level": survived,
-        "warning": "; ".join(x for level in levels for x in _warnings(judge, level, levels[level])),
-        "noQuorum": [level for level in levels if not all(x.has_quorum for x in levels[level])],
+        "warning": "; ".join(
+            warning for level in levels for warning in _warnings(evaluator, level, levels[level])
+        ),
+        "noQuorum": [
+            level for level in levels if not all(result.has_quorum for result in levels[level])
+        ],
         **({"unknown": unknown} if unknown else {}),
     }
 
 
-def _warnings(judge: Judge, level: str, verdicts: Sequence[LossVerdict]) -> Iterator[str]:
-    pools = (pool for one in judge.rules.alike if one.domain == level for pool in one.pools)
+def _warnings(evaluator: Judge, level: str, results: Sequence[LossVerdict]) -> Iterator[str]:
+    pools = (
+        pool for group in evaluator.rules.alike if group.domain == level for pool in group.pools
+    )
     promising = [pool.name for pool in pools if pool.size > (pool.data_chunks or 1)]
     if not promising:
         return
-    if not all(verdict.has_quorum for verdict in verdicts):
+    if not all(result.has_quorum for result in results):
         yield f"the loss of one {level} can end the mons' quorum"
-    stopped = {name for verdict in verdicts for name in verdict.damage.may_stop}
+    stopped = {name for result in results for name in result.damage.may_stop}
     if names := join_limited([name for name in promising if name in stopped]):
         yield f"the loss of one {level} can stop the pools {names}"
-    served = (x for one in verdicts if one.has_quorum for x in (*one.filesystems, *one.gateways))
-    if names := join_limited(sorted(set(served))):
+    stopped_services = (
+        name
+        for result in results
+        if result.has_quorum
+        for name in (*result.filesystems, *result.gateways)
+    )
+    if names := join_limited(sorted(set(stopped_services))):
         yield f"the loss of one {level} can stop {names}"

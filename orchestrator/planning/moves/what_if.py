@@ -1,7 +1,7 @@
 """Says what clients notice if OSDs, hosts or racks are lost.
 
-`status`, `what-if` and `audit` all ask this. What happens to the PGs comes from their places if
-somebody has looked at them, and else from the rules of the pools.
+`status`, `what-if` and `audit` all use this. What happens to the PGs follows from their OSDs if
+their placement was queried, and else from the CRUSH rules of the pools.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -38,7 +38,7 @@ class Part:
     """Something that can be lost. `item` is its name in the CRUSH map.
 
     - `possible_hosts`: hosts of which it is not known whether they are in it
-    - `unseen`: its hosts in the CRUSH map that nobody has looked at
+    - `unseen`: its hosts in the CRUSH map for which no facts were gathered
     """
 
     level: str
@@ -149,21 +149,21 @@ class _Server(NamedTuple):
 def _servers(facts: Facts) -> Iterator[_Server]:
     for row in (row for row in roster.rows(facts) if row.type is not DaemonType.OSD):
         yield _Server(row.type, row.id, row.set_name, row.host, bool(row.serves))
-    for one in (one for one in roster.addons(facts) if one.type in _WITH_CLIENTS and one.host):
-        service = facts.hosts[HostName(one.host or "")].containers.services.get(one.name)
-        serves = one.state == "running" and one.serves is not False
-        yield _Server(one.type, one.id, service or one.service, one.host, serves)
+    for addon in (row for row in roster.addons(facts) if row.type in _WITH_CLIENTS and row.host):
+        service = facts.hosts[HostName(addon.host or "")].containers.services.get(addon.name)
+        serves = addon.state == "running" and addon.serves is not False
+        yield _Server(addon.type, addon.id, service or addon.service, addon.host, serves)
 
 
 def _risks(damage: Damage) -> Iterator[str]:
-    if names := join_limited([x for x in damage.may_stop if x not in damage.inactive_pgs]):
+    if names := join_limited([pool for pool in damage.may_stop if pool not in damage.inactive_pgs]):
         yield f"whether these pools stop: {names}"
-    if names := join_limited([x for x in damage.may_lose if x not in damage.lost_pgs]):
+    if names := join_limited([pool for pool in damage.may_lose if pool not in damage.lost_pgs]):
         yield f"whether these pools lose data: {names}"
 
 
 class Judge:
-    """Knows the parts of a cluster, and the daemons that go with each."""
+    """Evaluates losses. It knows the parts of a cluster, and the daemons that go with each."""
 
     def __init__(self, facts: Facts, cluster: Cluster) -> None:
         self._facts, self._cluster = facts, cluster
@@ -179,30 +179,40 @@ class Judge:
         cluster, hosts = self._cluster, self._facts.hosts
         places = {name: survival.location(host, cluster) for name, host in hosts.items()}
         running = {
-            name: {OsdId(int(x.id)) for x in host.daemons_of(DaemonType.OSD) if is_whole(x.id)}
+            name: {
+                OsdId(int(osd.id)) for osd in host.daemons_of(DaemonType.OSD) if is_whole(osd.id)
+            }
             for name, host in hosts.items()
         }
         inside = grouped(
             ((pair, osd) for osd in self._leaves.values() for pair in osd.location.items()),
             lambda entry: entry[0],
         )
-        seen, unplaced = set().union(*running.values()), self._unplaced(places)
+        located, unplaced = set().union(*running.values()), self._unplaced(places)
         buckets = {place["host"] for place in places.values()}
-        unseen = {x.id for x in cluster.osds if x.up and x.id not in seen and x.host not in buckets}
+        unseen = {
+            osd.id
+            for osd in cluster.osds
+            if osd.up and osd.id not in located and osd.host not in buckets
+        }
         of_map = ({**above, "host": name} for name, above in cluster.crush_hosts.items())
         for level, item in sorted(
-            {pair for x in (*of_map, *places.values()) for pair in x.items()}
+            {pair for location in (*of_map, *places.values()) for pair in location.items()}
         ):
-            own = frozenset(name for name in places if places[name].get(level) == item)
+            bucket_hosts = frozenset(name for name in places if places[name].get(level) == item)
             osds = {osd.id for _, osd in inside.get((level, item), ())}
             yield Part(
                 level=level,
-                name=min(own) if level == "host" and own else item,
+                name=min(bucket_hosts) if level == "host" and bucket_hosts else item,
                 item=item,
-                osds=frozenset(osds.union(*map(running.__getitem__, own)) & self._leaves.keys()),
-                hosts=own,
+                osds=frozenset(
+                    osds.union(*map(running.__getitem__, bucket_hosts)) & self._leaves.keys()
+                ),
+                hosts=bucket_hosts,
                 possible_hosts=frozenset(name for name in unplaced if level not in places[name]),
-                unseen=tuple(sorted({self._leaves[x].location["host"] for x in osds & unseen})),
+                unseen=tuple(
+                    sorted({self._leaves[osd_id].location["host"] for osd_id in osds & unseen})
+                ),
             )
 
     def _unplaced(self, places: Mapping[HostName, Mapping[str, str]]) -> list[HostName]:
@@ -216,18 +226,19 @@ class Judge:
         level, _, name = text.replace("=", "/").replace("osd/", "osd.").rpartition("/")
         level = "osd" if name.startswith("osd.") else level
         alike = [part for part in self.parts.values() if level in {"", part.level}]
-        for part in (part for part in alike if name in {part.name, part.item}):
-            return part
-        known = alike if level and alike else {x.level: x for x in self.parts.values()}.values()
+        if matches := [part for part in alike if name in {part.name, part.item}]:
+            return matches[0]
+        examples = {part.level: part for part in self.parts.values()}
+        known = alike if level and alike else examples.values()
         names = join_limited(list(map(str, known)))
         raise UnknownPartError(f"the cluster has no {text}; name one such as {names}")
 
     def items(self, part: Part) -> list[str]:
-        """Name the part for CRUSH. OSDs that run on its hosts may be elsewhere in the map."""
+        """Return the CRUSH items of the part. OSDs on its hosts may be elsewhere in the map."""
         osds = (self._leaves[osd] for osd in sorted(part.osds))
         return [
             part.item,
-            *(f"osd.{x.id}" for x in osds if x.location.get(part.level) != part.item),
+            *(f"osd.{osd.id}" for osd in osds if osd.location.get(part.level) != part.item),
         ]
 
     def move(self, text: str) -> Edit:
@@ -245,17 +256,17 @@ class Judge:
         return {"key": "move", "forced": True, **what, "location": place}
 
     def lose(self, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
-        """Judge the loss of these parts at once."""
+        """Evaluate the loss of these parts at the same time."""
         forecast = ask({"lose": [item for part in parts for item in self.items(part)]})
         if forecast.error:
             return self.by_rules(parts, forecast.error), forecast
         return self._with_places(parts, forecast.losses[0]), forecast
 
     def each(self, level: str, forecast: Forecast, ask: Ask) -> list[LossVerdict]:
-        """Judge each part of a level, the worst first. `forecast` covers their buckets."""
+        """Evaluate each part of a level, the worst first. `forecast` covers their buckets."""
         known = {damage.name: damage for damage in forecast.losses}
 
-        def judged(part: Part) -> LossVerdict:
+        def evaluate(part: Part) -> LossVerdict:
             if forecast.error:
                 return self.by_rules([part], forecast.error)
             if len(self.items(part)) > 1:
@@ -263,7 +274,7 @@ class Judge:
             return self._with_places([part], known.get(part.item, Damage()))
 
         parts = self.representatives(level) if forecast.error else self._of_level(level)
-        return sorted(map(judged, parts), key=lambda verdict: verdict.rank, reverse=True)
+        return sorted(map(evaluate, parts), key=lambda result: result.rank, reverse=True)
 
     def _of_level(self, level: str) -> list[Part]:
         return [part for part in self.parts.values() if part.level == level]
@@ -281,13 +292,15 @@ class Judge:
     def alike(self) -> dict[str, list[Part]]:
         """The OSDs for which each one of `representatives` stands, by its name."""
         osds = sorted(self._cluster.osds, key=lambda osd: osd.id)
-        groups = grouped(osds, lambda x: (x.host, x.device_class, x.up, x.in_)).values()
-        return {f"osd.{own[0].id}": [self.parts[f"osd.{x.id}"] for x in own] for own in groups}
+        groups = grouped(osds, lambda osd: (osd.host, osd.device_class, osd.up, osd.in_)).values()
+        return {
+            f"osd.{group[0].id}": [self.parts[f"osd.{osd.id}"] for osd in group] for group in groups
+        }
 
     def by_rules(self, parts: Sequence[Part], why: str = "") -> LossVerdict:
-        """Judge a loss from the pools' CRUSH rules alone.
+        """Evaluate a loss from the pools' CRUSH rules alone.
 
-        `why` says why the PGs were not looked at. Without it, healing is not asked for.
+        `why` says why the PGs were not queried. Without it, the recovery is not worked out.
         """
         osds = {osd for part in parts for osd in part.osds}
         healing = self.rules.healing(osds, why) if why else None
@@ -302,10 +315,10 @@ class Judge:
     def verdict(self, lost: Sequence[Part], damage: Damage) -> LossVerdict:
         left = list(self._staying(lost))
         stopped = self._stopped(left, damage.inactive_pgs.keys())
-        sure = [one for one in left if not self._may_be_lost(one, lost)]
+        sure = [server for server in left if not self._may_be_lost(server, lost)]
         at_worst = self._stopped(sure, damage.inactive_pgs.keys())
-        has_mgr = any(one.type == DaemonType.MGR for one in left)
-        knows_mgrs = any(one.type == DaemonType.MGR for one in self._servers)
+        has_mgr = any(server.type == DaemonType.MGR for server in left)
+        knows_mgrs = any(server.type == DaemonType.MGR for server in self._servers)
         return LossVerdict(
             lost=tuple(lost),
             mons=len(self._cluster.mons),
@@ -329,9 +342,11 @@ class Judge:
             yield f"which daemons run on {names}, as the inventory lacks these hosts"
         if 2 * at_worst.mons_left <= len(self._cluster.mons) < 2 * stopped.mons_left:
             mons = (
-                x for x in self._servers if x.type == DaemonType.MON and self._may_be_lost(x, lost)
+                server
+                for server in self._servers
+                if server.type == DaemonType.MON and self._may_be_lost(server, lost)
             )
-            yield f"where the mons {join_limited([x.id for x in mons])} are"
+            yield f"where the mons {join_limited([mon.id for mon in mons])} are"
         elif more := [name for name in at_worst.names if name not in stopped.names]:
             yield f"where the daemons of {join_limited(more)} are"
         if damage.doubt:
@@ -340,15 +355,15 @@ class Judge:
             groups = pluralize(damage.recovering_pgs, "PG")
             yield f"which replicas are whole, with {groups} in recovery"
         if OTHER_SERVICES in self._cluster.unanswered and ".nfs" in self._pools:
-            yield from {"where the NFS servers are" for x in lost if x.hosts}
+            yield from {"where the NFS servers are" for part in lost if part.hosts}
 
     def _staying(self, lost: Sequence[Part]) -> Iterator[_Server]:
         hosts = {host for part in lost for host in part.hosts}
         has_unreachable = not all(self._facts.hosts[host].reachable for host in hosts)
-        for one in self._servers:
-            is_lost = one.host in hosts if one.host else has_unreachable
-            if one.serves and (self._is_rescheduled(one) or not is_lost):
-                yield one
+        for server in self._servers:
+            is_lost = server.host in hosts if server.host else has_unreachable
+            if server.serves and (self._is_rescheduled(server) or not is_lost):
+                yield server
 
     def _is_rescheduled(self, server: _Server) -> bool:
         return self._facts.platform.places_daemons and server.type != DaemonType.MON
@@ -358,7 +373,7 @@ class Judge:
         return any(server.host is None or server.host in part.possible_hosts for part in wide)
 
     def _stopped(self, left: Sequence[_Server], pools: Collection[str]) -> _Stopped:
-        mons = sum(one.type == DaemonType.MON for one in left)
+        mons = sum(server.type == DaemonType.MON for server in left)
         pools = pools if 2 * mons > len(self._cluster.mons) else self._pools.keys()
         filesystems = tuple(self._filesystems(left, pools))
         gateways = tuple(self._gateways(left, pools, filesystems))
@@ -366,27 +381,40 @@ class Judge:
 
     def _filesystems(self, left: Sequence[_Server], pools: Collection[str]) -> Iterator[str]:
         every = self._cluster.filesystems or ()
-        alive = {one.id: one.set_name for one in left if one.type == DaemonType.MDS}
-        free = alive.keys() - {name for one in every for name in one.active}
-        for one in every:
-            states, vacant = one.mds_states or {}, one.ranks - len(alive.keys() & one.active)
-            own = sorted(name for name in free if alive[name] == f"mds.{one.name}")
-            others = sorted(x for x in free - {*own} if "replay" not in states.get(x, ""))
-            standbys = [*own, *others][: max(0, vacant)]
+        alive = {server.id: server.set_name for server in left if server.type == DaemonType.MDS}
+        free = alive.keys() - {name for filesystem in every for name in filesystem.active}
+        for filesystem in every:
+            states, vacant = (
+                filesystem.mds_states or {},
+                filesystem.ranks - len(alive.keys() & filesystem.active),
+            )
+            dedicated = sorted(name for name in free if alive[name] == f"mds.{filesystem.name}")
+            others = sorted(
+                name for name in free - {*dedicated} if "replay" not in states.get(name, "")
+            )
+            standbys = [*dedicated, *others][: max(0, vacant)]
             free -= {*standbys}
-            if len(standbys) < vacant or {one.metadata_pool, *one.data_pools} & {*pools}:
-                yield one.name
+            if len(standbys) < vacant or {filesystem.metadata_pool, *filesystem.data_pools} & {
+                *pools
+            }:
+                yield filesystem.name
 
     def _gateways(
         self, left: Sequence[_Server], pools: Collection[str], filesystems: Collection[str]
     ) -> Iterator[str]:
-        servers = (one for one in self._servers if one.type in {DaemonType.RGW, *_WITH_CLIENTS})
-        every = {name for name, pool in self._pools.items() if "rgw" in pool.applications}
-        staying = {one.set_name for one in left}
-        for service in grouped(servers, lambda one: one.set_name):
+        servers = (
+            server for server in self._servers if server.type in {DaemonType.RGW, *_WITH_CLIENTS}
+        )
+        rgw_pools = {name for name, pool in self._pools.items() if "rgw" in pool.applications}
+        staying = {server.set_name for server in left}
+        for service in grouped(servers, lambda server: server.set_name):
             kind, _, name = service.partition(".")
             # Pools with other names may belong to any store, and an export to any filesystem.
-            own = {pool for pool in every if pool.startswith(f"{name}.rgw.")} or every
-            lacks_data = {"rgw": own & {*pools}, "nfs": filesystems or ".nfs" in pools}.get(kind)
+            store_pools = {
+                pool for pool in rgw_pools if pool.startswith(f"{name}.rgw.")
+            } or rgw_pools
+            lacks_data = {"rgw": store_pools & {*pools}, "nfs": filesystems or ".nfs" in pools}.get(
+                kind
+            )
             if lacks_data or service not in staying:
                 yield service
