@@ -25,8 +25,12 @@ def mon_address(
     Shared addresses, which several hosts have, are left out. For example, container bridges
     have the same address on every host.
     """
-    own = (str(one.ip) for one in permanent_addresses(host) if str(one.ip) not in shared)
-    return next((text for text in own if is_allowed_ip(text, public_ranges, family)), None)
+    candidates = (
+        str(interface.ip)
+        for interface in permanent_addresses(host)
+        if str(interface.ip) not in shared
+    )
+    return next((text for text in candidates if is_allowed_ip(text, public_ranges, family)), None)
 
 
 def permanent_addresses(host: Host) -> tuple[Interface, ...]:
@@ -38,12 +42,18 @@ def permanent_addresses(host: Host) -> tuple[Interface, ...]:
     """
     assigned = host.platform.assigns_addresses
     texts = (host.address, *host.addresses) if assigned or not host.addresses else host.addresses
-    found = [one for one in map(_interface, texts) if one and is_usable(one.ip)]
+    usable = [
+        interface for interface in map(_interface, texts) if interface and is_usable(interface.ip)
+    ]
     if assigned:
-        return tuple(found)
-    moving = {one.ip for one in map(_interface, host.moving_addresses) if one}
-    own = [one for one in found if one.ip not in moving and not _is_virtual_ip(one, found)]
-    return tuple(sorted(own, key=lambda one: _rank(host, one)))
+        return tuple(usable)
+    moving = {interface.ip for interface in map(_interface, host.moving_addresses) if interface}
+    permanent = [
+        interface
+        for interface in usable
+        if interface.ip not in moving and not _is_virtual_ip(interface, usable)
+    ]
+    return tuple(sorted(permanent, key=lambda interface: _rank(host, interface)))
 
 
 def is_reached_on(host: Host, network: Network) -> bool:
@@ -53,8 +63,8 @@ def is_reached_on(host: Host, network: Network) -> bool:
     host does not have that address. Then we check the IP at which Ansible's connection
     arrived (`host.reached_at`).
     """
-    own = {str(one.ip) for one in map(_interface, host.addresses) if one}
-    reached = _parse(host.address if host.address in own else host.reached_at)
+    reported = {str(interface.ip) for interface in map(_interface, host.addresses) if interface}
+    reached = _parse(host.address if host.address in reported else host.reached_at)
     return reached is not None and is_in_network(reached, network)
 
 
@@ -101,7 +111,7 @@ def is_allowed_ip(text: str, ranges: Sequence[str], family: str | None) -> bool:
     address = _parse(text)
     if address is None or (family and address.version != FAMILIES[family]):
         return False
-    networks = [ipaddress.ip_network(one, strict=False) for one in ranges]
+    networks = [ipaddress.ip_network(cidr, strict=False) for cidr in ranges]
     return not networks or any(is_in_network(address, network) for network in networks)
 
 
@@ -129,8 +139,8 @@ def family_of(text: str) -> str:
 
 
 def _parse(text: str) -> Address | None:
-    found = _interface(text)
-    return found.ip if found else None
+    interface = _interface(text)
+    return interface.ip if interface else None
 
 
 @lru_cache(maxsize=4096)  # each plan parses the same addresses for each daemon

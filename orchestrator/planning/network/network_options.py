@@ -46,7 +46,7 @@ def _mgr_family(spec: CephClusterSpec, mons: Iterable[PlacedMon]) -> dict[tuple[
 
 def range_options(spec: CephClusterSpec) -> dict[str, str]:
     ranges = {"public_network": spec.public_ranges, "cluster_network": spec.cluster_ranges}
-    return {name: ",".join(found) for name, found in ranges.items() if found}
+    return {name: ",".join(cidrs) for name, cidrs in ranges.items() if cidrs}
 
 
 def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[str, str]:
@@ -74,10 +74,10 @@ def bind_options(spec: CephClusterSpec, mons: Iterable[PlacedMon] = ()) -> dict[
 
 def _connections(spec: CephClusterSpec) -> dict[str, str]:
     asked = spec.network.connections
-    found = {}
+    options = {}
     if asked.encryption.enabled:
         modes = ("ms_client_mode", "ms_cluster_mode", "ms_service_mode")
-        found = dict.fromkeys(modes, "secure") | {MAP_OPTIONS: "ms_mode=secure"}
+        options = dict.fromkeys(modes, "secure") | {MAP_OPTIONS: "ms_mode=secure"}
     elif spec.network.connections.only_msgr2:
-        found = {MAP_OPTIONS: "ms_mode=prefer-crc"}
-    return found | ({"ms_osd_compress_mode": "force"} if asked.compression.enabled else {})
+        options = {MAP_OPTIONS: "ms_mode=prefer-crc"}
+    return options | ({"ms_osd_compress_mode": "force"} if asked.compression.enabled else {})

@@ -56,10 +56,10 @@ def restart_notices(facts: Facts, options: Mapping[tuple[str, str], str]) -> Ite
         ):
             continue
         for host in facts.hosts.values():
-            own = {
+            in_conf = {
                 with_underscores(line) for lines in host.conf.sections.values() for line in lines
             }
-            if _runs_osds(host) and not own & {name, single} and _is_outside(host, ranges):
+            if _runs_osds(host) and not in_conf & {name, single} and _is_outside(host, ranges):
                 text = (
                     "the OSDs of this host run, but would not start again: it has no address in "
                     f"Ceph's option {name} ({ranges}); give it one, or correct the option"
@@ -84,9 +84,9 @@ def _is_outside(host: Host, ranges: str) -> bool:
 
 
 def _missing_family(spec: CephClusterSpec, host: Host, ranges: tuple[str, ...]) -> str:
-    own = tuple(addresses.host_ips(host, own=True))
+    ips = tuple(addresses.host_ips(host, own=True))
     for family in _families(spec, ranges):
-        if not any(addresses.is_allowed_ip(ip, ranges, family) for ip in own):
+        if not any(addresses.is_allowed_ip(ip, ranges, family) for ip in ips):
             return family
     return ""
 
@@ -100,7 +100,7 @@ def _families(spec: CephClusterSpec, ranges: tuple[str, ...]) -> tuple[str, ...]
         return tuple(addresses.FAMILIES)
     if spec.network.ip_family:
         return (spec.network.ip_family,)
-    named = {addresses.family_of(one) for one in spec.public_ranges or ranges}
+    named = {addresses.family_of(cidr) for cidr in spec.public_ranges or ranges}
     return tuple(named) if len(named) == 1 else ()
 
 
@@ -112,14 +112,16 @@ def _is_overridden(network: str, spec: CephClusterSpec, facts: Facts, host: Host
     """
     stored = facts.cluster.config if facts.cluster else ()
     sections = (*spec.ceph_config.values(), *host.conf.sections.values())
-    names = {name.replace(" ", "_").replace("-", "_") for one in sections for name in one}
-    names |= {one.name for one in stored if one.who != network_options.GLOBAL}
+    names = {name.replace(" ", "_").replace("-", "_") for section in sections for name in section}
+    names |= {entry.name for entry in stored if entry.who != network_options.GLOBAL}
     return bool(names & {f"{network}_network", f"{network}_addr"})
 
 
 def _are_options_new(spec: CephClusterSpec, facts: Facts) -> bool:
     if facts.cluster is None or "config" in facts.cluster.unanswered:
         return False
-    stored = {(one.who, one.name): one.value for one in facts.cluster.config}
+    stored = {(entry.who, entry.name): entry.value for entry in facts.cluster.config}
     wanted = {**network_options.range_options(spec), **network_options.bind_options(spec)}
-    return any(stored.get((network_options.GLOBAL, name)) != one for name, one in wanted.items())
+    return any(
+        stored.get((network_options.GLOBAL, name)) != value for name, value in wanted.items()
+    )
