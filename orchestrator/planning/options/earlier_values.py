@@ -1,7 +1,7 @@
 """Decides what becomes of a full ratio, mgr module or pool setting that has left the manifest.
 
 The rule is that of Ceph's options: if the setting still has the value that we gave it, it gets its
-earlier value back. Otherwise it stays. Without a record it was never ours.
+earlier value back. Otherwise it stays. If no earlier value is stored, we never set it.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -18,13 +18,16 @@ WHY = "the manifest no longer sets it"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Dropped:
-    """The settings that were ours. `back` has those that change, with "" for "it had no value"."""
+    """The settings that we once set, and that the manifest no longer has.
+
+    `back` has the earlier value of each one that is restored. "" means that it had no value.
+    """
 
     names: tuple[str, ...] = ()
     back: Mapping[str, str] = field(default_factory=dict)
 
     def releases(self, subject_of: Callable[[str], Subject]) -> Iterator[Change]:
-        """Yield a change for each setting of which only our record ends."""
+        """Yield a change for each setting that keeps its value, and that we no longer manage."""
         return (release(subject_of(name)) for name in self.names if name not in self.back)
 
 

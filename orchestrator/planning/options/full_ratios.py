@@ -36,9 +36,11 @@ def dropped(spec: CephClusterSpec, cluster: Cluster | None) -> Dropped:
     return earlier_values.dropped(record, ratios_from_spec(spec), cluster.full_ratios)
 
 
-def released(left: Dropped, due: Ratios) -> tuple[str, ...]:
-    """Return the ratios whose record ends. One that cannot go back yet keeps its record."""
-    return tuple(kind for kind in left.names if kind in due or kind not in left.back)
+def released(dropped_ratios: Dropped, to_set: Ratios) -> tuple[str, ...]:
+    """Return the ratios that we no longer manage. One that cannot be restored yet stays ours."""
+    return tuple(
+        kind for kind in dropped_ratios.names if kind in to_set or kind not in dropped_ratios.back
+    )
 
 
 def _wanted_ratios(spec: CephClusterSpec, cluster: Cluster | None) -> dict[str, float]:
@@ -84,8 +86,8 @@ def blocking_reasons(spec: CephClusterSpec, cluster: Cluster | None) -> Iterator
     For example, `nearfull` must not be above `full`.
     """
     asked = _wanted_ratios(spec, cluster)
-    found = _misordered_pairs(asked, cluster.full_ratios) if cluster else ()
-    for lower, higher, values in found:
+    misordered = _misordered_pairs(asked, cluster.full_ratios) if cluster else ()
+    for lower, higher, values in misordered:
         text = (
             f"the {lower} ratio would be {values[lower]:g} and the {higher} ratio "
             f"{values[higher]:g}, which Ceph calls an error; give both in spec.storage"

@@ -26,10 +26,10 @@ def mgrs_on_host_network(
 
     Mgrs in pods that have their own IP address are left out.
     """
-    own = spec.mgr.host_network
-    if own is None:
-        own = spec.network.host_network or spec.network.provider == "host"
-    return dict(hosts_by_mgr) if own or not facts.platform.assigns_addresses else {}
+    host_network = spec.mgr.host_network
+    if host_network is None:
+        host_network = spec.network.host_network or spec.network.provider == "host"
+    return dict(hosts_by_mgr) if host_network or not facts.platform.assigns_addresses else {}
 
 
 def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str], str]:
@@ -47,10 +47,10 @@ def port_options(spec: CephClusterSpec, places: Places) -> dict[tuple[str, str],
 
 
 def _additional_mgrs(hosts_by_mgr: Places) -> Iterator[tuple[str, int]]:
-    met: dict[HostName, int] = {}
+    counts: dict[HostName, int] = {}
     for mgr in sorted(hosts_by_mgr, key=lambda name: (len(name), name)):
-        index = met.get(hosts_by_mgr[mgr], 0)
-        met[hosts_by_mgr[mgr]] = index + 1
+        index = counts.get(hosts_by_mgr[mgr], 0)
+        counts[hosts_by_mgr[mgr]] = index + 1
         if index:
             yield mgr, index
 

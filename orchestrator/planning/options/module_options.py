@@ -38,8 +38,8 @@ def enabled_web_modules(spec: CephClusterSpec) -> set[str]:
 
 def options_from_spec(spec: CephClusterSpec) -> dict[tuple[str, str], str]:
     """Return the options of mgr modules that follow from the manifest, by section and name."""
-    found = (*_prometheus(spec), *_dashboard(spec), *_balancer(spec))
-    return {(SECTION, f"mgr/{name}"): value for name, value in found}
+    options = (*_prometheus(spec), *_dashboard(spec), *_balancer(spec))
+    return {(SECTION, f"mgr/{name}"): value for name, value in options}
 
 
 def _prometheus(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
@@ -69,11 +69,11 @@ def _dashboard(spec: CephClusterSpec) -> Iterator[tuple[str, str]]:
 
 def ports(spec: CephClusterSpec) -> dict[str, tuple[str, int]]:
     """Return (name of the port option, port) for each mgr module with a web server."""
-    found = {
+    ports_by_module = {
         DASHBOARD: (_port_option(spec), dashboard_port(spec)),
         PROMETHEUS: ("server_port", spec.monitoring.port),
     }
-    return {name: found[name] for name in sorted(enabled_web_modules(spec))}
+    return {name: ports_by_module[name] for name in sorted(enabled_web_modules(spec))}
 
 
 def _port_option(spec: CephClusterSpec) -> str:

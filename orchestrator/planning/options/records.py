@@ -1,6 +1,6 @@
 """Computes the hash of a daemon's configuration.
 
-The hash is saved in the daemon's record when it is set up. If the desired configuration later has
+The hash is saved on the daemon's host when it is set up. If the desired configuration later has
 a different hash, the daemon needs an update. Rook's last-applied annotation works the same way.
 
 The hash covers only values whose change needs a restart or a new unit file. It does not
@@ -75,12 +75,15 @@ def between(wanted: Mapping[str, str], was: Mapping[str, str]) -> tuple[Delta, .
     )
 
 
-def _with_whole_probes(own: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
-    """Make one entry of a probe that `other` lacks, as its many fields have a whole program."""
+def _with_whole_probes(settings: Mapping[str, str], other: Mapping[str, str]) -> dict[str, str]:
+    """Return `settings`, with one entry "on" for each probe that `other` lacks.
+
+    Otherwise the diff would show all of the probe's fields, which include a whole script.
+    """
     shared = set(map(_probe_of, other))
     return dict(
         (probe, "on") if (probe := _probe_of(name)) and probe not in shared else (name, text)
-        for name, text in own.items()
+        for name, text in settings.items()
     )
 
 
@@ -89,7 +92,10 @@ def _probe_of(name: str) -> str:
 
 
 def compare(record: str, stored: Mapping[str, str]) -> tuple[str, tuple[Delta, ...]]:
-    """Say how the wanted settings differ from those that are `stored` beside another hash."""
+    """Return the differences between the wanted and the `stored` settings, as text and deltas.
+
+    `record` is the wanted config hash, which carries the settings if it is a `Description`.
+    """
     differs = between(record.settings if isinstance(record, Description) else {}, stored)
     if stored and differs:
         return deltas.text(differs), differs

@@ -38,8 +38,8 @@ def for_osd(spec: CephClusterSpec, node: Node | None, device_class: str) -> Daem
     """
     every = spec.resources.get("osd", Resources())
     common = spec.resources.get(f"osd-{device_class}", every) if device_class else every
-    own = node.resources if node else Resources()
-    return read({**common.limits, **own.limits}, {**common.requests, **own.requests})
+    of_node = node.resources if node else Resources()
+    return read({**common.limits, **of_node.limits}, {**common.requests, **of_node.requests})
 
 
 def osd_classes(spec: CephClusterSpec) -> tuple[str, ...]:
@@ -71,11 +71,11 @@ def config_hash_fields(resources: DaemonResources) -> dict[str, dict[str, int]]:
 
 def environment(resources: DaemonResources) -> dict[str, str]:
     """Return the environment variables with an OSD's memory limit and request, as in Rook."""
-    found = {
+    variables = {
         "POD_MEMORY_LIMIT": resources.memory_limit,
         "POD_MEMORY_REQUEST": resources.memory_request,
     }
-    return {name: str(amount) for name, amount in found.items() if amount}
+    return {name: str(amount) for name, amount in variables.items() if amount}
 
 
 def notices(spec: CephClusterSpec) -> Iterator[Reason]:
