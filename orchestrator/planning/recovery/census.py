@@ -22,7 +22,7 @@ class MonState(StrEnum):
 SURVIVED = (MonState.INTACT, MonState.MOVED)
 UNKNOWN = (MonState.UNREACHABLE, MonState.UNREADABLE)
 _RECOVERY_EPOCH_JUMP = 10
-"""A recovery makes the epoch of the monmap jump by more. A usual removal of a leader does not."""
+"""A recovery raises the monmap's epoch by more than this. The usual removal of a mon does not."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ def has_quorum(facts: Facts) -> bool:
 
 
 def count(facts: Facts) -> tuple[CountedMon, ...]:
-    """Count the mons of the newest monmap. If no store has one, count the mons' remains."""
+    """Return the state of each mon in the newest monmap, or without a monmap of each mon found."""
     members = mon_members.members(facts) or [
         PlacedMon(name=mon.id, host=host.name, address="")
         for host, mon in facts.daemons(DaemonType.MON)
@@ -58,13 +58,15 @@ def _count(facts: Facts, mon: PlacedMon) -> CountedMon:
     if mon.host is None:
         return _count_without_address(facts, mon)
     host = facts.hosts[mon.host]
-    found = [one for one in host.daemons_of(DaemonType.MON) if mon_members.is_data_of(one, mon)]
-    if not found:
+    daemons = [
+        daemon for daemon in host.daemons_of(DaemonType.MON) if mon_members.is_data_of(daemon, mon)
+    ]
+    if not daemons:
         return CountedMon(mon, MonState.GONE)
-    if found[0].store is Store.BROKEN:
-        return CountedMon(mon, MonState.DAMAGED, found[0].problem)
-    if not found[0].fsid:
-        return CountedMon(mon, MonState.UNREADABLE, found[0].problem)
+    if daemons[0].store is Store.BROKEN:
+        return CountedMon(mon, MonState.DAMAGED, daemons[0].problem)
+    if not daemons[0].fsid:
+        return CountedMon(mon, MonState.UNREADABLE, daemons[0].problem)
     ips = set(addresses.host_ips(host))
     return CountedMon(
         mon, MonState.INTACT if mon.served or not ips or mon.address in ips else MonState.MOVED
@@ -104,12 +106,12 @@ def second_quorum_reasons(facts: Facts) -> Iterator[Reason]:
     mons = [(host, mon) for host, mon in facts.daemons(DaemonType.MON) if mon.monmap]
     for host, old in mons:
         newest = max((mon for _, mon in mons if mon.fsid == old.fsid), key=lambda m: m.monmap_epoch)
-        known = {(one.name, one.addr) for one in newest.monmap}
-        own = {(one.name, one.addr) for one in old.monmap if one.name == old.id}
+        known = {(member.name, member.addr) for member in newest.monmap}
+        old_entries = {(member.name, member.addr) for member in old.monmap if member.name == old.id}
         if (
             old.mon_state == "leader"
             and newest.monmap_epoch - old.monmap_epoch > _RECOVERY_EPOCH_JUMP
-            and own - known
+            and old_entries - known
         ):
             text = (
                 f"{old.name} leads a quorum of mons that a recovery has removed; {newest.name} has "

@@ -46,7 +46,7 @@ class Remains:
 
 
 def osds_in(scans: Mapping[HostName, HostScan]) -> list[tuple[HostName, ScannedOsd]]:
-    return [(host, osd) for host, one in scans.items() for osd in one.osds]
+    return [(host, osd) for host, scan in scans.items() for osd in scan.osds]
 
 
 def newest_osd_map(scans: Mapping[HostName, HostScan]) -> int:
@@ -58,7 +58,9 @@ def newest_first(stores: Collection[MonStore]) -> list[MonStore]:
 
     A rebuilt store counts its commits from the start, so the monmap's epoch decides first.
     """
-    return sorted(stores, key=lambda one: (-one.epoch, -one.commits, one.has_moved, one.mon))
+    return sorted(
+        stores, key=lambda store: (-store.epoch, -store.commits, store.has_moved, store.mon)
+    )
 
 
 def choose(remains: Remains, inputs: RecoveryInputs) -> Method:
@@ -81,7 +83,7 @@ def _smallest_method(remains: Remains, inputs: RecoveryInputs) -> Method:
     if not remains.stores:
         return Method.REBUILD
     newest = newest_first(remains.stores)[0]
-    is_majority = 2 * sum(not one.has_moved for one in remains.stores) > len(newest.members)
+    is_majority = 2 * sum(not store.has_moved for store in remains.stores) > len(newest.members)
     # A mon that lacks the last OSD maps would give their epochs to other maps. But a majority may
     # still commit one map that only the lost leader has given out.
     grace = int(is_majority and len(newest.members) > 1)
@@ -130,5 +132,5 @@ def source_of_maps(
         return min(sources, key=lambda pair: (pair[0] != near, pair[1].id))
     if on_disks:
         raise RefusedError(losses.ALL_LOCKED)
-    on_claims = "no OSD with the newest map is on a node's disk; PVCs must be read by hand"
-    raise RefusedError(on_claims if newest else "no OSD of the cluster can be read")
+    on_pvcs = "no OSD with the newest map is on a node's disk; PVCs must be read by hand"
+    raise RefusedError(on_pvcs if newest else "no OSD of the cluster can be read")

@@ -57,7 +57,7 @@ def of_rebuild(
         )
     else:
         yield from _without_backup(scans, inputs)
-    if locked := [osd.name for one in scans.values() for osd in one.osds if osd.locked]:
+    if locked := [osd.name for scan in scans.values() for osd in scan.osds if osd.locked]:
         yield (
             f"no passphrase at hand opens the encrypted {join_limited(locked)}. Such an OSD is not "
             "stopped, but serves no data and cannot start again. Do not reboot its host"
@@ -68,8 +68,8 @@ def of_rebuild(
 
 
 def _without_backup(scans: Mapping[HostName, HostScan], inputs: RecoveryInputs) -> Iterator[str]:
-    held = sorted(
-        {user for one in scans.values() for user in one.users if user.startswith("client.")}
+    clients = sorted(
+        {user for scan in scans.values() for user in scan.users if user.startswith("client.")}
     )
     yield (
         "without a backup (--from), these are lost: options and mgr modules that are not in the "
@@ -77,8 +77,8 @@ def _without_backup(scans: Mapping[HostName, HostScan], inputs: RecoveryInputs) 
     )
     yield "no pool can be deleted until `ceph config set global mon_allow_pool_delete true`"
     yield (
-        f"keys are found for {', '.join(held) or 'no client'}; each is kept if its keyring or the "
-        "manifest has its caps. All other clients lose their keys"
+        f"keys are found for {', '.join(clients) or 'no client'}; each is kept if its keyring "
+        "or the manifest has its caps. All other clients lose their keys"
     )
-    if renewed := sorted(inputs.caps.keys() - set(held)):
+    if renewed := sorted(inputs.caps.keys() - set(clients)):
         yield f"{', '.join(renewed)}: applications need the new key from `orchestrator credentials`"

@@ -14,7 +14,7 @@ def members(facts: Facts) -> Facts:
     usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
     others = {reason.host for reason in excluded}
     return replace(
-        usable, hosts={name: one for name, one in usable.hosts.items() if name not in others}
+        usable, hosts={name: host for name, host in usable.hosts.items() if name not in others}
     )
 
 
@@ -24,9 +24,9 @@ def fsid(facts: Facts) -> Fsid | Reason:
     The labels of disks count only if nothing else is left, as on reinstalled hosts.
     """
     hosts = [host for host in facts.hosts.values() if host.reachable]
-    found = {claim.fsid for host in hosts for claim in identity.fsids_on_host(host)}
-    found |= {facts.identity.fsid} if facts.identity else set()
-    found = found or {
+    fsids = {source.fsid for host in hosts for source in identity.fsids_on_host(host)}
+    fsids |= {facts.identity.fsid} if facts.identity else set()
+    fsids = fsids or {
         osd.fsid
         for host in hosts
         for osd in (*host.osds_lvm, *(disk.osd for disk in host.devices))
@@ -34,11 +34,11 @@ def fsid(facts: Facts) -> Fsid | Reason:
     }
     if not hosts:
         text = "no host of the inventory is reachable; after a move, it needs the new addresses"
-    elif len(found) == 1:
-        return found.pop()
-    elif found:
+    elif len(fsids) == 1:
+        return fsids.pop()
+    elif fsids:
         text = (
-            f"more than one cluster is found ({', '.join(sorted(found))}); see `orchestrator plan`"
+            f"more than one cluster is found ({', '.join(sorted(fsids))}); see `orchestrator plan`"
         )
     else:
         text = "these hosts have no mon and no OSD of any cluster"

@@ -44,10 +44,10 @@ def plan(
             blocked=(RefusedError("the mons have a quorum; nothing is recovered").reason,)
         )
     try:
-        found = planner.recover()
+        recovery = planner.recover()
     except RefusedError as error:
-        found = Recovery(blocked=(error.reason,))
-    return replace(found, findings=tuple(planner.findings()))
+        recovery = Recovery(blocked=(error.reason,))
+    return replace(recovery, findings=tuple(planner.findings()))
 
 
 @dataclass(frozen=True)
@@ -59,24 +59,24 @@ class _Planner:
 
     @cached_property
     def stores(self) -> Mapping[tuple[HostName | None, str], ScannedStore]:
-        return {(host, mon.name): mon for host, one in self.scans.items() for mon in one.mons}
+        return {(host, mon.name): mon for host, scan in self.scans.items() for mon in scan.mons}
 
-    def store(self, one: CountedMon) -> ScannedStore:
-        absent = ScannedStore(name=one.mon.name, problem="it was not found")
-        return self.stores.get((one.mon.host, one.mon.name), absent)
+    def store(self, counted: CountedMon) -> ScannedStore:
+        absent = ScannedStore(name=counted.mon.name, problem="it was not found")
+        return self.stores.get((counted.mon.host, counted.mon.name), absent)
 
     @cached_property
     def mons(self) -> tuple[CountedMon, ...]:
         return tuple(
-            CountedMon(one.mon, MonState.UNREADABLE, problem)
-            if one.state in census.SURVIVED and (problem := self.store(one).problem)
-            else one
-            for one in census.count(self.facts)
+            CountedMon(counted.mon, MonState.UNREADABLE, problem)
+            if counted.state in census.SURVIVED and (problem := self.store(counted).problem)
+            else counted
+            for counted in census.count(self.facts)
         )
 
     @property
     def has_begun(self) -> bool:
-        return any(one.begun for one in self.scans.values())
+        return any(scan.begun for scan in self.scans.values())
 
     @cached_property
     def osds(self) -> Sequence[tuple[HostName, ScannedOsd]]:
@@ -94,7 +94,7 @@ class _Planner:
     def unknown_mon_ips(self) -> list[str]:
         """Addresses of mons that ceph.conf has, and no host. They count if no monmap is left."""
         hosts = self.facts.hosts.values()
-        if any(one.mon.address for one in self.mons):
+        if any(counted.mon.address for counted in self.mons):
             return []
         words = (word for host in hosts for word in re.split(r"[,; ]", host.conf.mon_host))
         named = {endpoints.parse_ip_and_ports([word])[0] or word for word in words}
@@ -102,10 +102,10 @@ class _Planner:
         return sorted(filter(endpoints.is_address, named - ours))
 
     def findings(self) -> Iterator[str]:
-        for one in self.mons:
-            store = self.store(one)
+        for counted in self.mons:
+            store = self.store(counted)
             age = f" (version {store.version}, OSD map {store.epoch})"
-            yield f"{one}{age if one.state in census.SURVIVED else ''}"
+            yield f"{counted}{age if counted.state in census.SURVIVED else ''}"
         if not self.mons:
             yield "no host has a mon's store"
         yield from (f"{name} is unreachable" for name in self.unreachable_hosts)
@@ -119,8 +119,8 @@ class _Planner:
                 yield f"{osd.name} on {host} cannot be read: {osd.problem}"
 
     def resume(self) -> Recovery:
-        host = next(name for name, one in self.scans.items() if one.begun)
-        first = next((one.mon for one in self.mons if one.mon.host == host), None)
+        host = next(name for name, scan in self.scans.items() if scan.begun)
+        first = next((counted.mon for counted in self.mons if counted.mon.host == host), None)
         steps = tuple(self._start_steps(first)) if first else ()
         findings = ("the mons have a quorum, from a recovery that has not ended",)
         warnings = (losses.BACKUP_TOO_LATE,) if self.inputs.backup_made else ()
@@ -128,8 +128,8 @@ class _Planner:
 
     def recover(self) -> Recovery:
         remains = self._remains()
-        for name in sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
-            raise choice.wrong_name(name)
+        if wrong := sorted(filter(self._is_wrongly_called_lost, self.inputs.lost)):
+            raise choice.wrong_name(wrong[0])
         method = choice.choose(remains, self.inputs)
         if method is Method.START and not self.has_begun:
             raise RefusedError(
@@ -138,8 +138,8 @@ class _Planner:
             )
         if method is Method.START and len(self.mons) > 1:
             return Recovery()  # only the usual run is left
-        by_name = {one.mon.name: one for one in self.mons}
-        newest = next((by_name[one.mon] for one in choice.newest_first(remains.stores)), None)
+        by_name = {counted.mon.name: counted for counted in self.mons}
+        newest = next((by_name[store.mon] for store in choice.newest_first(remains.stores)), None)
         places = Places(spec=self.spec, facts=self.facts)
         first = self._readdressed(places, newest) if newest else self._new_mon(places)
         if first is None and places.doubt:
@@ -151,39 +151,43 @@ class _Planner:
             newest is not None and newest.state is MonState.MOVED,
             method is Method.REBUILD,
         )
-        found = (
+        recovery = (
             self._rebuild(first, outdated=newest is not None)
             if rebuilds
             else self._reduce(first, moved=moved, stopped=self.has_begun)
         )
-        absent = [one.name for one in self.mons if one.state is MonState.UNREACHABLE]
+        absent = [counted.name for counted in self.mons if counted.state is MonState.UNREACHABLE]
         if newest is None:
             absent += [
                 f"any mon on {host}" for host in (*self.unreachable_hosts, *self.unknown_mon_ips)
             ]
         fence = losses.of_absent_mons(absent, first, finds_it=not (moved or rebuilds))
-        return replace(found, warnings=(*found.warnings, *fence))
+        return replace(recovery, warnings=(*recovery.warnings, *fence))
 
     def _remains(self) -> choice.Remains:
         daemons = [mon for _, mon in self.facts.daemons(DaemonType.MON)]
         stores = [
             MonStore(
-                mon=one.mon.name,
-                node=_host(one.mon),
+                mon=counted.mon.name,
+                node=_host(counted.mon),
                 fsid="",
                 epoch=max(mon.monmap_epoch for mon in daemons),
-                commits=self.store(one).version,
-                osd_epoch=self.store(one).epoch,
+                commits=self.store(counted).version,
+                osd_epoch=self.store(counted).epoch,
                 members={other.mon.name: (other.mon.address, 0) for other in self.mons},
-                has_moved=one.state is MonState.MOVED,
+                has_moved=counted.state is MonState.MOVED,
             )
-            for one in self.mons
-            if one.state in census.SURVIVED
+            for counted in self.mons
+            if counted.state in census.SURVIVED
         ]
         return choice.Remains(
             stores=stores,
             scans=self.scans,
-            unknown={one.name: one.mon.host for one in self.mons if one.state in census.UNKNOWN},
+            unknown={
+                counted.name: counted.mon.host
+                for counted in self.mons
+                if counted.state in census.UNKNOWN
+            },
             unreachable=(*self.unreachable_hosts, *self.unknown_mon_ips),
             is_stretched=bool(self.spec.mon.stretch_cluster),
         )
@@ -193,31 +197,38 @@ class _Planner:
 
         A killed recovery may have removed the last trace of a lost mon or address.
         """
-        alive = {one.name for one in self.mons if one.state in census.SURVIVED}
+        alive = {counted.name for counted in self.mons if counted.state in census.SURVIVED}
         alive |= {osd.name for _, osd in self.osds if not osd.problem}
         if lost in alive:
             return not self.has_begun
-        if lost.startswith("mon.") and not self.has_begun and any(x.mon.address for x in self.mons):
+        if (
+            lost.startswith("mon.")
+            and not self.has_begun
+            and any(counted.mon.address for counted in self.mons)
+        ):
             aside = (name for host in self.facts.hosts.values() for name in host.removed_mons)
-            return lost.removeprefix("mon.") not in {*aside, *(x.mon.name for x in self.mons)}
+            return lost.removeprefix("mon.") not in {
+                *aside,
+                *(counted.mon.name for counted in self.mons),
+            }
         is_known = lost in self.unreachable_hosts or endpoints.is_address(lost)
         return not (is_known or lost.startswith(("mon.", "osd.")))
 
-    def _readdressed(self, places: Places, one: CountedMon) -> PlacedMon | None:
-        if one.state is MonState.INTACT:
-            return one.mon
-        address = places.address(self.facts.hosts[_host(one.mon)])
-        return replace(one.mon, address=address) if address and not places.doubt else None
+    def _readdressed(self, places: Places, counted: CountedMon) -> PlacedMon | None:
+        if counted.state is MonState.INTACT:
+            return counted.mon
+        address = places.address(self.facts.hosts[_host(counted.mon)])
+        return replace(counted.mon, address=address) if address and not places.doubt else None
 
     def _new_mon(self, places: Places) -> PlacedMon | None:
         """Place the mon that gets the rebuilt store.
 
         Prefer a host that had a mon, because clients know its address.
         """
-        for one in self.mons:
-            host = self.facts.hosts[_host(one.mon)] if one.mon.host in self.scans else None
-            if host and (found := places.place(one.mon.name, (), only=host)):
-                return found
+        for counted in self.mons:
+            host = self.facts.hosts[_host(counted.mon)] if counted.mon.host in self.scans else None
+            if host and (placed := places.place(counted.mon.name, (), only=host)):
+                return placed
         used = [name for host in self.facts.hosts.values() for name in host.removed_mons]
         return places.place(host_choice.next_daemon_ids(1, used)[0], ())
 
@@ -268,7 +279,7 @@ class _Planner:
         warnings = list(losses.of_rebuild(self.scans, self.inputs, outdated=outdated))
         if lost := ", ".join(name for name in self.inputs.lost if not name.startswith("mon.")):
             warnings.append(f"{lost}: never start an OSD again that has run longer than the others")
-        aside = join_limited([one.name for one in self.facts.hosts.values() if one.removed_mons])
+        aside = join_limited([host.name for host in self.facts.hosts.values() if host.removed_mons])
         if aside and not also:
             page = "docs/reference/recovery.md#what-a-rebuilt-mon-store-has"
             warnings.append(f"{aside} may have an older store; {page} says how to use it")
@@ -280,14 +291,16 @@ class _Planner:
             if (host.name, mon.id) != (first.host, first.name) and (mon.data or mon.running):
                 others.setdefault(host.name, []).append(mon.id)
         if others:
-            names = ", ".join(f"mon.{one} on {host}" for host, ids in others.items() for one in ids)
+            names = ", ".join(
+                f"mon.{mon_id} on {host}" for host, ids in others.items() for mon_id in ids
+            )
             hosts = {host: {"mons": ids} for host, ids in others.items()}
             yield RecoveryStep(StepKind.ASIDE, hosts, f"stop {names}, and put each folder aside")
 
     @property
     def _networks(self) -> Mapping[str, object]:
         ranges = {"public": self.spec.public_ranges, "cluster": self.spec.cluster_ranges}
-        return {"networks": {f"{name}_network": ",".join(found) for name, found in ranges.items()}}
+        return {"networks": {f"{name}_network": ",".join(cidrs) for name, cidrs in ranges.items()}}
 
     def _stop_step(self, kept: Sequence[ScannedOsd]) -> RecoveryStep:
         options = {"kept_osds": [osd.id for osd in kept], **self._networks}

@@ -14,14 +14,14 @@ from orchestrator.planning.recovery.choice import Method, RefusedError
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seen:
-    """What the nodes, the namespace and the backup tell.
+    """The facts that were gathered from the nodes, the namespace and the backup.
 
     - `scans`: the OSDs of each node that has answered
     - `fsid`, `mon_nodes`: the fsid and each mon's node, if the namespace or the backup knows them
     - `listed`: the mons in the namespace's ConfigMap, if that is there
     - `used`: the names that mons are known to have had
     - `damaged`: the mons whose stores cannot be read
-    - `unreachable`: the nodes that could not be looked at
+    - `unreachable`: the nodes that could not be scanned
     - `is_whole`: the namespace has its Secret and ConfigMap, and no recovery is unfinished
     - `unconfirmed_folder`: where the stores were looked for, if only the manifest names that place
     """
@@ -72,15 +72,17 @@ def plan(seen: Seen, inputs: RecoveryInputs) -> Recovery | Rebuild:
     inputs = replace(inputs, lost=(*inputs.lost, *(f"mon.{mon}" for mon in lost)))
     kept = _survivors(seen, ours, lost)
     missing = sorted(
-        (kept[0].members if kept else seen.mon_nodes).keys() - {one.mon for one in kept}
+        (kept[0].members if kept else seen.mon_nodes).keys() - {store.mon for store in kept}
     )
-    gone = {
+    without_store = {
         mon for mon in missing if seen.mon_nodes.get(mon) in seen.scans and mon not in seen.damaged
     }
     remains = choice.Remains(
         stores=kept,
         scans=seen.scans,
-        unknown={f"mon.{mon}": seen.mon_nodes.get(mon) for mon in missing if mon not in gone},
+        unknown={
+            f"mon.{mon}": seen.mon_nodes.get(mon) for mon in missing if mon not in without_store
+        },
         unreachable=seen.unreachable,
         is_stretched=seen.is_stretched,
     )
@@ -107,7 +109,9 @@ def _own_stores(seen: Seen) -> list[MonStore]:
     A store with epoch 0 was never in a quorum, and holds nothing.
     """
     has_osds = choice.newest_osd_map(seen.scans) > 0
-    filled = [one for one in seen.stores if one.epoch > 0 and not (has_osds and one.is_blank)]
+    filled = [
+        store for store in seen.stores if store.epoch > 0 and not (has_osds and store.is_blank)
+    ]
     fsids = sorted({store.fsid for store in filled})
     if seen.fsid and fsids and seen.fsid not in fsids:
         others = ", ".join(fsids)
@@ -128,8 +132,8 @@ def _lost_mons(seen: Seen, ours: Sequence[MonStore], inputs: RecoveryInputs) -> 
     }
     known = {*seen.used, *(mon for store in ours for mon in store.members)}
     named = [name for name in inputs.lost if name not in others]
-    for name in sorted(name for name in named if name.removeprefix("mon.") not in known):
-        raise choice.wrong_name(name)
+    if unknown := sorted(name for name in named if name.removeprefix("mon.") not in known):
+        raise choice.wrong_name(unknown[0])
     on_lost_nodes = {mon for mon in seen.listed if seen.mon_nodes.get(mon) in inputs.lost}
     return {name.removeprefix("mon.") for name in named} | on_lost_nodes
 
@@ -140,10 +144,10 @@ def _survivors(seen: Seen, ours: Sequence[MonStore], lost: set[str]) -> tuple[Mo
     A mon that was replaced leaves its folder behind. The newest monmap tells which count.
     """
     members = set(ours[0].members if ours else ()) - lost
-    found = tuple(store for store in ours if store.mon in members & set(seen.listed or members))
-    if len({store.mon for store in found}) < len(found):
+    stores = tuple(store for store in ours if store.mon in members & set(seen.listed or members))
+    if len({store.mon for store in stores}) < len(stores):
         raise RefusedError("two nodes have a store of the same mon; move the older folder away")
-    return found
+    return stores
 
 
 def _require_confirmed_folder(seen: Seen, lost: set[str]) -> None:
