@@ -75,13 +75,13 @@ def propose(inputs: Inputs, context: Context) -> Proposal:
         return NOTHING
     step = HostStep(
         phase=Phase.HOST_SERVICES,
-        changes=tuple(change for _, own in work for change, _ in own),
+        changes=tuple(change for _, pairs in work for change, _ in pairs),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
         services=tuple(
-            HostServices(host=host, services=tuple(service for _, service in own))
-            for host, own in work
+            HostServices(host=host, services=tuple(service for _, service in pairs))
+            for host, pairs in work
         ),
     )
     return Proposal(steps=(step,))
@@ -95,16 +95,16 @@ def _work_by_host(
         if host.skipped:
             continue
         work = tuple(
-            (change, one)
+            (change, desired)
             for service in host.services
             if service.name in _ASKED  # planning/budgets.py plans the budgets
             if not (
                 context.view.upgrade and supervisor.runs_image(host) and service.name in OF_IMAGE
             )
             for here in [host.name in busy or service.name in NAMESPACED]
-            for one in [_wanted_state(context, service, present=here)]
-            for seen in [_with_lost_users(context, service, one)]
-            if (change := change_of(host, seen, one, forbidden=off and host.name in busy))
+            for desired in [_wanted_state(context, service, present=here)]
+            for observed in [_with_lost_users(context, service, desired)]
+            if (change := change_of(host, observed, desired, forbidden=off and host.name in busy))
         )
         if work:
             yield host.name, work
@@ -130,11 +130,11 @@ def _wanted_csi_state(context: Context, *, present: bool) -> WantedService:
     setting is left out of the hash that detects configuration changes.
     """
     spec, cluster = context.spec, context.view.cluster
-    one = service_from_spec(spec, CSI, present=present)
-    if not one.settings.get("users"):
-        return one
-    own = {**one.settings, **csi_users.settings(spec, cluster)}
-    return replace(one, settings=own, reason=csi_users.describe_difference(spec, cluster))
+    desired = service_from_spec(spec, CSI, present=present)
+    if not desired.settings.get("users"):
+        return desired
+    settings = {**desired.settings, **csi_users.settings(spec, cluster)}
+    return replace(desired, settings=settings, reason=csi_users.describe_difference(spec, cluster))
 
 
 def _hosts_with_daemons(context: Context, outlook: Outlook) -> set[HostName]:
@@ -157,8 +157,8 @@ def service_from_spec(spec: CephClusterSpec, name: str, *, present: bool) -> Wan
     """
     asked, settings = _ASKED[name](spec)
     if not asked or not present:
-        found = {"as_found": True} if name == CRASH and not present else {}
-        return WantedService(name=name, present=False, settings=found)
+        off_settings = {"as_found": True} if name == CRASH and not present else {}
+        return WantedService(name=name, present=False, settings=off_settings)
     return WantedService(
         name=name, present=True, record=describe(service=name, **settings), settings=settings
     )
@@ -210,8 +210,8 @@ _ASKED = {
 
 
 def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
-    found = resources.for_daemon_type(spec, name)
-    amounts = {key: amount for key, amount in asdict(found).items() if amount}
+    limits = resources.for_daemon_type(spec, name)
+    amounts = {key: amount for key, amount in asdict(limits).items() if amount}
     amounts.pop("memory_request", None)
     return {"resources": amounts} if amounts else {}
 
@@ -219,14 +219,14 @@ def _limits(spec: CephClusterSpec, name: str) -> dict[str, object]:
 def change_of(
     host: Host, service: Service, desired: WantedService, *, forbidden: bool = False
 ) -> Change | None:
-    found = (
+    decision = (
         _setup_action(service, desired)
         if desired.present
         else _removal_action(service, forbidden=forbidden)
     )
-    if found is None:
+    if decision is None:
         return None
-    action, reason = found
+    action, reason = decision
     subject = Subject(Noun.SERVICE, service.name)
     differs = (
         records.compare(desired.record, service.described)[1] if action is Action.UPDATE else ()
@@ -282,11 +282,11 @@ def kept_items_note(service: Service, *, off: bool = False) -> str:
 
     For example, a file stays if it is older than the orchestrator's setup of the service.
     """
-    found = [one for one in service.stays if not off or one.startswith("/")]
-    if not found:
+    kept = [name for name in service.stays if not off or name.startswith("/")]
+    if not kept:
         return ""
-    was, stay = ("was", "stays") if len(found) == 1 else ("were", "stay")
-    return f"; {' and '.join(found)} {was} there before and {stay}"
+    was, stay = ("was", "stays") if len(kept) == 1 else ("were", "stay")
+    return f"; {' and '.join(kept)} {was} there before and {stay}"
 
 
 def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
@@ -300,7 +300,7 @@ def notices(spec: CephClusterSpec, hosts: Sequence[Host]) -> Iterator[Reason]:
     ]
     if any(program == MONITORS for _, program in lacking):
         yield UNSERVED
-    lacking = [one for one in lacking if one[1] != MONITORS]
+    lacking = [pair for pair in lacking if pair[1] != MONITORS]
     for host, program in lacking:
         if not supervisor.runs_image(host):
             text = f"{program} is not installed; install its package"
