@@ -1,4 +1,4 @@
-"""Holds the autoscaler from the first restart of an upgrade to its end.
+"""Pauses the PG autoscaler (`noautoscale`) from the first restart of an upgrade to its end.
 
 A new mgr may want other numbers of placement groups. They would split while OSDs restart, and each
 batch of OSDs would wait for that. A flag that an admin has set is not ours, and stays.
@@ -24,12 +24,12 @@ RELEASE = Change(action=Action.UNSET, subject=_SUBJECT, reason="the upgrade has 
 
 
 def is_held(cluster: Cluster | None) -> bool:
-    """Return whether the mons have the note that the flag is ours."""
+    """Return whether the mons' config-key store says that we have set `noautoscale`."""
     return cluster is not None and cluster.requests.autoscaler_hold is not None
 
 
 def with_hold(steps: Iterable[Step], facts: Facts) -> tuple[Step, ...]:
-    """Return the steps. The hold prepares each of them that upgrades a mon, mgr or OSD.
+    """Return the steps, with `noautoscale` set before each one that upgrades a mon, mgr or OSD.
 
     So an upgrade that is refused, paused or delayed sets nothing, and repairs need not wait.
     """
@@ -54,7 +54,10 @@ def _hold(step: Step) -> ConfigStep:
 
 
 def release_changes(view: View) -> Iterator[Change]:
-    """Without the versions of the daemons, or of the image, nobody knows of an open upgrade."""
+    """Yield the change that unsets our `noautoscale` after the upgrade.
+
+    While the versions of the daemons or of the image are unknown, the upgrade may still be open.
+    """
     is_target_known = not view.platform.has_one_image or target.image_version(view)
     is_known = view.cluster and view.cluster.versions and is_target_known
     if is_held(view.cluster) and is_known and view.upgrade is None:
@@ -64,7 +67,7 @@ def release_changes(view: View) -> Iterator[Change]:
 def notices(view: View) -> Iterator[Reason]:
     """Announce the splits that a higher default brings, while they can still be avoided."""
     cluster, upgrade = view.cluster, view.upgrade
-    if cluster is None or upgrade is None or any(x.name == _TARGET for x in cluster.config):
+    if cluster is None or upgrade is None or any(entry.name == _TARGET for entry in cluster.config):
         return
     *before, after = (
         releases.parse_version(text) in known_versions.MORE_PGS
@@ -81,11 +84,14 @@ def notices(view: View) -> Iterator[Reason]:
 
 
 def _upgrades_core(step: Step) -> bool:
-    return any(x.action is Action.UPGRADE and x.subject.noun in turns.CORE for x in step.changes)
+    return any(
+        change.action is Action.UPGRADE and change.subject.noun in turns.CORE
+        for change in step.changes
+    )
 
 
 def _lacks_flag(cluster: Cluster) -> bool:
-    """Mons that do not know the flag are upgraded first."""
+    """Return whether the flag must be set. Mons that do not know it are upgraded first."""
     mons = releases.count_daemons_by_version(cluster, DaemonType.MON)
     if not mons or not all(mon in known_versions.AUTOSCALER_FLAG for mon in mons):
         return False

@@ -28,16 +28,21 @@ _STABLE = 2
 
 
 def image_tag(spec: CephClusterSpec) -> Tag:
-    found = _TAG.fullmatch(spec.ceph_version.image)
-    return tuple(map(int, found[1].split("."))) if found else ()
+    match = _TAG.fullmatch(spec.ceph_version.image)
+    return tuple(map(int, match[1].split("."))) if match else ()
 
 
 def pinned_image(spec: CephClusterSpec, facts: Facts) -> Image | None:
     """Return what the manifest's image meant when it was first pulled. A tag may move later."""
     hosts = sorted(facts.hosts.values(), key=lambda host: not host.daemons_of(DaemonType.MON))
-    held = [host.containers for host in hosts if host.runtime.has_containers]
-    images = (*(one.image for one in held), *(one.pulled for one in held))
-    return next((one for one in images if one and one.is_called(spec.ceph_version.image)), None)
+    containers = [host.containers for host in hosts if host.runtime.has_containers]
+    images = (
+        *(of_host.image for of_host in containers),
+        *(of_host.pulled for of_host in containers),
+    )
+    return next(
+        (image for image in images if image and image.is_called(spec.ceph_version.image)), None
+    )
 
 
 def asked_version(spec: CephClusterSpec, facts: Facts) -> Tag:
@@ -45,8 +50,8 @@ def asked_version(spec: CephClusterSpec, facts: Facts) -> Tag:
     return (image and releases.parse_version(image.version)) or image_tag(spec)
 
 
-def matching(asked: Tag, found: Iterable[Version]) -> set[Version]:
-    return {one for one in found if one[: len(asked)] == asked}
+def matching(asked: Tag, candidates: Iterable[Version]) -> set[Version]:
+    return {version for version in candidates if version[: len(asked)] == asked}
 
 
 def versions(texts: Iterable[str]) -> set[Version]:
@@ -69,11 +74,17 @@ def newest_offered(asked: Tag, hosts: Iterable[Host]) -> Version | None:
     on the largest number of hosts. In a tie, the newest one up to the default release wins.
     """
     answers = (host.packages.offers for host in hosts if host.packages.offers)
-    found = [one for offers in answers for one in matching(asked, versions(offers.versions))]
+    offered = [
+        version for offers in answers for version in matching(asked, versions(offers.versions))
+    ]
     limits = (known_versions.DEFAULT, known_versions.NEWEST)
     return max(
-        set(found),
-        key=lambda one: (found.count(one), [one[0] <= limit for limit in limits], one),
+        set(offered),
+        key=lambda version: (
+            offered.count(version),
+            [version[0] <= limit for limit in limits],
+            version,
+        ),
         default=None,
     )
 
@@ -87,9 +98,11 @@ def upgrade_version(spec: CephClusterSpec, facts: Facts) -> Version | None:
     asked = asked_version(spec, facts)
     hosts = [host for host in facts.hosts.values() if host.daemons]
     running = versions(daemon.version for host in hosts for daemon in host.daemons)
-    kinds = {*releases.ALWAYS_UPGRADED, *(one.type for host in hosts for one in host.daemons)}
+    kinds = {*releases.ALWAYS_UPGRADED, *(daemon.type for host in hosts for daemon in host.daemons)}
     running |= {
-        one for kind in kinds for one in releases.count_daemons_by_version(facts.cluster, kind)
+        version
+        for kind in kinds
+        for version in releases.count_daemons_by_version(facts.cluster, kind)
     }
     if running == matching(asked, running):
         return None

@@ -14,13 +14,13 @@ def image_error(version_output: str, image: str, *, allow_unsupported: bool) -> 
 
     `version_output` is the output of `ceph --version` in the image.
     """
-    found = VERSION.search(version_output)
-    if found is None:
+    match = VERSION.search(version_output)
+    if match is None:
         return (
             f"no version of Ceph can be read from the image {image}: "
             f"{version_output[:200] or 'no answer'}"
         )
-    version = tuple(int(part) for part in found.groups())
+    version = tuple(int(part) for part in match.groups())
     text = ".".join(map(str, version))
     if version < OLDEST_IN_PODS:
         oldest = ".".join(map(str, OLDEST_IN_PODS))

@@ -65,7 +65,7 @@ class RankChange:
 
 
 def upgrade_obstacles(spec: CephClusterSpec, cluster: Cluster, part: Part) -> Iterator[Obstacle]:
-    """Hold the MDS back while a filesystem may not go down to the one rank of an upgrade."""
+    """Yield a blocker while a filesystem may not go down to one rank, as an upgrade needs."""
     for filesystem in cluster.filesystems or ():
         if any(f"mds.{name}" in part.waiting for name in filesystem.active):
             change = RankChange(

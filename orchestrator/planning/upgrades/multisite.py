@@ -27,7 +27,7 @@ _REMEDY = (
 def obstacles(
     spec: CephClusterSpec, cluster: Cluster, target: Version, lenient_zones: Collection[str]
 ) -> Iterator[Obstacle]:
-    """Hold the gateways back while one with peers would start without the option.
+    """Yield a blocker while a gateway with peer zones would start without the option.
 
     The gateways of `lenient_zones` get it from their manifests when they restart.
     """
@@ -52,7 +52,7 @@ def obstacles(
 
 
 def notices(view: View) -> Iterator[Reason]:
-    """Announce the option before the gateways have their turn, and remind of it afterwards."""
+    """Announce the option before the gateways are upgraded, and remind of it afterwards."""
     cluster, upgrade = view.cluster, view.upgrade
     if cluster is None:
         return
@@ -93,7 +93,10 @@ def _becomes_strict(cluster: Cluster, target: Version | None) -> bool:
 
 
 def _is_stored_for(entity: str, cluster: Cluster) -> bool:
-    """Look the option up as the mons do: the longest start of the name wins, and `global` last."""
+    """Return whether the option is on for this entity in the mons' config database.
+
+    As in Ceph, the longest section that the name starts with wins, and `global` comes last.
+    """
     stored = {setting.who: setting.value for setting in cluster.config if setting.name == OPTION}
     sections = (section for section in stored if f"{entity}.".startswith(f"{section}."))
     return is_on(stored.get(max(sections, key=len, default="global"), "false"))
@@ -102,5 +105,7 @@ def _is_stored_for(entity: str, cluster: Cluster) -> bool:
 def _is_in_use(facts: Facts, cluster: Cluster) -> bool:
     values = [setting.value for setting in cluster.config if setting.name == OPTION]
     for host in facts.hosts.values():
-        values += [own[OPTION].value for own in host.running_options.values() if OPTION in own]
+        values += [
+            options[OPTION].value for options in host.running_options.values() if OPTION in options
+        ]
     return any(map(is_on, values))

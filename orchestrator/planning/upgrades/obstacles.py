@@ -24,7 +24,7 @@ def pauses(annotations: Mapping[str, str], cluster: Cluster | None) -> Iterator[
 def pause_obstacles(
     annotations: Mapping[str, str], cluster: Cluster, kind: DaemonType
 ) -> Iterator[Obstacle]:
-    """Yield an obstacle for each pause that stops the upgrade of this daemon type."""
+    """Yield a blocker for each pause that stops the upgrade of this daemon type."""
     for before, remedy in pauses(annotations, cluster):
         if before not in ORDER[ORDER.index(kind) + 1 :]:
             text = f"the upgrade is paused before the next {kind}; to go on, {remedy}"

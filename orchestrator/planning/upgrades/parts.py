@@ -24,9 +24,11 @@ def is_outdated(daemon: Daemon, target_version: Version) -> bool:
 def without_version(kind: DaemonType, facts: Facts) -> list[str]:
     """Return the names of our running daemons on bare hosts that did not report their version."""
     ours = (
-        one for host, one in facts.daemons(kind) if one.record and not supervisor.runs_image(host)
+        daemon
+        for host, daemon in facts.daemons(kind)
+        if daemon.record and not supervisor.runs_image(host)
     )
-    return [one.name for one in ours if one.running and not one.version]
+    return [daemon.name for daemon in ours if daemon.running and not daemon.version]
 
 
 def died_before_upgrade(osd: Osd, view: View) -> bool:
@@ -39,8 +41,9 @@ def died_before_upgrade(osd: Osd, view: View) -> bool:
         return False
     target = releases.parse_version(view.upgrade.target)
     return any(
-        releases.parse_version(one.version) == target and osd.down_since < ended - one.elapsed
-        for ended, one in _durations(view.cluster, DaemonType.MON)
+        releases.parse_version(duration.version) == target
+        and osd.down_since < ended - duration.elapsed
+        for ended, duration in _durations(view.cluster, DaemonType.MON)
     )
 
 
@@ -53,9 +56,9 @@ def upgrade_progress(
     """
     dead = {f"osd.{osd.id}" for osd in cluster.osds if not osd.up and not osd.in_}
     ours = (daemon for host, daemon in facts.daemons(kind) if is_managed(host, daemon))
-    daemons = [one for one in ours if one.name not in dead]
-    waiting = [one.name for one in daemons if is_outdated(one, target_version)]
-    others = [one for one in daemons if not is_outdated(one, target_version)]
+    daemons = [daemon for daemon in ours if daemon.name not in dead]
+    waiting = [daemon.name for daemon in daemons if is_outdated(daemon, target_version)]
+    others = [daemon for daemon in daemons if not is_outdated(daemon, target_version)]
     listed = releases.count_daemons_by_version(cluster, kind)
     unseen = max(0, listed.total() - listed[target_version] - len(waiting))
     # Ceph lists services late, and for a while after they have stopped. It never lists NFS servers.
@@ -81,7 +84,7 @@ def _count_absent_daemons(
     if kind is not DaemonType.OSD:
         return max(0, len(expected) - reported_count)
     down = {str(osd.id) for osd in cluster.osds if osd.in_ and not osd.up}
-    return sum(one.id in down for one in expected)
+    return sum(daemon.id in down for daemon in expected)
 
 
 def _previous_duration(
@@ -89,7 +92,9 @@ def _previous_duration(
 ) -> Duration | None:
     recorded = _durations(cluster, kind)
     earlier = {
-        end: one for end, one in recorded if releases.parse_version(one.version) != target_version
+        end: duration
+        for end, duration in recorded
+        if releases.parse_version(duration.version) != target_version
     }
     return earlier[max(earlier)] if earlier else None
 

@@ -28,8 +28,8 @@ _VERSION = re.compile(r"(?:ceph version )?(\d+)\.(\d+)\.(\d+)")
 
 def parse_version(text: str) -> Version | None:
     """Return the version in a text that begins like `ceph version 19.2.3` or `19.2.3`, or None."""
-    found = _VERSION.match(text)
-    return (int(found[1]), int(found[2]), int(found[3])) if found else None
+    match = _VERSION.match(text)
+    return (int(match[1]), int(match[2]), int(match[3])) if match else None
 
 
 def format_version(version: tuple[int, ...]) -> str:
@@ -58,6 +58,6 @@ def count_daemons_by_version(cluster: Cluster | None, section: str) -> Counter[V
     listed = mapping_at(cluster.versions, name) if cluster else {}
     counts: Counter[Version] = Counter()
     for text, count in listed.items():
-        if (found := parse_version(str(text))) and isinstance(count, int):
-            counts[found] += count
+        if (version := parse_version(str(text))) and isinstance(count, int):
+            counts[version] += count
     return counts

@@ -1,7 +1,7 @@
 """Decides which daemons may be upgraded now, and which must keep their version.
 
-An upgrade has no plan steps of its own. This module only gives each daemon its `Turn`.
-The planner of each daemon type then restarts those that are due with its usual checks: mons
+An upgrade has no plan steps of its own. This module only gives each daemon a directive.
+The planner of each daemon type then restarts those that may upgrade, with its usual checks: mons
 must keep their quorum, and OSDs must pass `ceph osd ok-to-stop`.
 """
 
@@ -28,7 +28,7 @@ def mark_daemons_for_upgrade(
     lenient_zones: Collection[str] = (),
     passed: Collection[str] = (),
 ) -> View:
-    """Return a view of the facts that has the upgrade, if one is due, and each daemon's turn.
+    """Return a view of the facts with the pending upgrade, if any, and each daemon's directive.
 
     `lenient_zones` are the zones whose manifests accept the signatures of older gateways. Later
     types of daemons do not wait for the daemons in `passed`.
@@ -36,33 +36,37 @@ def mark_daemons_for_upgrade(
     view = View.of(facts)
     cluster, wanted = facts.cluster, target.desired_version(spec, facts)
     if wanted is None and facts.platform.has_one_image:
-        return _with_turns(view, _hold_for_unknown_image)
+        return _with_directives(view, _pin_for_unknown_image)
     if wanted is None:
         return view
     if cluster is None:
-        return _with_turns(view, lambda host, one: _hold_without_quorum(host, one, wanted))
-    found = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
-    if not any(_is_unfinished(part, facts, wanted) for part in found):
+        return _with_directives(
+            view, lambda host, daemon: _pin_without_quorum(host, daemon, wanted)
+        )
+    progress = [parts.upgrade_progress(kind, facts, cluster, wanted) for kind in ORDER]
+    if not any(_is_unfinished(part, facts, wanted) for part in progress):
         return view
     if spec.skip_upgrade_checks:
-        found = [replace(part, absent=0) for part in found]
-    unfinished = [part for part in found if part.left or part.absent]
-    due = (part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed})
-    current = next(due, unfinished[0])
+        progress = [replace(part, absent=0) for part in progress]
+    unfinished = [part for part in progress if part.left or part.absent]
+    pending = (
+        part for part in unfinished if part.unseen or part.absent or {*part.waiting} - {*passed}
+    )
+    current = next(pending, unfinished[0])
     of_gateways = multisite.obstacles(spec, cluster, wanted, lenient_zones)
     upgrade = Upgrade(
         sources=tuple(map(releases.format_version, sorted(set(_versions(facts)) - {wanted}))),
         target=releases.format_version(wanted),
-        parts=tuple(part for part in found if part.total),
+        parts=tuple(part for part in progress if part.total),
         current=current.type,
         obstacles=(
             *obstacles.pause_obstacles(annotations, cluster, current.type),
-            *obstacles.safety_obstacles(spec, cluster, current, begun=bool(found[0].upgraded)),
+            *obstacles.safety_obstacles(spec, cluster, current, begun=bool(progress[0].upgraded)),
             *(of_gateways if current.type is DaemonType.RGW else ()),
         ),
         osd_release=_osd_release(cluster, wanted),
     )
-    view = _with_turns(view, lambda host, daemon: _turn(host, daemon, upgrade, wanted))
+    view = _with_directives(view, lambda host, daemon: _directive(host, daemon, upgrade, wanted))
     return replace(view, upgrade=upgrade)
 
 
@@ -70,7 +74,9 @@ def is_image_ahead(facts: Facts) -> bool:
     """Return whether any mon, mgr or OSD runs a Ceph version that differs from the image's."""
     image = target.image_version(facts)
     running = {
-        one for kind in CORE for one in releases.count_daemons_by_version(facts.cluster, kind)
+        version
+        for kind in CORE
+        for version in releases.count_daemons_by_version(facts.cluster, kind)
     }
     return image is not None and bool(running - {image})
 
@@ -88,21 +94,22 @@ def _is_unfinished(part: Part, facts: Facts, wanted: Version) -> bool:
     - One of our daemons on a bare host did not report its version.
     """
     older = any(
-        one[0] < wanted[0] for one in releases.count_daemons_by_version(facts.cluster, part.type)
+        version[0] < wanted[0]
+        for version in releases.count_daemons_by_version(facts.cluster, part.type)
     )
-    silent = not all(host.reachable for host in facts.hosts.values())
+    has_unreachable = not all(host.reachable for host in facts.hosts.values())
     unknown = parts.without_version(part.type, facts)
-    return bool(part.waiting or (part.unseen and (older or silent or unknown)))
+    return bool(part.waiting or (part.unseen and (older or has_unreachable or unknown)))
 
 
-def _with_turns(view: View, decide: Callable[[Host, Daemon], Turn]) -> View:
+def _with_directives(view: View, decide: Callable[[Host, Daemon], Turn]) -> View:
     placed = ((host, daemon) for host in view.hosts.values() for daemon in host.daemons)
     return view.with_turns(
         {(host.name, daemon.name): decide(host, daemon) for host, daemon in placed}
     )
 
 
-def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Turn:
+def _pin_for_unknown_image(_host: Host, daemon: Daemon) -> Turn:
     """Forbid the restart of an MDS or gateway while the image's Ceph version is unknown.
 
     These daemons are reconciled separately from the cluster. Without this rule, they could
@@ -111,7 +118,7 @@ def _hold_for_unknown_image(_host: Host, daemon: Daemon) -> Turn:
     return Turn(held=bool(daemon.version) and daemon.type not in CORE)
 
 
-def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Turn:
+def _pin_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Turn:
     """Forbid the restart of a working daemon if the restart would upgrade it.
 
     This rule applies while Ceph does not answer, because the safe order of upgrades is then
@@ -124,7 +131,7 @@ def _hold_without_quorum(host: Host, daemon: Daemon, wanted: Version) -> Turn:
     return Turn(held=works and changes)
 
 
-def _turn(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Turn:
+def _directive(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Turn:
     if not parts.is_managed(host, daemon) or not parts.is_outdated(daemon, wanted):
         return Turn()
     if releases.parse_version(host.ceph_version) != wanted or daemon.left_alone:
@@ -134,7 +141,7 @@ def _turn(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Turn
         return Turn()  # its repair cannot wait
     # Bad cluster health does not block the upgrade of a daemon that is already down, because the
     # new version may fix that daemon.
-    stopped = any(not (down and one.transient) for one in upgrade.obstacles)
+    stopped = any(not (down and blocker.transient) for blocker in upgrade.obstacles)
     if daemon.type is upgrade.current and not stopped:
         return Turn(upgrade_to=upgrade.target)
     return Turn(held=True)
@@ -143,8 +150,8 @@ def _turn(host: Host, daemon: Daemon, upgrade: Upgrade, wanted: Version) -> Turn
 def _versions(facts: Facts) -> Iterator[Version]:
     for kind in ORDER:
         yield from releases.count_daemons_by_version(facts.cluster, kind)
-        own = (one for host, one in facts.daemons(kind) if parts.is_managed(host, one))
-        yield from filter(None, (releases.parse_version(one.version) for one in own))
+        managed = (daemon for host, daemon in facts.daemons(kind) if parts.is_managed(host, daemon))
+        yield from filter(None, (releases.parse_version(daemon.version) for daemon in managed))
 
 
 def _osd_release(cluster: Cluster, wanted: Version) -> str:

@@ -19,16 +19,16 @@ from orchestrator.shared import wording
 
 
 def propose(inputs: Inputs) -> Proposal:
-    """Report the upgrade's progress and obstacles, and give notices about versions."""
+    """Report the upgrade's progress and blockers, and give notices about versions."""
     if inputs.location.is_refused:
         return NOTHING
     spec, view = inputs.spec, inputs.views.usable
-    obstacles = view.upgrade.obstacles if view.upgrade else ()
+    blockers = view.upgrade.obstacles if view.upgrade else ()
     return Proposal(
         upgrade=None if inputs.packages.stops_upgrade else view.upgrade,
         blocked=tuple(
-            Reason(code=obstacle.code, message=obstacle.message, transient=obstacle.transient)
-            for obstacle in obstacles
+            Reason(code=blocker.code, message=blocker.message, transient=blocker.transient)
+            for blocker in blockers
         ),
         leads=True,
         notices=(
@@ -56,7 +56,7 @@ def waiting_reasons(plan: Plan, facts: Facts) -> Iterator[Reason]:
 
 
 def _causes(upgrade: Upgrade, facts: Facts) -> Iterator[str]:
-    part = next(one for one in upgrade.parts if one.type is upgrade.current)
+    part = next(part for part in upgrade.parts if part.type is upgrade.current)
     for host, daemon in facts.daemons(part.type):
         if daemon.name not in part.waiting:
             continue

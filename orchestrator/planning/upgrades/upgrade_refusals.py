@@ -23,14 +23,14 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     if wanted is None:
         return
     if cluster and running == {wanted}:
-        is_new_build = _has_no_mon_the_image(facts)
-        found = _refuse_if_unhealthy(spec, cluster, running, wanted) if is_new_build else None
+        is_new_build = _all_mons_need_new_image(facts)
+        reason = _refuse_if_unhealthy(spec, cluster, running, wanted) if is_new_build else None
     elif cluster and running:
-        found = _refuse_downgrade(max(running), wanted)
+        reason = _refuse_downgrade(max(running), wanted)
         begun = wanted in (releases.count_daemons_by_version(cluster, DaemonType.MON) or running)
-        if found is None and not begun:
+        if reason is None and not begun:
             running.discard(wanted)  # a gateway may be ahead of the mons
-            found = (
+            reason = (
                 _refuse_if_previous_unfinished(cluster, running, wanted)
                 or _refuse_too_large_jump(min(running), wanted)
                 or _refuse_unsupported(spec, max(running), wanted)
@@ -42,15 +42,18 @@ def blocking_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
                 )
             )
     else:
-        found = _refuse_by_mon_versions(facts, wanted)
-    if found:
-        yield found
+        reason = _refuse_by_mon_versions(facts, wanted)
+    if reason:
+        yield reason
 
 
-def _has_no_mon_the_image(facts: Facts) -> bool:
-    """Two builds, such as 20.2.1-294 and 20.2.1-324, have one version. Only the images differ."""
+def _all_mons_need_new_image(facts: Facts) -> bool:
+    """Return whether the image of every mon differs from the wanted image.
+
+    This finds an upgrade between two builds of one version, such as 20.2.1-294 and 20.2.1-324.
+    """
     pods = [mon.pod_settings for _, mon in facts.daemons(DaemonType.MON)]
-    images = [{str(one.get("image", [""])[0]) for one in settings} for settings in pods]
+    images = [{str(variant.get("image", [""])[0]) for variant in settings} for settings in pods]
     return bool(images) and all(len(names) > 1 for names in images)
 
 
@@ -151,8 +154,10 @@ def _services_of_others(facts: Facts) -> Iterator[str]:
     For example, `ceph versions` may count three rbd-mirror daemons, while we manage only two.
     The upgrade would miss the third.
     """
-    daemons = ((host, one) for host in facts.hosts.values() for one in host.daemons)
-    ours = Counter(one.type.about.service for host, one in daemons if parts.is_managed(host, one))
+    daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
+    ours = Counter(
+        daemon.type.about.service for host, daemon in daemons if parts.is_managed(host, daemon)
+    )
     for name in facts.cluster.versions if facts.cluster else ():
         listed = releases.count_daemons_by_version(facts.cluster, name).total()
         are_replicas = (
