@@ -29,7 +29,7 @@ def steps(context: Context, osd_steps: Sequence[OsdStep]) -> Iterator[ConfigStep
     cluster = context.view.cluster
     if cluster is None or any(host.devices for step in osd_steps for host in step.hosts):
         return
-    users = {one.entity for one in cluster.auth}
+    users = {user.entity for user in cluster.auth}
     if OSD_CLEANER not in users:
         return
     yield removal(

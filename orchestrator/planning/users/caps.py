@@ -68,10 +68,17 @@ def plan_repairs(view: View, *, crashes: bool = False) -> Iterator[tuple[Change,
     if view.cluster is None:
         return
     ours = {**_wanted_caps_by_user(view), **({CRASH: CAPS[CRASH]} if crashes else {})}
-    for one in view.cluster.auth:
-        wanted = ours.get(one.entity)
-        if wanted and not _has_acceptable_caps(one, wanted) and not as_found.keeps_caps(view, one):
-            yield _change(one.entity, one.caps, wanted), User(entity=one.entity, caps=dict(wanted))
+    for user in view.cluster.auth:
+        wanted = ours.get(user.entity)
+        if (
+            wanted
+            and not _has_acceptable_caps(user, wanted)
+            and not as_found.keeps_caps(view, user)
+        ):
+            yield (
+                _change(user.entity, user.caps, wanted),
+                User(entity=user.entity, caps=dict(wanted)),
+            )
     yield from _lost_osd_users(view, view.cluster)
 
 
@@ -104,7 +111,7 @@ def _entities(cluster: Cluster | None) -> frozenset[str]:
 
 
 def _lost_osd_users(view: View, cluster: Cluster) -> Iterator[tuple[Change, User]]:
-    """Make the removed users of OSDs again. The next plan gives each OSD its changed key.
+    """Yield a repair for each OSD whose Ceph user was removed. The next plan delivers the key.
 
     An OSD that is down and out is left alone: an admin may be removing it by hand.
     """
@@ -148,7 +155,7 @@ def _wanted_caps_by_user(facts: Facts) -> dict[str, Mapping[str, str]]:
         for _, daemon in facts.daemons(kind)
         if daemon.record or (kind.about.kept and (daemon.data or daemon.running))
     }
-    known = {one.entity for one in facts.cluster.auth} if facts.cluster else set()
+    known = {user.entity for user in facts.cluster.auth} if facts.cluster else set()
     collectors = {
         csi_users.latest_generation(known, user): CAPS[user]
         for host in facts.hosts.values()
@@ -164,10 +171,10 @@ def _normalize_caps(caps: Mapping[str, str]) -> dict[str, str]:
 
     For example, Ceph treats `profile osd` and `allow profile osd` as equal.
     """
-    found = {service: cap.strip() for service, cap in caps.items() if cap.strip()}
+    stripped = {service: cap.strip() for service, cap in caps.items() if cap.strip()}
     return {
         service: cap.removeprefix("allow ") if "," not in cap and " profile " in f" {cap}" else cap
-        for service, cap in found.items()
+        for service, cap in stripped.items()
     }
 
 

@@ -40,8 +40,8 @@ def latest_generation(entities: Iterable[str], base: str) -> str:
     A key rotation creates a new user whose name ends in a generation number. For example,
     `client.x.2` is newer than `client.x.1` and `client.x`.
     """
-    found = key_generations.csi_users(entities, base)
-    return found[max(found)] if found else base
+    by_generation = key_generations.csi_users(entities, base)
+    return by_generation[max(by_generation)] if by_generation else base
 
 
 def rotation(spec: CephClusterSpec) -> dict[str, object]:
@@ -54,13 +54,15 @@ def rotation(spec: CephClusterSpec) -> dict[str, object]:
 
 
 def _generations(cluster: Cluster) -> list[dict[int, str]]:
-    names = [one.entity for one in cluster.auth]
+    names = [user.entity for user in cluster.auth]
     return [key_generations.csi_users(names, base) for base in ENTITIES]
 
 
 def _is_behind(spec: CephClusterSpec, cluster: Cluster) -> bool:
     wanted = spec.security.cephx.csi.key_generation
-    return bool(rotation(spec)) and any(max(one) < wanted for one in _generations(cluster) if one)
+    return bool(rotation(spec)) and any(
+        max(users) < wanted for users in _generations(cluster) if users
+    )
 
 
 def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
@@ -75,7 +77,9 @@ def _retired(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     return [
         users[number]
         for users in _generations(cluster)
-        for prior in [[one for one in users if one < max(policy.key_generation, *users)]]
+        for prior in [
+            [generation for generation in users if generation < max(policy.key_generation, *users)]
+        ]
         for number in prior[::-1][policy.keep_prior_key_count_max :]
     ]
 
@@ -125,8 +129,8 @@ def _ciphers(spec: CephClusterSpec, cluster: Cluster | None) -> list[str]:
     listed = spec.security.cephx.allowed_ciphers or ()
     if not listed and not _needs_new_key(spec, cluster):
         return []
-    found = {*(listed or TYPES), key_type(spec), *(cluster.ciphers if cluster else ())}
-    return [one for one in TYPES if one in found]
+    accepted = {*(listed or TYPES), key_type(spec), *(cluster.ciphers if cluster else ())}
+    return [cipher for cipher in TYPES if cipher in accepted]
 
 
 def _needs_new_key(spec: CephClusterSpec, cluster: Cluster | None) -> bool:
@@ -157,19 +161,19 @@ def _key_type_reason(spec: CephClusterSpec, cluster: Cluster) -> str:
             "with the wanted type are created, and the old ones stay for mounted volumes"
         )
     listed = spec.security.cephx.allowed_ciphers or ()
-    refused = [one for one in listed if one not in cluster.ciphers]
+    refused = [cipher for cipher in listed if cipher not in cluster.ciphers]
     return f"{ALLOWED} has {refused[0]}, and the mons refuse such keys" if refused else ""
 
 
 def _users(cluster: Cluster) -> list[AuthEntity]:
-    known = {one.entity: one for one in cluster.auth}
+    known = {user.entity: user for user in cluster.auth}
     names = (latest_generation(known, base) for base in ENTITIES)
     return [known[name] for name in names if name in known]
 
 
 def _users_with_wrong_key(spec: CephClusterSpec, cluster: Cluster) -> list[AuthEntity]:
     asked = spec.security.cephx.csi.key_type
-    return [one for one in _users(cluster) if asked and one.key_type not in {"", asked}]
+    return [user for user in _users(cluster) if asked and user.key_type not in {"", asked}]
 
 
 def _describe_users(users: Sequence[AuthEntity]) -> str:
@@ -191,10 +195,10 @@ def notices(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
     if not listed or cluster is None:
         return
-    surplus = [one for one in cluster.ciphers if one not in {*listed, key_type(spec)}]
+    surplus = [cipher for cipher in cluster.ciphers if cipher not in {*listed, key_type(spec)}]
     if surplus:
-        kept = ",".join(one for one in TYPES if one in listed)
-        users = [one.entity for one in cluster.auth if one.key_type in surplus]
+        kept = ",".join(cipher for cipher in TYPES if cipher in listed)
+        users = [user.entity for user in cluster.auth if user.key_type in surplus]
         text = (
             f"{ALLOWED} leaves out {surplus[0]}, but the mons still accept such keys, because "
             f"{pluralize(len(users), 'user has', 'users have')} one"

@@ -14,8 +14,8 @@ from orchestrator.planning.placement import host_choice
 
 def notices(facts: Facts) -> Iterator[Reason]:
     cluster = facts.cluster
-    silent = not all(host.reachable for host in facts.hosts.values())
-    if cluster is None or silent or not facts.platform.has_inventory:
+    has_unreachable = not all(host.reachable for host in facts.hosts.values())
+    if cluster is None or has_unreachable or not facts.platform.has_inventory:
         return
     kinds = (DaemonType.MGR, DaemonType.RGW)
     in_use = {kind.about.entity(daemon.id) for kind in kinds for _, daemon in facts.daemons(kind)}
