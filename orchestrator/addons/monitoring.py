@@ -38,7 +38,7 @@ _MGRS_AS_ONE = {
     "expr": f'max by (cluster) (scrape_samples_scraped{{job="{_MGR_JOB}"}} > bool 0)',
     "labels": {"job": "ceph"},
 }
-"""Ceph's rules call a silent target of the job `ceph` critical, but a standby need not answer."""
+"""Ceph's rules call a target of the job `ceph` critical if it is down, but a standby may be."""
 
 
 def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
@@ -46,8 +46,8 @@ def groups(cluster: CephCluster, facts: Facts) -> Iterator[Group]:
         hosts = (host for host in _members(cluster, facts) if not _has_own_exporter(host))
         ends = certificates.expiries(facts, certificates.of_dashboard(cluster.spec))
         yield Group(names=(EXPORTER,), addons=[_exporter(host, ends) for host in hosts])
-    if refused := tuple(_refusals(cluster, facts)):
-        yield Group(names=(PROMETHEUS, ALERTMANAGER), refused=refused)
+    if errors := tuple(_validation_errors(cluster, facts)):
+        yield Group(names=(PROMETHEUS, ALERTMANAGER), refused=errors)
         return
     chosen = _chosen(cluster, facts)
     peers = _addresses(chosen, ALERTMANAGER, facts)
@@ -76,7 +76,7 @@ def mgr_options(cluster: CephCluster, facts: Facts) -> Iterator[tuple[str, str]]
 
 
 def url(name: str, cluster: CephCluster, facts: Facts) -> str:
-    """Return that of the first host which answers, or ""."""
+    """Return the URL of this program on the first reachable host that runs it, or ""."""
     hosts = sorted(_chosen(cluster, facts), key=lambda host: not host.reachable)
     return addresses.url("http", addresses.of_host(hosts[0]), PORTS[name]) if hosts else ""
 
@@ -88,7 +88,7 @@ def targets(cluster: CephCluster, facts: Facts, job: str = "ceph") -> list[dict[
         {"cluster": str(facts.cluster.fsid if facts.cluster else "")},
     )
     port = module_options.ports(cluster.spec).get(PROMETHEUS, ("", 0))[1]
-    # Which mgrs a silent host has is unknown, and one may be active when it is back.
+    # Which mgrs an unreachable host has is unknown, and one may be active when it is back.
     mgrs = [
         wanted.endpoint(address, port)
         for name, address in hosts.items()
@@ -111,7 +111,9 @@ def _scraped(cluster: CephCluster, facts: Facts) -> dict[str, str]:
 
 
 def _addresses(hosts: Sequence[Host], name: str, facts: Facts) -> dict[str, str]:
-    known = ((one.name, addresses.of_host(one)) for one in hosts if one.reachable or one.address)
+    known = (
+        (host.name, addresses.of_host(host)) for host in hosts if host.reachable or host.address
+    )
     return wanted.with_silent_peers(known, name, facts)
 
 
@@ -128,11 +130,12 @@ def _members(cluster: CephCluster, facts: Facts) -> list[Host]:
 def _has_own_exporter(host: Host) -> bool:
     is_ours = any(addon.name == EXPORTER for addon in host.addons)
     return not is_ours and any(
-        one.port == PORTS[EXPORTER] and "node" in one.program for one in host.held_ports
+        held_port.port == PORTS[EXPORTER] and "node" in held_port.program
+        for held_port in host.held_ports
     )
 
 
-def _refusals(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
+def _validation_errors(cluster: CephCluster, facts: Facts) -> Iterator[Reason]:
     names, field = (
         addon_requests.prometheus_hosts(cluster.annotations),
         addon_requests.PROMETHEUS_HOSTS,
@@ -190,10 +193,10 @@ def _exporter(host: Host, ends: dict[str, str]) -> Addon:
 def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
     conf = f"{wanted.folder(ALERTMANAGER)}/alertmanager.yml"
     gossip = {name: wanted.endpoint(address, _GOSSIP_PORT) for name, address in peers.items()}
-    own = gossip.pop(host.name, "")
+    local_peer = gossip.pop(host.name, "")
     flags = (
         *(f"--config.file={conf}", f"--storage.path=/var/lib/ceph-{ALERTMANAGER}"),
-        f"--cluster.listen-address={own if gossip else ''}",
+        f"--cluster.listen-address={local_peer if gossip else ''}",
         *(f"--cluster.peer={peer}" for peer in gossip.values()),
     )
     nowhere = {"route": {"receiver": "nobody"}, "receivers": [{"name": "nobody"}]}
@@ -209,9 +212,9 @@ def _alertmanager(host: Host, peers: Mapping[str, str]) -> Addon:
 
 
 def _muted_checks(cluster: CephCluster) -> Iterator[dict[str, Any]]:
-    """The mgr also exports the health checks that are muted, and each would be an alert."""
-    for code, wish in cluster.spec.health_check.mute_health_warning.items():
-        if wish.policy == "mute":
+    """Yield the rules that drop muted health checks. The mgr exports them, so they would alert."""
+    for code, mute in cluster.spec.health_check.mute_health_warning.items():
+        if mute.policy == "mute":
             yield {
                 "source_labels": ["__name__", "name"],
                 "regex": f"ceph_health_detail;{re.escape(code)}",

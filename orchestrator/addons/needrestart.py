@@ -13,7 +13,10 @@ _PATH = "/etc/needrestart/conf.d/ceph-orchestrator.conf"
 
 
 def group(facts: Facts) -> Group:
-    """A daemon with a `unit` of its own is a container, which has its own libraries."""
+    """Return the add-on for each host that has needrestart and a daemon from packages.
+
+    A daemon with a `unit` of its own is a container, which has its own libraries.
+    """
     why = "it must not restart Ceph's daemons after an update of the host"
     addons = [
         Addon(name=NAME, host=host, reason=why, files={_PATH: wanted.render("needrestart.conf")})

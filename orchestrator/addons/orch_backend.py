@@ -36,10 +36,12 @@ def is_on(facts: Facts) -> bool:
 
 def _backend(facts: Facts) -> str:
     config = facts.cluster.config if facts.cluster else ()
-    return next((one.value for one in config if one.name == "mgr/orchestrator/orchestrator"), "")
+    return next(
+        (entry.value for entry in config if entry.name == "mgr/orchestrator/orchestrator"), ""
+    )
 
 
-def _refusals(facts: Facts) -> Iterator[Reason]:
+def _blockers(facts: Facts) -> Iterator[Reason]:
     yield from failed_modules.blocking_reasons(facts, "orchestrator", addon_requests.ORCH_BACKEND)
     if _backend(facts) not in {"", ORCH_MODULE}:
         text = f"`ceph orch` uses {_backend(facts)}; turn that off, "
@@ -48,10 +50,10 @@ def _refusals(facts: Facts) -> Iterator[Reason]:
 
 
 def group(cluster: CephCluster, facts: Facts) -> Group:
-    """The files stay until the module is off."""
+    """Return the add-on with the module's files for each mgr host. They stay until it is off."""
     if not (_is_asked(cluster) or is_on(facts)):
         return Group(names=(NAME,))
-    if _is_asked(cluster) and (refused := tuple(_refusals(facts))):
+    if _is_asked(cluster) and (refused := tuple(_blockers(facts))):
         return Group(names=(NAME,), refused=refused)
     files = {
         f"{_FOLDER}/module.py": wanted.source("orch_module.py"),
@@ -66,7 +68,10 @@ def group(cluster: CephCluster, facts: Facts) -> Group:
 
 
 def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
-    """A mgr reads its modules when it starts. Return the role that asks for that, if needed."""
+    """Return the role that requests a restart of the mgrs whose module files change, or {}.
+
+    A mgr reads its modules only when it starts.
+    """
     hosts = (addon.host for addon in addons if addon.name == NAME and is_on(facts))
     names = [mgr.name for host in hosts for mgr in host.daemons_of(DaemonType.MGR)]
     requests: list[dict[str, Any]] = [{StoredRequests.restarts.key(name): {}} for name in names]
@@ -74,10 +79,10 @@ def restarts(addons: Sequence[Addon], facts: Facts) -> dict[str, Any]:
 
 
 def switches(cluster: CephCluster, facts: Facts) -> Iterator[Change]:
-    """Yield the change that turns the module on or off, if one is due."""
+    """Yield the change that turns the module on or off, if that is needed."""
     asked = _is_asked(cluster)
     if {is_on(facts), _backend(facts) == ORCH_MODULE} == {asked} or (
-        asked and any(_refusals(facts))
+        asked and any(_blockers(facts))
     ):
         return
     yield Change(
@@ -103,10 +108,13 @@ def steps(cluster: CephCluster, layout: Layout, facts: Facts) -> Iterator[AddonS
 def snapshot(
     objects: Objects, facts: Facts, devices: Sequence[Decision], stamp: str
 ) -> dict[str, Any]:
-    """Return records by name. A host that does not answer gets none, and so keeps its last one."""
+    """Return the entries for the mons' config-key store that `ceph orch` shows, by name.
+
+    An unreachable host gets none, and so keeps its last one.
+    """
     rows, disks = (
         grouped([*roster.rows(facts), *roster.beside_daemons(facts)], lambda row: row.host),
-        grouped(devices, lambda one: one.host),
+        grouped(devices, lambda decision: decision.host),
     )
     hosts = {
         f"host/{host.name}": {
@@ -126,7 +134,7 @@ def snapshot(
                 for row in rows.get(host.name, ())
                 if row.name not in host.containers.unmanaged  # Ceph would want their whole specs
             ],
-            "devices": [_device(host, one, facts) for one in disks.get(host.name, ())],
+            "devices": [_device(host, decision, facts) for decision in disks.get(host.name, ())],
         }
         for host in facts.hosts.values()
         if host.reachable

@@ -47,46 +47,51 @@ def propose(inputs: Inputs) -> Proposal:
     if view.platform.has_services or layout.admin_host is None:
         return Proposal(notices=ignored)
     groups = list(_groups(objects, view)) if view.cluster else []
-    own = _present_work(layout, groups, objects, view) if view.cluster else NOTHING
-    own = replace(own, notices=(*ignored, *own.notices))
+    proposal = _present_work(layout, groups, objects, view) if view.cluster else NOTHING
+    proposal = replace(proposal, notices=(*ignored, *proposal.notices))
     if coming := new_daemons.with_own_ports(inputs.outlook.new_daemons, inputs.spec, layout.mons):
         refused = {name for group in groups if group.refused for name in group.names}
-        return _with_later_work(own, refused, objects, new_daemons.with_daemons(view, coming))
-    return own
+        return _with_later_work(proposal, refused, objects, new_daemons.with_daemons(view, coming))
+    return proposal
 
 
 def _groups(objects: Objects, facts: Facts) -> Iterator[Group]:
-    """Yield all groups. The new add-ons of one keep their ports from those of the next."""
-    promised: dict[HostName, list[HeldPort]] = {}
+    """Yield all groups. The ports of one group's new add-ons are reserved against later groups."""
+    reserved: dict[HostName, list[HeldPort]] = {}
     for asked in (
         *virtual_addresses.groups(objects, facts),
         *monitoring.groups(objects.cluster, facts),
         orch_backend.group(objects.cluster, facts),
         needrestart.group(facts),
     ):
-        yield (group := _with_missing_packages(_with_port_conflicts(asked, promised)))
-        for addon in (addon for addon in group.addons if not _found(addon)):
-            own = (HeldPort(port=port, daemon=addon.name, listens=False) for port in addon.ports)
-            promised.setdefault(addon.host.name, []).extend(own)
+        yield (group := _with_missing_packages(_with_port_conflicts(asked, reserved)))
+        for addon in (addon for addon in group.addons if not _installed(addon)):
+            addon_ports = (
+                HeldPort(port=port, daemon=addon.name, listens=False) for port in addon.ports
+            )
+            reserved.setdefault(addon.host.name, []).extend(addon_ports)
 
 
 def _with_later_work(
-    own: Proposal, refused: Collection[str], objects: Objects, view: View
+    proposal: Proposal, refused: Collection[str], objects: Objects, view: View
 ) -> Proposal:
-    """Add the changes and refusals that a later plan will have. `view` has the new daemons."""
+    """Add the changes and blockers that a later plan will have. `view` has the new daemons."""
     groups = [group for group in _groups(objects, view) if group.names[0] not in refused]
     work = (change for group in groups for part in _work(view, group) for change, _ in part)
     switches = () if view.cluster else orch_backend.switches(objects.cluster, view)
-    now = (change for step in own.steps for change in step.changes)
-    listed = {(change.subject, change.host) for change in (*now, *own.later)}
+    now = (change for step in proposal.steps for change in step.changes)
+    listed = {(change.subject, change.host) for change in (*now, *proposal.later)}
     later = (change for change in (*work, *switches) if (change.subject, change.host) not in listed)
     blocked = (why for group in groups for why in group.refused)
     notices = (notice for group in groups for notice in _closed_ports(group))
     return replace(
-        own,
-        later=(*own.later, *later),
-        blocked=(*own.blocked, *blocked),
-        notices=(*own.notices, *(notice for notice in notices if notice not in own.notices)),
+        proposal,
+        later=(*proposal.later, *later),
+        blocked=(*proposal.blocked, *blocked),
+        notices=(
+            *proposal.notices,
+            *(notice for notice in notices if notice not in proposal.notices),
+        ),
     )
 
 
@@ -107,7 +112,7 @@ def _present_work(
 
 
 def _without_effect(objects: Objects, facts: Facts) -> Iterator[Reason]:
-    children = ((one.key.kind, one.annotations) for one in objects.children)
+    children = ((child.key.kind, child.annotations) for child in objects.children)
     for kind, annotations in (("CephCluster", objects.cluster.annotations), *children):
         for name in (name for name in annotations if name in addon_requests.KINDS):
             if facts.platform.has_services or kind not in addon_requests.KINDS[name]:
@@ -116,27 +121,30 @@ def _without_effect(objects: Objects, facts: Facts) -> Iterator[Reason]:
                 yield Reason(code="AnnotationIgnored", message=text)
 
 
-def _found(addon: Addon) -> FoundAddon | None:
-    return next((one for one in addon.host.addons if one.name == addon.name), None)
+def _installed(addon: Addon) -> FoundAddon | None:
+    return next(
+        (installed for installed in addon.host.addons if installed.name == addon.name), None
+    )
 
 
 def _is_usable(view: View, host: Host) -> bool:
     return host.reachable and not any(view.turn(host, daemon).rest for daemon in host.daemons)
 
 
-def _with_port_conflicts(group: Group, promised: Mapping[HostName, Sequence[HeldPort]]) -> Group:
+def _with_port_conflicts(group: Group, reserved: Mapping[HostName, Sequence[HeldPort]]) -> Group:
     conflicts = [
-        ports.in_use(addon.host, addon.name, held, _port_field(addon, held.port))
+        ports.in_use(addon.host, addon.name, in_use, _port_field(addon, in_use.port))
         for addon in group.addons
-        for found in [_found(addon)]
-        for held in (*addon.host.held_ports, *promised.get(addon.host.name, ()))
-        if held.port in addon.ports and not (found and found.running and held.port in found.ports)
+        for installed in [_installed(addon)]
+        for in_use in (*addon.host.held_ports, *reserved.get(addon.host.name, ()))
+        if in_use.port in addon.ports
+        and not (installed and installed.running and in_use.port in installed.ports)
     ]
     return replace(group, addons=(), refused=conflicts) if conflicts else group
 
 
 def _port_field(addon: Addon, port: int) -> str:
-    """Name where a port is set. Those of monitoring are fixed, so only its rival's can change."""
+    """Return where the port is set. Monitoring's are fixed, so only the other user's can change."""
     fields = {"port": addon_requests.PORT, "secure_port": addon_requests.SECURE_PORT}
     return next((fields[key] for key in fields if addon.shown.get(key) == port), "the manifest")
 
@@ -146,11 +154,16 @@ def _queries(groups: Sequence[Group], view: View) -> Iterator[tuple[HostName, Or
 
     Debian and Ubuntu have all. An upgrade needs the hosts' one answer for Ceph's own packages.
     """
-    new = (one for group in groups for one in group.addons if one.packages and not _found(one))
-    for name, addons in grouped(() if view.upgrade else new, lambda one: one.host.name).items():
+    new = (
+        addon
+        for group in groups
+        for addon in group.addons
+        if addon.packages and not _installed(addon)
+    )
+    for name, addons in grouped(() if view.upgrade else new, lambda addon: addon.host.name).items():
         host = view.hosts[name]
         if _is_usable(view, host) and host.packages.manager == "dnf" and not host.packages.offers:
-            others = tuple(sorted({package for one in addons for package in one.packages}))
+            others = tuple(sorted({package for addon in addons for package in addon.packages}))
             yield name, Order(names=(), others=others, release=_release(host))
 
 
@@ -177,34 +190,34 @@ def _missing_text(addon: Addon) -> str:
 
 def _work(view: View, group: Group) -> tuple[list[Work], list[Work]]:
     """Return the work for the next step, and what follows."""
-    due = [
-        (change, one)
-        for one in group.addons
-        if _is_usable(view, one.host) and (change := _change(one))
+    pending = [
+        (change, addon)
+        for addon in group.addons
+        if _is_usable(view, addon.host) and (change := _change(addon))
     ]
-    early: list[Work] = [(change, addon) for change, addon in due if not addon.late]
-    late: list[Work] = [(change, addon) for change, addon in due if addon.late]
+    early: list[Work] = [(change, addon) for change, addon in pending if not addon.late]
+    late: list[Work] = [(change, addon) for change, addon in pending if addon.late]
     if early or any(addon.host.failed_in_run for addon in group.addons):
         return early, late
     return late, []
 
 
 def _change(addon: Addon) -> Change | None:
-    found, subject = _found(addon), Subject(Noun.SERVICE, addon.name)
+    installed, subject = _installed(addon), Subject(Noun.SERVICE, addon.name)
     change = Change(
         action=Action.CREATE, subject=subject, host=addon.host.name, reason=addon.reason
     )
     news = addon.news and f"; {addon.news}"
-    if found is None:
+    if installed is None:
         packages = f"; from the package {' and '.join(addon.packages)}" if addon.packages else ""
         return replace(change, reason=f"{addon.reason}{packages}{news}")
-    if found.record != addon.record:
-        text, differs = records.compare(addon.record, found.described)
+    if installed.record != addon.record:
+        text, differs = records.compare(addon.record, installed.described)
         return replace(change, action=Action.UPDATE, reason=text + news, differs=differs)
-    if found.drifted:
-        return replace(change, action=Action.REPAIR, reason="; ".join(found.drifted))
-    if addon.unit and not (found.running and found.enabled):
-        state = "not enabled" if found.running else found.state_text()
+    if installed.drifted:
+        return replace(change, action=Action.REPAIR, reason="; ".join(installed.drifted))
+    if addon.unit and not (installed.running and installed.enabled):
+        state = "not enabled" if installed.running else installed.state_text()
         return replace(
             change, action=Action.START, reason=f"{supervisor.addon_unit(addon.name)} is {state}"
         )
@@ -224,20 +237,20 @@ def _closed_ports(group: Group) -> Iterator[Reason]:
 def _outages(view: View, group: Group) -> Iterator[Reason]:
     yield from group.outages
     for addon in (addon for addon in group.addons if _is_usable(view, addon.host)):
-        if (found := _found(addon)) and found.not_serving:
-            text = f"{addon.name} runs and does not serve: {found.not_serving}"
+        if (installed := _installed(addon)) and installed.not_serving:
+            text = f"{addon.name} runs and does not serve: {installed.not_serving}"
             yield Reason(code="NotServing", host=addon.host.name, message=text, transient=True)
 
 
 def _removals(groups: Sequence[Group], objects: Objects, view: View) -> Iterator[Work]:
-    held = {name for group in groups if group.refused for name in group.names}
-    held |= virtual_addresses.of_unlisted(objects, view)
+    kept = {name for group in groups if group.refused for name in group.names}
+    kept |= virtual_addresses.of_unlisted(objects, view)
     placed = {(addon.host.name, addon.name) for group in groups for addon in group.addons}
     for host in (host for host in view.hosts.values() if _is_usable(view, host)):
-        for found in reversed(host.addons):  # by name, so an address goes before its proxy
-            if found.name not in held and (host.name, found.name) not in placed:
+        for installed in reversed(host.addons):  # by name, so an address goes before its proxy
+            if installed.name not in kept and (host.name, installed.name) not in placed:
                 subject, why = (
-                    Subject(Noun.SERVICE, found.name),
+                    Subject(Noun.SERVICE, installed.name),
                     "the manifest does not ask for it here",
                 )
                 yield (
@@ -250,11 +263,11 @@ def _step(work: Sequence[Work], layout: Layout, facts: Facts) -> AddonStep:
     hosts: dict[HostName, dict[str, Any]] = {}
     for change, addon in work:
         host = facts.hosts[change.host or HostName("")]
-        own = hosts.setdefault(host.name, {"addons_release": _release(host)})
+        variables = hosts.setdefault(host.name, {"addons_release": _release(host)})
         if addon:
-            own.setdefault("addons_wanted", []).append(addon.entry)
+            variables.setdefault("addons_wanted", []).append(addon.entry)
         else:
-            own.setdefault("addons_removed", []).append(change.subject.name)
+            variables.setdefault("addons_removed", []).append(change.subject.name)
     return AddonStep(
         changes=tuple(change for change, _ in work),
         fsid=layout.fsid,

@@ -23,7 +23,7 @@ from orchestrator.model.plan import Reason
 
 _KINDS = {"CephObjectStore": DaemonType.RGW, "CephNFS": DaemonType.NFS}
 _PROGRAMS = ("keepalived", "drain", "haproxy")
-_NFS_PATIENCE = 8
+_NFS_TIMEOUT = 8
 """Seconds for which the address stays with a server that restarts. A crashed one needs longer."""
 _HTTP_PORTS = frozenset({80, 81, 443, 488, 8008, 8009, 8080, 8118, 8123, 8443, 9000})
 """Red Hat's policy of SELinux lets haproxy listen on these, and connect to them."""
@@ -35,17 +35,25 @@ _SCRIPTS = "/usr/libexec/keepalived/ceph-orchestrator"
 
 def groups(objects: Objects, facts: Facts) -> Iterator[Group]:
     children = [child for kind in _KINDS for child in objects.of(kind) if not child.deleting]
-    asked = [_Address(one, facts) for one in children if addon_requests.address(one.annotations)]
-    for one in asked:
-        refused = tuple(one.refusals([other for other in asked if other is not one]))
-        addons = () if refused else tuple(one.addons())
+    asked = [
+        _Address(child, facts) for child in children if addon_requests.address(child.annotations)
+    ]
+    for address in asked:
+        refused = tuple(address.refusals([other for other in asked if other is not address]))
+        addons = () if refused else tuple(address.addons())
         yield Group(
-            names=_names(one.service), addons=addons, refused=refused, outages=tuple(one.outages())
+            names=_names(address.service),
+            addons=addons,
+            refused=refused,
+            outages=tuple(address.outages()),
         )
 
 
 def of_unlisted(objects: Objects, facts: Facts) -> set[str]:
-    """A resource that only leaves the manifest keeps its daemons, and so its address."""
+    """Return the names of the add-ons of resources that have left the manifest without a deletion.
+
+    Such a resource keeps its daemons, and so its address.
+    """
     return {
         name
         for kind, daemon_type in _KINDS.items()
@@ -65,7 +73,7 @@ def _is_confined(host: Host, name: str) -> bool:
     NoNewPrivileges forbids that, and in systemd's domain it can neither connect nor send VRRP.
     A unit that is set up keeps its form, because a new one would restart the NFS server.
     """
-    described = next((one.described for one in host.addons if one.name == name), None)
+    described = next((addon.described for addon in host.addons if addon.name == name), None)
     return "selinux" in described if described else host.system.selinux
 
 
@@ -116,23 +124,31 @@ class _Address:
     @cached_property
     def _fronts(self) -> list[Host]:
         """The hosts that may have the address. Without gateways, they would have nothing to do."""
-        named = [x for x in self.facts.hosts.values() if x.name in self._named and x.reachable]
+        named = [
+            host
+            for host in self.facts.hosts.values()
+            if host.name in self._named and host.reachable
+        ]
         return named if self._named and self._placed else [host for host, _ in self._placed]
 
     @cached_property
     def _hosts(self) -> list[Host]:
         """A gateway's host always has a proxy, which tells the others when to leave it alone."""
-        return list({x.name: x for x in (*self._fronts, *(x for x, _ in self._placed))}.values())
+        return list(
+            {
+                host.name: host for host in (*self._fronts, *(host for host, _ in self._placed))
+            }.values()
+        )
 
-    def _own(self, host: Host) -> str:
+    def _own_address(self, host: Host) -> str:
         """Return the host's own address in the network of the virtual one, with its prefix."""
         fixed = (text for text in host.addresses if text not in host.moving_addresses)
         return next(
-            (one for one in fixed if ip_address(self.address) in ip_interface(one).network), ""
+            (cidr for cidr in fixed if ip_address(self.address) in ip_interface(cidr).network), ""
         )
 
     def _addresses(self, hosts: Iterable[Host], program: str) -> Mapping[str, str]:
-        present = ((host.name, self._own(host).partition("/")[0]) for host in hosts)
+        present = ((host.name, self._own_address(host).partition("/")[0]) for host in hosts)
         return wanted.with_silent_peers(present, f"{program}.{self.service}", self.facts)
 
     @cached_property
@@ -151,14 +167,16 @@ class _Address:
     def _holders(self) -> list[Host]:
         begin = f"{self.address}/"
         return [
-            one
-            for one in self.facts.hosts.values()
-            if any(a.startswith(begin) for a in one.addresses)
+            host
+            for host in self.facts.hosts.values()
+            if any(a.startswith(begin) for a in host.addresses)
         ]
 
     def _is_set_up(self, host: Host) -> bool:
-        own = (one for one in host.addons if one.name == f"keepalived.{self.service}")
-        return any(one.described.get("address", self.address) == self.address for one in own)
+        installed = (addon for addon in host.addons if addon.name == f"keepalived.{self.service}")
+        return any(
+            addon.described.get("address", self.address) == self.address for addon in installed
+        )
 
     @property
     def _ports(self) -> dict[str, int]:
@@ -200,12 +218,12 @@ class _Address:
         for name in (name for name in self._named if name not in self.facts.hosts):
             yield f"{addon_requests.HOSTS} has {name}, which the inventory lacks"
         near = self._hosts or list(self.facts.hosts.values())
-        outside = [host for host in near if not self._own(host)]
+        outside = [host for host in near if not self._own_address(host)]
         if outside and (self._placed or outside == near):
             has = ", ".join(outside[0].addresses)
             yield f"it is in no network of {outside[0].name} ({has}); choose one that is"
-        networks = {ip_interface(own).network for own in map(self._own, near) if own}
-        if any(ip_address(self.address) in {one[0], one[-1]} for one in networks):
+        networks = {ip_interface(cidr).network for cidr in map(self._own_address, near) if cidr}
+        if any(ip_address(self.address) in {network[0], network[-1]} for network in networks):
             yield "that is the first or last address of its network; choose another"
         if self.child.annotations.get(adoption.DAEMONS):
             yield "adopted RGWs keep their own settings; remove it, and keep your proxy"
@@ -234,9 +252,10 @@ class _Address:
             yield Reason(code="NotServing", message=text, transient=True)
 
     def addons(self) -> Iterator[Addon]:
-        """A new address is first tried by one host, while the others go on with the old one.
+        """Yield the add-ons of all hosts, and mark those that must wait as `late`.
 
-        A later host waits until the others send to it, or it would take the address from them.
+        A new address is first tried by one host, while the others go on with the old one. A host
+        that joins later waits until the others send to it, or it would take the address from them.
         """
         is_new = not any(map(self._is_set_up, self.facts.hosts.values()))
         daemons = {host.name: daemon for host, daemon in self._placed}
@@ -312,7 +331,10 @@ class _Address:
         )
 
     def _drain(self, host: Host, gateway: str) -> Addon:
-        """The order of units does it, so every restart is covered, also one by hand."""
+        """Return the add-on that takes the host's RGW out of haproxy before each stop.
+
+        systemd's ordering of units triggers it, so it also covers a restart by hand.
+        """
         folder = wanted.folder(name := f"drain.{self.service}")
         given = {
             "socket": self._socket,
@@ -334,7 +356,7 @@ class _Address:
         )
 
     def _keepalived(self, host: Host, watched: str, sign: str) -> Addon:
-        name, own = f"keepalived.{self.service}", self._own(host)
+        name, cidr = f"keepalived.{self.service}", self._own_address(host)
         conf, run = f"{wanted.folder(name)}/keepalived.conf", f"ceph-{name}"
         reason, files = f"one host of {self.service} has the address {self.address}", {}
         confined, follow = _is_confined(host, name), ""
@@ -349,14 +371,14 @@ class _Address:
             "keepalived.conf",
             follow=follow,
             address=self.address,
-            prefix=own.partition("/")[2],
-            interface=host.interfaces[own],
+            prefix=cidr.partition("/")[2],
+            interface=host.interfaces[cidr],
             router=self.router,
             own=self._peers[host.name],
             peers=self._peers,
             multicast=multicast,
             sign=sign,
-            patience=3 if self.is_store else _NFS_PATIENCE,
+            patience=3 if self.is_store else _NFS_TIMEOUT,
         )
         unit = wanted.render(
             "unit",

@@ -16,7 +16,7 @@ from orchestrator.shared import arguments
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Addon:
-    """Most fields are options of the module `ceph_addon`.
+    """An add-on as it should be on a host. Most fields are options of the module `ceph_addon`.
 
     - `shown`: the settings that a plan names when they change
     - `news`: what a plan adds about the content of its Secrets, if that changes
@@ -43,8 +43,8 @@ class Addon:
 
     @property
     def record(self) -> str:
-        sources = (one for listed in self.given_files.values() for one in listed)
-        digests = [self.host.secrets.get(one.name, {}).get(one.key) for one in sources]
+        sources = (source for listed in self.given_files.values() for source in listed)
+        digests = [self.host.secrets.get(source.name, {}).get(source.key) for source in sources]
         given = {"its Secret": records.config_hash(digests=digests)[:6]} if digests else {}
         shown = {**self.shown, "hosts": " ".join(self.peers), **given}
         whole = records.config_hash(unit=self.unit, files=self.files, probe=self.probe, **given)
@@ -109,10 +109,16 @@ def endpoint(address: str, port: int) -> str:
 
 
 def with_silent_peers(peers: Iterable[tuple[str, str]], name: str, facts: Facts) -> dict[str, str]:
-    """A host that does not answer stays in the files that have it: it may be back at any time."""
-    silent = {host.name for host in facts.hosts.values() if not host.reachable}
-    alike = (one for host in facts.hosts.values() for one in host.addons if one.name == name)
+    """Return the peers' addresses by host, plus unreachable hosts that the add-on already has.
+
+    Such a host stays in the files, because it may be back at any time.
+    """
+    unreachable = {host.name for host in facts.hosts.values() if not host.reachable}
+    alike = (addon for host in facts.hosts.values() for addon in host.addons if addon.name == name)
     kept = [
-        (host, address) for one in alike for host, address in one.peers.items() if host in silent
+        (host, address)
+        for addon in alike
+        for host, address in addon.peers.items()
+        if host in unreachable
     ]
     return {str(host): address for host, address in sorted((*kept, *peers))}
