@@ -29,13 +29,13 @@ class Description:
 
 
 def describe(
-    seen: Facts, *, name: str, take_options: bool = False, variables: Collection[str] = ()
+    gathered: Facts, *, name: str, take_options: bool = False, variables: Collection[str] = ()
 ) -> Description:
     """Return manifests and notes for a running cluster, or why it cannot be adopted.
 
     `variables` has the names of all variables in the Ansible inventory.
     """
-    facts, cluster = cluster_hosts.drop_unrelated_hosts(seen), seen.cluster
+    facts, cluster = cluster_hosts.drop_unrelated_hosts(gathered), gathered.cluster
     refused = tuple(refusals.find_refusals(facts, take_options=take_options))
     if refused or cluster is None:
         return Description(refused=refused)
@@ -43,8 +43,10 @@ def describe(
     main = Document(kind="CephCluster", name=name, spec=spec, annotations=addons.of_cluster(facts))
     others = resources.describe_resources(facts, cluster)
     if cluster.cephadm:
-        main, *others = (running.placed(one, facts, cluster.cephadm) for one in (main, *others))
-    if refused := tuple(trial.cluster_refusals(main, seen)):
+        main, *others = (
+            running.placed(document, facts, cluster.cephadm) for document in (main, *others)
+        )
+    if refused := tuple(trial.cluster_refusals(main, gathered)):
         return Description(refused=refused)
     kept, left_out = trial.keep_exact_resources(main, others, facts)
     return Description(

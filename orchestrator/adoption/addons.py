@@ -7,12 +7,12 @@ from orchestrator.model.facts import Facts, FoundAddon
 
 def of_cluster(facts: Facts) -> Fields:
     servers, exporters = _by_host("prometheus", facts), _by_host("node-exporter", facts)
-    wishes = {
+    annotations = {
         addon_requests.PROMETHEUS_HOSTS: ", ".join(servers),
         addon_requests.HOST_METRICS: "true" if exporters else servers and "false",
         addon_requests.ORCH_BACKEND: _by_host("orch-backend", facts) and "true",
     }
-    return without_empty(**wishes)
+    return without_empty(**annotations)
 
 
 def of_store(name: str, facts: Facts) -> Fields:
@@ -21,7 +21,9 @@ def of_store(name: str, facts: Facts) -> Fields:
         addon_requests.PORT: "port",
         addon_requests.SECURE_PORT: "secure_port",
     }
-    fronts, gateways = (_by_host(f"{x}.rgw.{name}", facts).keys() for x in ("keepalived", "drain"))
+    fronts, gateways = (
+        _by_host(f"{program}.rgw.{name}", facts).keys() for program in ("keepalived", "drain")
+    )
     return ({addon_requests.HOSTS: ", ".join(fronts)} if fronts != gateways else {}) | {
         annotation: value
         for proxy in _by_host(f"haproxy.rgw.{name}", facts).values()
@@ -32,5 +34,8 @@ def of_store(name: str, facts: Facts) -> Fields:
 
 def _by_host(name: str, facts: Facts) -> dict[str, FoundAddon]:
     return {
-        host.name: one for host in facts.hosts.values() for one in host.addons if one.name == name
+        host.name: addon
+        for host in facts.hosts.values()
+        for addon in host.addons
+        if addon.name == name
     }

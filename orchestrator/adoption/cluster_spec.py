@@ -22,9 +22,9 @@ DAY_SECONDS = 24 * 60 * 60
 
 
 def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
-    stored = {one.name: one.value for one in cluster.config if one.who == "mgr"}
+    stored = {entry.name: entry.value for entry in cluster.config if entry.who == "mgr"}
     options = {**as_found.DEFAULTS, **stored}
-    mutes = {one.code: {"policy": "mute"} for one in cluster.mutes if one.sticky}
+    mutes = {mute.code: {"policy": "mute"} for mute in cluster.mutes if mute.sticky}
     spec = without_empty(
         cephVersion={"image": _image(facts, min(running_versions(cluster)))},
         dataDirHostPath="/var/lib/rook",
@@ -49,8 +49,8 @@ def build_spec(facts: Facts, cluster: Cluster, *, take_options: bool) -> Fields:
 
 def _image(facts: Facts, version: str) -> str:
     """Return the image of the mons. A digest gets a tag, which tells readers the release."""
-    found = (host.containers.image for host, _ in facts.daemons(DaemonType.MON))
-    name = next((one.name for one in found if one), f"quay.io/ceph/ceph:v{version}")
+    images = (host.containers.image for host, _ in facts.daemons(DaemonType.MON))
+    name = next((image.name for image in images if image), f"quay.io/ceph/ceph:v{version}")
     has_tag = ":" in name.partition("@")[0].rpartition("/")[2]
     return name if has_tag else name.replace("@", f":v{version}@")
 
@@ -96,8 +96,8 @@ def _options_to_preserve(
         )
     except SpecError:
         return  # the trial names the field
-    implied = {(one.section, one.name): one.value for one in wanted}
-    stored = {(one.who, one.name): one.value for one in cluster.config}
+    implied = {(setting.section, setting.name): setting.value for setting in wanted}
+    stored = {(entry.who, entry.name): entry.value for entry in cluster.config}
     for (section, name), value in implied.items():
         common = _common_value(facts, cluster, name) if section == "global" else ""
         present = common or stored.get((section, name), value)
@@ -114,9 +114,11 @@ def _count(facts: Facts, kind: DaemonType, count: int) -> Fields:
 
 
 def _modules(cluster: Cluster, options: Mapping[str, str]) -> Iterator[Fields]:
-    found = cluster.mgr_modules
-    for name in sorted({*found.enabled} - {*found.always_on, *modules.FIELDS, "cephadm"}):
-        if name in found.available:
+    mgr_modules = cluster.mgr_modules
+    for name in sorted(
+        {*mgr_modules.enabled} - {*mgr_modules.always_on, *modules.FIELDS, "cephadm"}
+    ):
+        if name in mgr_modules.available:
             yield {"name": name, "enabled": True}
     mode, active = options["mgr/balancer/mode"], _is_true(options["mgr/balancer/active"])
     if mode != "none":
@@ -144,8 +146,12 @@ def _monitoring(cluster: Cluster, options: Mapping[str, str]) -> Fields:
 
 
 def _crash_collector(facts: Facts, options: Mapping[str, str]) -> Fields:
-    services = (one for host in facts.hosts.values() if host.daemons for one in host.services)
-    on = any(one.name == "crash" and (one.enabled or one.running) for one in services)
+    services = (
+        service for host in facts.hosts.values() if host.daemons for service in host.services
+    )
+    on = any(
+        service.name == "crash" and (service.enabled or service.running) for service in services
+    )
     on |= any(map(supervisor.has_foreign_collector, facts.hosts.values()))
     days, rest = divmod(_number(options.get("mgr/crash/retain_interval", "")), DAY_SECONDS)
     return {"disable": not on, **without_empty(daysToRetain=0 if rest else days)}
@@ -156,10 +162,11 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
         return _common_value(facts, cluster, name)
 
     ranges = {
-        one: re.findall(r"[^,;\s]+", value(f"{one}_network")) for one in ("public", "cluster")
+        network: re.findall(r"[^,;\s]+", value(f"{network}_network"))
+        for network in ("public", "cluster")
     }
     ipv4, ipv6 = _is_true(value("ms_bind_ipv4") or "true"), _is_true(value("ms_bind_ipv6"))
-    secure = all(value(f"ms_{one}_mode") == "secure" for one in ("client", "cluster", "service"))
+    secure = all(value(f"ms_{role}_mode") == "secure" for role in ("client", "cluster", "service"))
     connections = without_empty(
         requireMsgr2=True,
         encryption=without_empty(enabled=secure),
@@ -176,7 +183,7 @@ def _network(facts: Facts, cluster: Cluster) -> Fields:
 
 def _common_value(facts: Facts, cluster: Cluster, name: str) -> str:
     """Return the value that all daemons have for a Ceph option, or "" if their values differ."""
-    stored = {one.who: one.value for one in cluster.config if one.name == name}
+    stored = {entry.who: entry.value for entry in cluster.config if entry.name == name}
     values = {
         file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
         for host in facts.hosts.values()
@@ -191,5 +198,5 @@ def _is_true(text: str) -> bool:
 
 def _number(text: str) -> int:
     """Return the whole number in a text such as `15.000000`. Return 0 for any other text."""
-    found = re.fullmatch(r"(\d+)(\.0*)?", text)
-    return int(found[1]) if found else 0
+    match = re.fullmatch(r"(\d+)(\.0*)?", text)
+    return int(match[1]) if match else 0

@@ -22,7 +22,10 @@ _OF_ONE_HOST = ("ansible_host", "ansible_connection")
 def is_needed(facts: Facts) -> bool:
     """Return whether the given inventory does not say all that a take-over needs."""
     keepers = {
-        one.keeper for host in facts.hosts.values() for one in host.other_clusters if one.running
+        other.keeper
+        for host in facts.hosts.values()
+        for other in host.other_clusters
+        if other.running
     }
     packaged = any(not mon.unit for _, mon in facts.daemons(DaemonType.MON))
     is_cephadm = "cephadm" in keepers or bool(facts.cluster and facts.cluster.cephadm)
@@ -35,12 +38,14 @@ def is_whole(facts: Facts) -> bool:
 
 
 def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> str:
-    """`given` has the variables of the known hosts, from an inventory in `folder`.
+    """Return the inventory as YAML.
+
+    `given` has the variables of the known hosts, from an inventory in `folder`.
 
     New hosts are reached like the first known one. Passwords are not copied.
     """
     every = facts.hosts.values()
-    engines = {str(one.name): one.containers.engine for one in every if one.containers.engine}
+    engines = {str(host.name): host.containers.engine for host in every if host.containers.engine}
     usual = {"ceph_runtime": next(iter(engines.values()), "podman")}
     if not (facts.cluster and facts.cluster.cephadm and is_whole(facts)):
         return yaml.safe_dump({"all": {"vars": usual}})
@@ -48,13 +53,13 @@ def text(facts: Facts, given: Mapping[str, Mapping[str, Any]], folder: str) -> s
     hosts = unsafe.mark_strings(running.hosts(facts, facts.cluster.cephadm))
     first = next((given[name] for name in (*hosts, *given) if name in given), {})
     shared = _picked(first, _LOGIN, folder)
-    for name, own in hosts.items():
+    for name, variables in hosts.items():
         known = _picked(given.get(name, {}), (*_LOGIN, *_OF_ONE_HOST), folder)
         if name in given and "ansible_host" not in known:
-            own.pop("ansible_host", None)
-        own |= {key: value for key, value in known.items() if value != shared.get(key)}
+            variables.pop("ansible_host", None)
+        variables |= {key: value for key, value in known.items() if value != shared.get(key)}
         if name in engines and engines[name] != usual["ceph_runtime"]:
-            own["ceph_runtime"] = engines[name]
+            variables["ceph_runtime"] = engines[name]
     whole = {"all": {"vars": {**usual, **shared}, "hosts": hosts}}
     return yaml.safe_dump(whole, sort_keys=False)
 

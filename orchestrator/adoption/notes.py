@@ -37,23 +37,23 @@ def as_markdown(
 
 
 def _unmanaged(facts: Facts, documents: Sequence[Document]) -> Iterator[str]:
-    described = {name for one in documents for name in one.daemons}
+    described = {name for document in documents for name in document.daemons}
     types = {"CephFilesystem": "mds", "CephObjectStore": "rgw"}
-    services = {f"{types.get(one.kind)}.{one.name}" for one in documents}
+    services = {f"{types.get(document.kind)}.{document.name}" for document in documents}
     described |= {row.name for row in roster.rows(facts) if row.service in services}
     for host in facts.hosts.values():
-        others = (one.name for one in host.daemons if not one.type.about.kept)
+        others = (daemon.name for daemon in host.daemons if not daemon.type.about.kept)
         if names := [
-            *(one for one in others if one not in described),
+            *(name for name in others if name not in described),
             *host.adoption.other_units,
             *host.containers.unmanaged,
         ]:
             yield f"{host.name}: {', '.join(names)}"
         if host.conf.present and not host.daemons:
             yield f"{host.name}: ceph.conf; update its mon_host yourself when mons move"
-    for one in documents:
-        if one.kind == "CephObjectStore":
-            yield f"object store {one.name}: realm, zone, and the present S3 users"
+    for document in documents:
+        if document.kind == "CephObjectStore":
+            yield f"object store {document.name}: realm, zone, and the present S3 users"
 
 
 def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
@@ -65,16 +65,16 @@ def _crush(facts: Facts, cluster: Cluster) -> Iterator[str]:
         yield f"{join_limited(buckets)}: in {place}; a new host gets there by `ceph_labels`"
     for name in sorted(DECIDING):
         hosts = [
-            one.name for one in facts.hosts.values() if file_options.values_by_section(one, name)
+            host.name for host in facts.hosts.values() if file_options.values_by_section(host, name)
         ]
-        if where := [*hosts, *(one.who for one in cluster.config if one.name == name)]:
+        if where := [*hosts, *(entry.who for entry in cluster.config if entry.name == name)]:
             yield f"`{name}` is set for {join_limited(where)}"
     yield "weights of OSDs, CRUSH rules, erasure code profiles and numbers of placement groups"
 
 
 def _disks(facts: Facts) -> Iterator[str]:
     for host in facts.hosts.values():
-        if osds := [f"osd.{one.id}" for one in host.osds_lvm if one.db or one.wal]:
+        if osds := [f"osd.{osd.id}" for osd in host.osds_lvm if osd.db or osd.wal]:
             yield (f"{join_limited(osds)}: names and sizes of the volumes for database and WAL")
 
 
@@ -89,5 +89,5 @@ def _options(facts: Facts, cluster: Cluster, main: Document) -> Iterator[str]:
             )
             staying.setdefault(why, []).append(option.name)
     yield from (f"in ceph.conf ({why}): {', '.join(names)}" for why, names in staying.items())
-    if stored := [one for one in cluster.config if one.name not in taken]:
+    if stored := [entry for entry in cluster.config if entry.name not in taken]:
         yield f"{pluralize(len(stored), 'option')} in the mons: see `ceph config dump`"

@@ -30,11 +30,15 @@ def find_refusals(facts: Facts, *, take_options: bool) -> Iterator[Reason]:
     yield from unreachable_host_reasons(facts)
     yield from shared_conf.refusals(facts)
     if others := [
-        one for host in facts.hosts.values() for one in _other_tools(host, facts.cluster)
+        blocker for host in facts.hosts.values() for blocker in _other_tools(host, facts.cluster)
     ]:
         yield from others
     elif unready := list(from_cephadm.refusals(facts)):
-        yield from (one for one in unready if not one.host or facts.hosts[one.host].reachable)
+        yield from (
+            blocker
+            for blocker in unready
+            if not blocker.host or facts.hosts[blocker.host].reachable
+        )
     elif facts.cluster is None:
         yield reason(
             "the mons have no quorum; bring it back first"
@@ -57,11 +61,13 @@ def _other_tools(host: Host, cluster: Cluster | None) -> Iterator[Reason]:
     of the cluster that we adopt. If its mons have no quorum, the fsid is unknown, and these
     daemons also cause a refusal.
     """
-    for one in host.other_clusters:
-        if cluster is None or one.running or one.fsid == cluster.fsid:
-            what = f"{one.fsid} ({one.path}: {', '.join(one.daemons)})".strip()
-            yield reason(KEEPERS[one.keeper].format(what), host.name)
-    ports = sorted({str(one.port) for one in host.mon_ports if one.program == "ceph-mon"})
+    for other in host.other_clusters:
+        if cluster is None or other.running or other.fsid == cluster.fsid:
+            what = f"{other.fsid} ({other.path}: {', '.join(other.daemons)})".strip()
+            yield reason(KEEPERS[other.keeper].format(what), host.name)
+    ports = sorted(
+        {str(listener.port) for listener in host.mon_ports if listener.program == "ceph-mon"}
+    )
     if ports and not host.other_clusters:
         text = f"a mon listens on port {' and '.join(ports)}, and no packaged unit has started it"
         yield reason(f"{text}; only Ceph's packaged units can be adopted", host.name)
@@ -95,8 +101,8 @@ def _host_problems(host: Host) -> Iterator[str]:
             f"{path} has an ExecStartPre, which the drop-in orchestrator.conf would reset; give "
             "the file a name that sorts later, such as site.conf"
         )
-    known = {str(one.id) for one in host.osds_lvm} | {
-        str(one.osd.id) for one in host.devices if one.osd
+    known = {str(osd.id) for osd in host.osds_lvm} | {
+        str(disk.osd.id) for disk in host.devices if disk.osd
     }
     for osd in host.daemons_of(DaemonType.OSD):
         if osd.running and osd.id not in known:

@@ -35,8 +35,8 @@ def describe_resources(facts: Facts, cluster: Cluster) -> list[Document]:
 
 def _block_pools(cluster: Cluster) -> Iterator[Document]:
     for pool in cluster.pools or ():
-        own = {"cephfs", "rgw", "mgr", "mgr_devicehealth"} & {*pool.applications}
-        if not own and not pool.name.startswith("."):
+        other_uses = {"cephfs", "rgw", "mgr", "mgr_devicehealth"} & {*pool.applications}
+        if not other_uses and not pool.name.startswith("."):
             more = without_empty(
                 application="rbd" not in pool.applications and next(iter(pool.applications), ""),
                 enableRBDStats=statistics.state_to_set(pool.name, PoolSpec(), cluster) is False,
@@ -45,7 +45,9 @@ def _block_pools(cluster: Cluster) -> Iterator[Document]:
 
 
 def _pool(pool: Pool, cluster: Cluster) -> Fields:
-    rule = next((one for one in cluster.crush_rules if one.name == pool.rule), CrushRule(name=""))
+    rule = next(
+        (rule for rule in cluster.crush_rules if rule.name == pool.rule), CrushRule(name="")
+    )
     chunks = {"dataChunks": pool.data_chunks, "codingChunks": pool.size - pool.data_chunks}
     return without_empty(
         failureDomain=rule.failure_domain,
@@ -61,26 +63,32 @@ def _pool(pool: Pool, cluster: Cluster) -> Fields:
 
 
 def _filesystems(facts: Facts, cluster: Cluster) -> Iterator[Document]:
-    pools = {one.name: {"name": one.name, **_pool(one, cluster)} for one in cluster.pools or ()}
-    for one in cluster.filesystems or ():
+    pools = {pool.name: {"name": pool.name, **_pool(pool, cluster)} for pool in cluster.pools or ()}
+    for filesystem in cluster.filesystems or ():
         daemons = tuple(
             daemon.name
             for host, daemon in facts.daemons(DaemonType.MDS)
-            if daemon.running and _filesystem_of(host, daemon, cluster) == one.name
-            if not (daemon.record and mds.belongs_to_filesystem(one.name, daemon.id))
+            if daemon.running and _filesystem_of(host, daemon, cluster) == filesystem.name
+            if not (daemon.record and mds.belongs_to_filesystem(filesystem.name, daemon.id))
         )
         spec = {
             "preservePoolNames": True,
-            "preserveFilesystemOnDelete": _stays([one.metadata_pool], cluster),
-            "metadataPool": pools.get(one.metadata_pool),
-            "dataPools": [pools.get(name) for name in one.data_pools],
-            "metadataServer": {"activeCount": one.max_mds, "activeStandby": one.standby_replay},
+            "preserveFilesystemOnDelete": _stays([filesystem.metadata_pool], cluster),
+            "metadataPool": pools.get(filesystem.metadata_pool),
+            "dataPools": [pools.get(name) for name in filesystem.data_pools],
+            "metadataServer": {
+                "activeCount": filesystem.max_mds,
+                "activeStandby": filesystem.standby_replay,
+            },
         }
-        yield Document(kind="CephFilesystem", name=one.name, spec=spec, daemons=daemons)
+        yield Document(kind="CephFilesystem", name=filesystem.name, spec=spec, daemons=daemons)
 
 
 def _stays(names: Collection[str], cluster: Cluster) -> bool:
-    """The pools of others outlive their resource. Ours say themselves whether they do."""
+    """Return whether these pools must outlive their resource.
+
+    Pools that others made always do. For ours, the owner marker says it.
+    """
     ours = tuple(pool for pool in cluster.pools or () if pool.name in names and pool.owner)
     return not ours or owners.must_preserve(ours)
 
@@ -91,9 +99,11 @@ def _filesystem_of(host: Host, daemon: Daemon, cluster: Cluster) -> str:
     A standby without `mds_join_fs` can serve any filesystem. It is assigned to the first
     filesystem.
     """
-    every = cluster.filesystems or ()
-    served = next((one.name for one in every if daemon.id in one.active), "")
-    return served or _option(host, daemon, cluster, "mds_join_fs") or every[0].name
+    filesystems = cluster.filesystems or ()
+    served = next(
+        (filesystem.name for filesystem in filesystems if daemon.id in filesystem.active), ""
+    )
+    return served or _option(host, daemon, cluster, "mds_join_fs") or filesystems[0].name
 
 
 def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
@@ -101,29 +111,31 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
 
     Each CephObjectStore gets the name of its zone.
     """
-    pools = {one.name: one for one in cluster.pools or ()}
+    pools = {pool.name: pool for pool in cluster.pools or ()}
     zones: dict[str, list[found_gateways.FoundGateway]] = {}
     for host, daemon in facts.daemons(DaemonType.RGW):
         gateway = found_gateways.read_gateway(host, daemon, cluster)
         if gateway.zone and gateway.daemon.running:
             zones.setdefault(gateway.zone, []).append(gateway)
-    for zone, found in zones.items():
+    for zone, zone_gateways in zones.items():
         *names, data = zone_pools.pool_names(zone)
         metadata = [_pool(pools[name], cluster) for name in names if name in pools]
-        foreign = [one for one in found if not found_gateways.is_made_here(one.daemon)]
-        daemons = tuple(one.daemon.name for one in foreign)
-        own = {} if foreign else found[0].daemon.described
-        added = (one.name for _, one in gateways.existing_gateways(zone, facts))
+        foreign = [
+            gateway for gateway in zone_gateways if not found_gateways.is_made_here(gateway.daemon)
+        ]
+        daemons = tuple(gateway.daemon.name for gateway in foreign)
+        described = {} if foreign else zone_gateways[0].daemon.described
+        added = (daemon.name for _, daemon in gateways.existing_gateways(zone, facts))
         spec = without_empty(
             preservePoolsOnDelete=_stays(names, cluster),
-            metadataPool=metadata and all(one == metadata[0] for one in metadata) and metadata[0],
+            metadataPool=metadata and all(pool == metadata[0] for pool in metadata) and metadata[0],
             dataPool=data in pools and _pool(pools[data], cluster),
             gateway=without_empty(
-                port=(foreign or found)[0].ports[0],
-                securePort=int(own.get("securePort", 0)),
-                sslCertificateRef=own.get(certificates.OF_GATEWAY),
+                port=(foreign or zone_gateways)[0].ports[0],
+                securePort=int(described.get("securePort", 0)),
+                sslCertificateRef=described.get(certificates.OF_GATEWAY),
                 instances=len({*daemons, *added}),
-                rgwConfig=_common_options(foreign) if foreign else _given_options(found),
+                rgwConfig=_common_options(foreign) if foreign else _given_options(zone_gateways),
             ),
         )
         yield Document(
@@ -135,13 +147,16 @@ def _object_stores(facts: Facts, cluster: Cluster) -> Iterator[Document]:
         )
 
 
-def _given_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
-    """Of our own gateways. They get their realm and zone group from the store's name."""
-    shared = _common_options(found).items()
+def _given_options(zone_gateways: list[found_gateways.FoundGateway]) -> dict[str, str]:
+    """Return the common options of gateways that we made, without those of the realm.
+
+    These gateways get their realm and zone group from the store's name.
+    """
+    shared = _common_options(zone_gateways).items()
     return {name: value for name, value in shared if name not in found_gateways.REALM_OPTIONS}
 
 
-def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
+def _common_options(zone_gateways: list[found_gateways.FoundGateway]) -> dict[str, str]:
     """Return the Ceph options that have the same value on all given RGW gateways.
 
     New gateways will need these options too. Only gateway-specific options count.
@@ -150,16 +165,16 @@ def _common_options(found: list[found_gateways.FoundGateway]) -> dict[str, str]:
     """
     return {
         name: value
-        for name, value in found[0].own_options.items()
+        for name, value in zone_gateways[0].own_options.items()
         if value and DIGEST_PREFIX not in value
-        if all(one.options.get(name) == value for one in found)
+        if all(gateway.options.get(name) == value for gateway in zone_gateways)
     }
 
 
 def _option(host: Host, daemon: Daemon, cluster: Cluster, name: str) -> str:
     if running := host.running_options.get(daemon.name, {}).get(name):
         return running.value
-    stored = {one.who: one.value for one in cluster.config if one.name == name}
+    stored = {entry.who: entry.value for entry in cluster.config if entry.name == name}
     return file_options.value_for(daemon, file_options.values_by_section(host, name), stored) or ""
 
 

@@ -29,14 +29,14 @@ def build_storage(facts: Facts, cluster: Cluster) -> Fields:
 
 
 def _devices(host: Host, cluster: Cluster) -> list[Fields]:
-    found = list(_osds(host, cluster))
-    counts = Counter(path for path, _ in found)
+    osds = list(_osds(host, cluster))
+    counts = Counter(path for path, _ in osds)
     return [
         without_empty(
             name=path,
             config=config | without_empty(osdsPerDevice=counts[path] > 1 and str(counts[path])),
         )
-        for path, config in sorted(dict(found).items())
+        for path, config in sorted(dict(osds).items())
     ]
 
 

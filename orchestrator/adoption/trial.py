@@ -42,16 +42,16 @@ def keep_exact_resources(
     notes = []
     # The list of disks may be long, and no resource depends on it.
     short = Document(kind=main.kind, name=main.name, spec={**main.spec, "storage": {}})
-    for one in resources:
-        twice = "another one has the same name" if (one.kind, one.name) in kept else ""
-        if why := twice or "; ".join(_objections(short, one, facts)):
-            notes.append(f"{one.kind} {one.spec.get('name', one.name)}: {why}")
+    for resource in resources:
+        twice = "another one has the same name" if (resource.kind, resource.name) in kept else ""
+        if why := twice or "; ".join(_mismatches(short, resource, facts)):
+            notes.append(f"{resource.kind} {resource.spec.get('name', resource.name)}: {why}")
         else:
-            kept[one.kind, one.name] = one
+            kept[resource.kind, resource.name] = resource
     return list(kept.values()), notes
 
 
-def _objections(main: Document, resource: Document, facts: Facts) -> Iterator[str]:
+def _mismatches(main: Document, resource: Document, facts: Facts) -> Iterator[str]:
     try:
         plans = _plan(facts, main, resource).resources.values()
     except SpecError as error:
@@ -87,4 +87,4 @@ def _first_run_message(change: Change) -> str:
 
 
 def _problems(error: SpecError) -> str:
-    return "; ".join(f"{one.path} {one.message}" for one in error.problems)
+    return "; ".join(f"{problem.path} {problem.message}" for problem in error.problems)

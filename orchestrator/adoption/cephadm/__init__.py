@@ -1,4 +1,4 @@
-"""Translates cephadm's specs into an inventory and manifests. It looks at no cluster."""
+"""Translates cephadm's specs into an inventory and manifests. It queries no cluster."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -14,9 +14,9 @@ from orchestrator.model import addon_requests
 from orchestrator.model.manifest import SpecError
 
 _COUNTS = {"mon": 5, "mgr": 2, "mds": 2, "rgw": 2, "rbd-mirror": 2}
-"""Those of cephadm for a service without a placement. Others get one daemon."""
+"""cephadm's default counts for a service without a placement. Other services get one daemon."""
 _MOST = {"mon": 9, "mgr": 5}
-"""Every cluster has these, and the manifest allows no more of them."""
+"""The highest counts that a manifest allows. Every cluster has these two services."""
 _SPARE_PORTS = (7480, 7481)
 _ALWAYS = (
     "Specs have no pools, users, exports, active MDS or release. Pools got three replicas here.",
@@ -34,37 +34,45 @@ class Translation:
 def translate(files: Mapping[str, str], name: str) -> Translation:
     hosts, services = specs.read(files)
     draft = _Draft(hosts)
-    managed = [one for one in services if not one.unmanaged or one.service_type in _MOST]
-    for one in (one for one in services if one.unmanaged):
-        fate = "it is managed here" if one in managed else "left out, as it is unmanaged"
-        draft.notes.append(f"{one.name}: {fate}")
+    managed = [
+        service for service in services if not service.unmanaged or service.service_type in _MOST
+    ]
+    for service in (service for service in services if service.unmanaged):
+        fate = "it is managed here" if service in managed else "left out, as it is unmanaged"
+        draft.notes.append(f"{service.name}: {fate}")
     usual = [Service(service_type=kind) for kind in ("mon", "mgr")]
     # An ingress follows the service that it stands before.
-    for service in (*usual, *sorted(managed, key=lambda one: one.service_type == "ingress")):
+    for service in (
+        *usual,
+        *sorted(managed, key=lambda service: service.service_type == "ingress"),
+    ):
         draft.add(service)
     nodes, refused = drive_groups.nodes(
-        [one for one in managed if one.service_type == "osd"], hosts
+        [service for service in managed if service.service_type == "osd"], hosts
     )
     spec = without_empty(
         dataDirHostPath="/var/lib/rook", **draft.spec, storage=without_empty(nodes=nodes)
     )
     main = Document(kind="CephCluster", name=name, spec=spec, annotations=draft.annotations)
-    every = (main, *draft.resources.values())
+    all_documents = (main, *draft.resources.values())
     inventory = {"all": {"hosts": {host.hostname: draft.variables(host) for host in hosts}}}
-    notes = "".join(f"- {note}\n" for note in (*_mistakes(every), *refused, *draft.notes, *_ALWAYS))
+    notes = "".join(
+        f"- {note}\n" for note in (*_mistakes(all_documents), *refused, *draft.notes, *_ALWAYS)
+    )
     return Translation(
         inventory=yaml.safe_dump(unsafe.mark_strings(inventory), sort_keys=False),
-        manifests=documents.as_yaml(*every),
+        manifests=documents.as_yaml(*all_documents),
         notes=f"# What the manifests do not say\n\n{notes}",
     )
 
 
-def _mistakes(every: Sequence[Document]) -> list[str]:
+def _mistakes(all_documents: Sequence[Document]) -> list[str]:
     try:
-        documents.parse(*every)
+        documents.parse(*all_documents)
     except SpecError as error:
         return [
-            f"Correct line {one.line} first: {one.path} {one.message}" for one in error.problems
+            f"Correct line {problem.line} first: {problem.path} {problem.message}"
+            for problem in error.problems
         ]
     return []
 
@@ -82,7 +90,7 @@ class _Draft:
     notes: list[str] = field(default_factory=list)
 
     def variables(self, host: Host) -> Fields:
-        self._lose(host.hostname, host.untranslated())
+        self._note_untranslated(host.hostname, host.untranslated())
         return host.variables()
 
     def add(self, service: Service) -> None:
@@ -105,7 +113,7 @@ class _Draft:
         elif not self._add_to_others(kind, hosts[:count], where, rest):
             self.notes.append(f"{service.name}: left out, as nothing here stands for it")
             return
-        self._lose(service.name, list(rest))
+        self._note_untranslated(service.name, list(rest))
 
     def _add_to_others(self, kind: str, hosts: Sequence[str], where: Fields, rest: Fields) -> bool:
         if kind in _MOST:
@@ -135,43 +143,46 @@ class _Draft:
             self.notes.append(f"{name}: it gets no address; of virtual_ips_list, choose one")
             return True
         backend, port = self.resources[name], rest.pop("frontend_port", None)
-        wishes = {addon_requests.ADDRESS: str(rest.pop("virtual_ip"))}
+        annotations = {addon_requests.ADDRESS: str(rest.pop("virtual_ip"))}
         daemons = backend.spec["server" if name.startswith("nfs.") else "gateway"]
         if name.startswith("nfs."):
             daemons |= {"port": port} if port else {}
         else:
             tls = [rest.pop(key, False) for key in ("ssl", "ssl_cert", "ssl_key")]
-            wishes |= self._frontend(backend, port, is_secure=any(tls))
+            annotations |= self._frontend(backend, port, is_secure=any(tls))
         is_apart = where != daemons.get("placement", {})
         if is_apart and hosts and name.startswith("rgw."):
-            wishes[addon_requests.HOSTS] = ", ".join(hosts)
+            annotations[addon_requests.HOSTS] = ", ".join(hosts)
         elif is_apart:
             self.notes.append(f"{name}: its address is on its own hosts, not those of the ingress")
-        self.resources[name] = replace(backend, annotations=wishes)
+        self.resources[name] = replace(backend, annotations=annotations)
         return True
 
     def _frontend(self, store: Document, port: object, *, is_secure: bool) -> dict[str, str]:
-        """Clients keep their port and their protocol. The gateways make room on these hosts."""
+        """Return the annotations with which clients keep their port and their protocol.
+
+        A gateway that has this port moves to another, because haproxy shares its host.
+        """
         gateway = store.spec["gateway"]
         if is_secure and "port" in gateway:
             gateway |= _ports(store.name, {"ssl": True, "rgw_frontend_port": gateway.pop("port")})
             self.notes.append(f"rgw.{store.name}: its RGWs speak HTTPS too, no longer HTTP")
-        key, wish = ("port", addon_requests.PORT)
+        key, annotation = ("port", addon_requests.PORT)
         if "securePort" in gateway:
-            key, wish = ("securePort", addon_requests.SECURE_PORT)
+            key, annotation = ("securePort", addon_requests.SECURE_PORT)
             secret = gateway["sslCertificateRef"]
             text = f"give its certificate as the Secret {secret}; port 80 serves plain HTTP too"
             self.notes.append(f"rgw.{store.name}: {text}")
         if port == gateway[key]:
             gateway[key] = _SPARE_PORTS[port == _SPARE_PORTS[0]]
             self.notes.append(f"rgw.{store.name}: its RGWs listen on port {gateway[key]}")
-        return {wish: str(port)} if port else {}
+        return {annotation: str(port)} if port else {}
 
     def _affinity(self, hosts: Sequence[str]) -> Fields:
         return {} if len(hosts) == len(self.hosts) else specs.on_hosts(hosts)
 
-    def _lose(self, owner: str, names: Sequence[str]) -> None:
-        """Only names, because values may be keys and passwords."""
+    def _note_untranslated(self, owner: str, names: Sequence[str]) -> None:
+        """Add a note with the names of these settings. Their values may be keys and passwords."""
         if names:
             self.notes.append(f"{owner}: not translated: {', '.join(names)}")
 
@@ -211,7 +222,7 @@ def _resource(service: Service, count: int, where: Fields, rest: Fields) -> Docu
 
 
 def _ports(store: str, rest: Fields) -> Fields:
-    """A gateway with only HTTPS gets no plain port unasked."""
+    """Take the gateway's port out of `rest`. One with only HTTPS gets no plain port."""
     if rest.pop("ssl", False):
         return {
             "securePort": rest.pop("rgw_frontend_port", 443),

@@ -34,15 +34,15 @@ def nodes(services: Sequence[Service], hosts: Sequence[Host]) -> tuple[list[Fiel
     for service in services:
         for name in service.placement.among(hosts):
             by_host.setdefault(name, []).append(service)
-    found, notes = [], []
-    for name, own in by_host.items():
+    entries, notes = [], []
+    for name, host_services in by_host.items():
         try:
-            found.append({"name": name, **_joined(list(map(_selection, own)))})
+            entries.append({"name": name, **_joined(list(map(_selection, host_services)))})
         except _NoCounterpartError as error:
             notes.append(f"{name} gets no disks, because of {error}; name them in spec.storage")
     for service in services:
         notes += (f"{service.name}: {text}" for text in _differences(service.settings()))
-    return found, notes
+    return entries, notes
 
 
 def _differences(settings: Fields) -> Iterator[str]:
@@ -52,7 +52,7 @@ def _differences(settings: Fields) -> Iterator[str]:
         yield "unlike in cephadm, a disk gets no OSD while its database or log has no device"
     selections = [settings.get(key) for key in ("data_devices", *_OTHER_DEVICES)]
     for name, text in _UNLIKE.items():
-        if any(isinstance(one, Mapping) and one.get(name) for one in selections):
+        if any(isinstance(selection, Mapping) and selection.get(name) for selection in selections):
             yield f"{text}; compare with `orchestrator devices`"
 
 
@@ -60,9 +60,11 @@ def _joined(selections: Sequence[Fields]) -> Fields:
     first, *others = selections
     if not others:
         return first
-    if all(one.keys() == {"devices"} for one in selections):
-        return {"devices": [device for one in selections for device in one["devices"]]}
-    configs = [dict(one.get("config", {})) for one in selections if "devices" not in one]
+    if all(selection.keys() == {"devices"} for selection in selections):
+        return {"devices": [device for selection in selections for device in selection["devices"]]}
+    configs = [
+        dict(selection.get("config", {})) for selection in selections if "devices" not in selection
+    ]
     kinds = [config.pop("rotational", "") for config in configs]
     is_plain = configs and configs[0].keys() <= {"wholeDisks", "encryptedDevice", *_CONFIG.values()}
     if is_plain and len(others) == 1 and sorted(kinds) == ["0", "1"] and configs[0] == configs[1]:
@@ -74,28 +76,39 @@ def _selection(service: Service) -> Fields:
     if service.placement.count or not service.placement.selects:
         raise _NoCounterpartError(f"the placement of {service.name}")
     given = service.settings().items()
-    rest = {x: v for x, v in given if v not in _USUAL.get(x, ()) and x not in _NOT_ABOUT_DISKS}
+    rest = {
+        key: value
+        for key, value in given
+        if value not in _USUAL.get(key, ()) and key not in _NOT_ABOUT_DISKS
+    }
     config, data = _settings(rest), rest.pop("data_devices", None)
     entries, filters = _entries(data), _filters(data)
-    own, chosen = [config | one.get("config", {}) for one in entries] or [config], dict[str, str]()
+    configs, chosen = (
+        [config | entry.get("config", {}) for entry in entries] or [config],
+        dict[str, str](),
+    )
     for key, use in _OTHER_DEVICES.items():
-        paths, found = [one["name"] for one in _entries(rest.get(key))], _filters(rest.get(key))
-        if found or 0 < len(paths) <= len(own):
+        paths, device_filters = (
+            [entry["name"] for entry in _entries(rest.get(key))],
+            _filters(rest.get(key)),
+        )
+        if device_filters or 0 < len(paths) <= len(configs):
             del rest[key]
-            chosen |= {filter_key(use, name): text for name, text in (found or {}).items()}
-            for place, one in enumerate(own if paths else ()):
-                one[f"{use}Device"] = paths[place * len(paths) // len(own)]
+            chosen |= {filter_key(use, name): text for name, text in (device_filters or {}).items()}
+            for place, device_config in enumerate(configs if paths else ()):
+                device_config[f"{use}Device"] = paths[place * len(paths) // len(configs)]
     if rest or (not entries and filters is None):
         raise _NoCounterpartError(f"{', '.join(rest) or 'data_devices'} in {service.name}")
     if entries:
         devices = [
-            without_empty(name=x["name"], config=one) for x, one in zip(entries, own, strict=True)
+            without_empty(name=entry["name"], config=device_config)
+            for entry, device_config in zip(entries, configs, strict=True)
         ]
         return without_empty(devices=devices, config=chosen)
     # The inventory of cephadm has no partitions.
     return {
         "useAllDevices": True,
-        "config": {**own[0], **(filters or {}), **chosen, "wholeDisks": "true"},
+        "config": {**configs[0], **(filters or {}), **chosen, "wholeDisks": "true"},
     }
 
 
@@ -114,8 +127,8 @@ def _settings(rest: Fields) -> dict[str, str]:
 def _entries(selection: object) -> list[Fields]:
     """Return the entries for `devices`, if the selection has nothing but paths."""
     match selection:
-        case {"paths": [*paths], **rest} if not rest and all(found := list(map(_entry, paths))):
-            return found
+        case {"paths": [*paths], **rest} if not rest and all(entries := list(map(_entry, paths))):
+            return entries
     return []
 
 
@@ -124,13 +137,16 @@ def _entry(path: object) -> Fields:
         case str():
             return {"name": path}
         case {"path": str(name), **rest} if rest.keys() <= {"crush_device_class"}:
-            own = without_empty(deviceClass=str(rest.get("crush_device_class") or ""))
-            return {"name": name, "config": own}
+            config = without_empty(deviceClass=str(rest.get("crush_device_class") or ""))
+            return {"name": name, "config": config}
     return {}
 
 
 def _filters(selection: object) -> dict[str, str] | None:
-    """Return None for what has no counterpart. To cephadm, even the text "0" means "rotates"."""
+    """Translate a device selection into filters. Return None if it has no counterpart.
+
+    To cephadm, even the text "0" for `rotational` means that the disk rotates.
+    """
     if not isinstance(selection, Mapping) or selection.keys() - {"all", *FILTERS}:
         return None
     texts = {key: str(selection[key]) for key in FILTERS if selection.get(key)}

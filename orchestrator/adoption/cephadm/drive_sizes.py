@@ -59,7 +59,7 @@ def _binary(number: Decimal, power: int) -> str:
 
 def megabytes(size: object) -> int | None:
     """Read the size of a database or a log. A bare number means bytes."""
-    if not (found := _VOLUME.fullmatch(str(size))):
+    if not (match := _VOLUME.fullmatch(str(size))):
         return None
-    power = _LETTERS.index(found[2].upper()) + 1 if found[2] else 0
-    return int(Decimal(found[1]) * 1024**power) >> 20 or None
+    power = _LETTERS.index(match[2].upper()) + 1 if match[2] else 0
+    return int(Decimal(match[1]) * 1024**power) >> 20 or None

@@ -18,12 +18,12 @@ _READ_FROM_DAEMONS = ("rgw_", "config")
 
 def hosts(facts: Facts, state: Cephadm) -> dict[str, Fields]:
     """Return the inventory's variables for each of cephadm's hosts."""
-    found = {}
+    variables = {}
     for name, host in state.hosts.items():
         known = from_cephadm.host_called(name, facts)
         spec = specs.Host(hostname=name, addr=host.address, labels=host.labels)
-        found[str(known.name) if known else name] = spec.variables()
-    return found
+        variables[str(known.name) if known else name] = spec.variables()
+    return variables
 
 
 def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
@@ -35,13 +35,16 @@ def placed(document: Document, facts: Facts, state: Cephadm) -> Document:
         return document
     every = (pair for host in facts.hosts.values() for pair in host.containers.services.items())
     services = {service for name, service in every if name in document.daemons}
-    own = {**document.spec[key], **without_empty(placement=_placement(services, facts, state))}
-    return replace(document, spec={**document.spec, key: own})
+    daemon_spec = {
+        **document.spec[key],
+        **without_empty(placement=_placement(services, facts, state)),
+    }
+    return replace(document, spec={**document.spec, key: daemon_spec})
 
 
 def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Fields:
     """Allow the hosts that the specs allow, and those where the daemons are."""
-    known = [specs.Host(hostname=name, labels=one.labels) for name, one in state.hosts.items()]
+    known = [specs.Host(hostname=name, labels=host.labels) for name, host in state.hosts.items()]
     try:
         rules = [
             specs.Placement.model_validate(state.services[name].placement) for name in services
@@ -53,12 +56,12 @@ def _placement(services: Collection[str], facts: Facts, state: Cephadm) -> Field
     chosen = (from_cephadm.host_called(name, facts) for rule in rules for name in rule.among(known))
     allowed = {str(host.name) for host in chosen if host}
     used = {
-        str(one.name)
-        for one in facts.hosts.values()
-        if {*services} & {*one.containers.services.values()}
+        str(host.name)
+        for host in facts.hosts.values()
+        if {*services} & {*host.containers.services.values()}
     }
     label = rules[0].label
-    if used <= allowed == {one.name for one in facts.hosts.values() if label in one.labels}:
+    if used <= allowed == {host.name for host in facts.hosts.values() if label in host.labels}:
         return specs.affinity({"key": label, "operator": "Exists"})
     return specs.on_hosts(sorted(allowed | used))
 
@@ -72,9 +75,9 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
             yield f"{name}: keeps running, and is neither moved, reconfigured nor upgraded"
         plain = kind in {"mon", "mgr", "mds", "rgw", "crash"}
         lost = (
-            one
-            for one in service.settings
-            if one in _KEPT or (plain and not one.startswith(_READ_FROM_DAEMONS))
+            setting
+            for setting in service.settings
+            if setting in _KEPT or (plain and not setting.startswith(_READ_FROM_DAEMONS))
         )
         if names := ", ".join(lost):
             yield f"{name}: its daemons keep {names}, and new ones do not get that"
@@ -85,7 +88,8 @@ def notes(cluster: Cluster, state: Cephadm) -> Iterator[str]:
     if admins := ", ".join(name for name, host in state.hosts.items() if "_admin" in host.labels):
         yield f"{admins}: the admin's keyring stays; the label _admin gives it to no further host"
     if any(
-        (one.name, one.value) == ("osd_memory_target_autotune", "true") for one in cluster.config
+        (entry.name, entry.value) == ("osd_memory_target_autotune", "true")
+        for entry in cluster.config
     ):
         yield "`osd_memory_target` stays as cephadm has tuned it; see `spec.resources`"
     yield "keyrings that cephadm has copied to hosts, and its tuned profiles, reach no new host"

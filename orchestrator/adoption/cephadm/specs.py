@@ -89,7 +89,7 @@ class Placement(_Model):
     def _names(cls, value: object) -> object:
         if not isinstance(value, list | tuple):
             return value
-        return [one.get("hostname") if isinstance(one, Mapping) else one for one in value]
+        return [entry.get("hostname") if isinstance(entry, Mapping) else entry for entry in value]
 
     @property
     def selects(self) -> bool:
@@ -97,7 +97,7 @@ class Placement(_Model):
 
     @property
     def named(self) -> list[str]:
-        """An entry may be `host:network=id`."""
+        """The host names in `hosts`, whose entries may look like `host:network=id`."""
         return [entry.partition("=")[0].partition(":")[0] for entry in self.hosts]
 
     def among(self, hosts: Sequence[Host]) -> list[str]:
@@ -128,10 +128,13 @@ class Service(_Model):
 
 
 def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
-    """As with `ceph orch apply`, a later spec of the same name wins. Errors quote no secret."""
-    found, problems = documents.read(files)
+    """Return the hosts and services in these files. Errors quote no secret.
+
+    As with `ceph orch apply`, a later spec of the same name wins.
+    """
+    parsed, problems = documents.read(files)
     hosts, services = dict[str, Host](), dict[str, Service]()
-    for document in found:
+    for document in parsed:
         raw = without_nulls({**document.raw, **mapping_at(document.raw, "spec")})
         fields = {key: value for key, value in raw.items() if key not in _REPORTS}
         try:
@@ -144,9 +147,9 @@ def read(files: Mapping[str, str]) -> tuple[list[Host], list[Service]]:
         except ValidationError as error:
             problems += (
                 document.problem(
-                    f"{'.'.join(map(str, one['loc']))}: {one['msg']}", _REMEDY, one["loc"]
+                    f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}", _REMEDY, detail["loc"]
                 )
-                for one in error.errors()
+                for detail in error.errors()
             )
     if not hosts and not problems:
         problems.append(
