@@ -17,40 +17,46 @@ METRIC = "ceph_orchestrator_audit_severity"
 METRIC_HELP = "The worst finding of a check: 0 none, 1 hint, 2 warning, 3 critical"
 _NOT_ASKED = Forecast(error="the PGs were not looked at")
 _HEALINGS = 1
-"""Recovery is worked out for so many losses of each level: those that leave the least room."""
+"""Recovery is worked out for so many losses of each level: those that leave the least space."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Audit:
-    """The findings, the worst first. `unknown` says what could not be judged."""
+    """The findings, the worst first. `unknown` says what could not be evaluated."""
 
     findings: tuple[Finding, ...]
     unknown: tuple[str, ...]
 
 
 def audit(facts: Facts, cluster: Cluster, ask: Ask = lambda _question: _NOT_ASKED) -> Audit:
-    """`ask` is called only if the rules of the pools leave a doubt."""
-    judge, levels, told = Judge(facts, cluster), survival.levels(cluster), _NOT_ASKED
+    """Run all checks. `ask` queries the PGs, only if the pools' CRUSH rules leave a doubt."""
+    evaluator, levels, forecast = Judge(facts, cluster), survival.levels(cluster), _NOT_ASKED
     losses = {
-        level: [judge.by_rules([part]) for part in judge.representatives(level)] for level in levels
+        level: [evaluator.by_rules([part]) for part in evaluator.representatives(level)]
+        for level in levels
     }
-    today, may_fill = judge.by_rules([]), _may_fill(cluster)
-    if may_fill or any(x.damage.may_stop or x.damage.doubt for own in losses.values() for x in own):
-        told = ask({"each": levels, "healings": _HEALINGS * may_fill})
-    if not told.error:
-        losses = {level: judge.each(level, told, ask) for level in levels}
-    seen = Seen(facts=facts, cluster=cluster, judge=judge, today=today, losses=losses)
-    findings = sorted(_findings(seen), key=lambda finding: -finding.severity)
-    every = [verdict for own in losses.values() for verdict in own]
-    return Audit(findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(every, told))))
+    today, may_fill = evaluator.by_rules([]), _may_fill(cluster)
+    if may_fill or any(
+        loss.damage.may_stop or loss.damage.doubt for results in losses.values() for loss in results
+    ):
+        forecast = ask({"each": levels, "healings": _HEALINGS * may_fill})
+    if not forecast.error:
+        losses = {level: evaluator.each(level, forecast, ask) for level in levels}
+    inputs = Seen(facts=facts, cluster=cluster, judge=evaluator, today=today, losses=losses)
+    findings = sorted(_findings(inputs), key=lambda finding: -finding.severity)
+    every = [result for results in losses.values() for result in results]
+    return Audit(findings=tuple(findings), unknown=tuple(dict.fromkeys(_unknown(every, forecast))))
 
 
 def severities(facts: Facts | None) -> dict[str, int]:
     """Return the value of the metric for each check, or nothing if Ceph has not answered."""
     if not (facts and facts.cluster and is_known(facts.cluster)):
         return {}
-    found = {one.check.name: one.severity for one in audit(facts, facts.cluster).findings[::-1]}
-    return {check.name: int(found.get(check.name, 0)) for check in CHECKS}
+    by_check = {
+        finding.check.name: finding.severity
+        for finding in audit(facts, facts.cluster).findings[::-1]
+    }
+    return {check.name: int(by_check.get(check.name, 0)) for check in CHECKS}
 
 
 def is_known(cluster: Cluster) -> bool:
@@ -58,35 +64,41 @@ def is_known(cluster: Cluster) -> bool:
 
 
 def _may_fill(cluster: Cluster) -> bool:
-    """If the smallest OSD could hold all data, no recovery can lack room."""
-    usage = [one for one in (cluster.osd_usage or {}).values() if one.size]
+    """Return whether a recovery might lack space. It cannot if the smallest OSD holds all data."""
+    usage = [osd for osd in (cluster.osd_usage or {}).values() if osd.size]
     if not usage:
         return cluster.osd_usage is not None
-    limit = cluster.full_ratios.get("backfillfull", 0) * min(one.size for one in usage)
-    return sum(one.used for one in usage) >= limit
+    limit = cluster.full_ratios.get("backfillfull", 0) * min(osd.size for osd in usage)
+    return sum(osd.used for osd in usage) >= limit
 
 
-def _findings(seen: Seen) -> Iterator[Finding]:
+def _findings(inputs: Seen) -> Iterator[Finding]:
     # In a cluster of ours, the finding's `field` stands in for the commands of cephadm.
-    is_ours = any(daemon.record for host in seen.facts.hosts.values() for daemon in host.daemons)
+    is_ours = any(daemon.record for host in inputs.facts.hosts.values() for daemon in host.daemons)
     foreign = ("ceph orch ",) if is_ours else ()
     for check in CHECKS:
-        for severity, own in grouped(check.find(seen), lambda found: found.severity).items():
-            commands = dict.fromkeys(command for found in own for command in found.commands)
+        for severity, problems in grouped(
+            check.find(inputs), lambda problem: problem.severity
+        ).items():
+            commands = dict.fromkeys(
+                command for problem in problems for command in problem.commands
+            )
             yield Finding(
                 check=check,
                 severity=Severity(severity),
-                evidence=tuple(dict.fromkeys(found.evidence for found in own)),
+                evidence=tuple(dict.fromkeys(problem.evidence for problem in problems)),
                 commands=tuple(command for command in commands if not command.startswith(foreign)),
-                affected=tuple(dict.fromkeys(name for found in own for name in found.affected)),
+                affected=tuple(
+                    dict.fromkeys(name for problem in problems for name in problem.affected)
+                ),
             )
 
 
-def _unknown(verdicts: list[LossVerdict], told: Forecast) -> Iterator[str]:
-    """What may stop or be lost is a finding already."""
-    if told.error and told is not _NOT_ASKED:
-        yield f"which PGs a loss hits, and whether there is capacity for them: {told.error}"
-    for verdict in verdicts:
-        if verdict.damage.healing and verdict.healing.unknown:
-            yield f"whether a recovery has enough capacity: {verdict.healing.unknown}"
-        yield from verdict.blind_spots
+def _unknown(results: list[LossVerdict], forecast: Forecast) -> Iterator[str]:
+    """Yield what could not be evaluated. What may stop or be lost is a finding already."""
+    if forecast.error and forecast is not _NOT_ASKED:
+        yield f"which PGs a loss hits, and whether there is capacity for them: {forecast.error}"
+    for result in results:
+        if result.damage.healing and result.healing.unknown:
+            yield f"whether a recovery has enough capacity: {result.healing.unknown}"
+        yield from result.blind_spots

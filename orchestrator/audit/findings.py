@@ -22,7 +22,11 @@ class Severity(IntEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Seen:
-    """`losses` has the verdicts of each level, the worst first. `today` is that for no loss."""
+    """The input of a check.
+
+    `losses` has the results of the single losses at each CRUSH level, the worst first. `today` is
+    the result without any loss.
+    """
 
     facts: Facts
     cluster: Cluster
@@ -32,7 +36,10 @@ class Seen:
 
 
 class Found(NamedTuple):
-    """`affected` has all names of a loss, of which the evidence may list only the first."""
+    """One problem that a check has found.
+
+    `affected` has all names of a loss, of which the evidence may list only the first.
+    """
 
     severity: Severity
     evidence: str

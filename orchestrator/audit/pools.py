@@ -11,15 +11,15 @@ from orchestrator.planning.osds import pg_counts
 from orchestrator.shared.wording import format_bytes, pluralize
 
 _PGS_FOR_EACH_OSD = 100  # mon_target_pg_per_osd
-_FILL_THAT_TELLS, _FILL_THAT_HURTS = 0.1, 0.5
-_LOSS_THAT_TELLS, _LOSS_THAT_HURTS = 0.1, 0.2
+_FILL_FOR_HINT, _FILL_FOR_WARNING = 0.1, 0.5
+_LOSS_FOR_HINT, _LOSS_FOR_WARNING = 0.1, 0.2
 
 
-def few_copies(seen: Seen) -> Iterator[Found]:
-    for pool in seen.cluster.pools or ():
-        present = redundancy.of_pool(pool, seen.cluster)
+def few_copies(inputs: Seen) -> Iterator[Found]:
+    for pool in inputs.cluster.pools or ():
+        present = redundancy.of_pool(pool, inputs.cluster)
         if (fatal := pool.size - (pool.data_chunks or 1) + 1) < remedies.COPIES:
-            has_data = redundancy.has_data(pool, seen.cluster)
+            has_data = redundancy.has_data(pool, inputs.cluster)
             severity = Severity.CRITICAL if fatal == 1 and has_data else Severity.WARNING
             shape = f"m={fatal - 1}" if pool.erasure_coded else f"size {pool.size}"
             text = f"pool {pool.name} has {shape}: {present.loss_text(redundancy.OSD)}"
@@ -32,12 +32,12 @@ def _new_profile(chunks: int) -> str:
     return remedies.ceph("osd", "erasure-code-profile", "set", f"k{chunks}m2", f"k={chunks}", "m=2")
 
 
-def low_min_size(seen: Seen) -> Iterator[Found]:
-    """In stretch mode, the mons set it."""
-    for pool in () if seen.cluster.tiebreaker else seen.cluster.pools or ():
+def low_min_size(inputs: Seen) -> Iterator[Found]:
+    """Yield the pools that accept writes without redundancy. In stretch mode, the mons decide."""
+    for pool in () if inputs.cluster.tiebreaker else inputs.cluster.pools or ():
         needed = pool.data_chunks or 1
         if pool.min_size <= needed < pool.size:
-            text = f"pool {pool.name}: {redundancy.of_pool(pool, seen.cluster).new_writes_text()}"
+            text = f"pool {pool.name}: {redundancy.of_pool(pool, inputs.cluster).new_writes_text()}"
             is_last = pool.erasure_coded and pool.size == needed + 1
             raised = (
                 _new_profile(needed) if is_last else remedies.set_pool(pool, "min_size", needed + 1)
@@ -45,57 +45,64 @@ def low_min_size(seen: Seen) -> Iterator[Found]:
             yield Found(Severity.WARNING, text, [*remedies.more_copies(pool), raised])
 
 
-def narrow_rule(seen: Seen) -> Iterator[Found]:
-    for alike in seen.judge.rules.alike:
-        level = remedies.wider_level(alike.pools[0], seen)
+def narrow_rule(inputs: Seen) -> Iterator[Found]:
+    for alike in inputs.judge.rules.alike:
+        level = remedies.wider_level(alike.pools[0], inputs)
         for pool in alike.pools if level else ():
             text = f"pool {pool.name} spreads by {alike.domain}, and could by {level}"
             severity = Severity.WARNING if level == redundancy.HOST else Severity.HINT
-            yield Found(severity, text, list(remedies.spread(pool, level, seen)))
+            yield Found(severity, text, list(remedies.spread(pool, level, inputs)))
 
 
-def too_many_pgs(seen: Seen) -> Iterator[Found]:
-    osds, replicas = pg_counts.osds_and_replicas(seen.cluster)
-    if replicas // osds > (limit := pg_counts.usual_limit(seen.cluster)):
+def too_many_pgs(inputs: Seen) -> Iterator[Found]:
+    osds, replicas = pg_counts.osds_and_replicas(inputs.cluster)
+    if replicas // osds > (limit := pg_counts.usual_limit(inputs.cluster)):
         text = f"each OSD has {replicas // osds} PGs, and Ceph's default limit is {limit}"
-        pools = sorted(seen.cluster.pools or (), key=lambda pool: -pool.pg_num)
-        fixed = (x for x in pools if x.parameters.get("pg_autoscale_mode") != "on")
+        pools = sorted(inputs.cluster.pools or (), key=lambda pool: -pool.pg_num)
+        fixed = (pool for pool in pools if pool.parameters.get("pg_autoscale_mode") != "on")
         commands = [remedies.set_pool(pool, "pg_autoscale_mode", "on") for pool in fixed]
         yield Found(Severity.WARNING, text, commands or ["ceph osd pool autoscale-status"])
 
 
-def too_few_pgs(seen: Seen) -> Iterator[Found]:
-    """Count as the autoscaler does: a pool gets the share of the PGs that it has of the disks."""
-    cluster, total = seen.cluster, seen.cluster.df.get("total_bytes", 0)
+def too_few_pgs(inputs: Seen) -> Iterator[Found]:
+    """Yield the pools with too few PGs for their data.
+
+    As in the autoscaler, a pool gets the share of the PGs that it has of the disks.
+    """
+    cluster, total = inputs.cluster, inputs.cluster.df.get("total_bytes", 0)
     osds, weights = rule_places.weighted(cluster), cluster.crush_weights
-    for alike in seen.judge.rules.alike if total and any(weights.values()) else ():
-        own = [osd for osd in osds if any(take.reaches(osd) for take in alike.takes)]
-        size = total * sum(weights.get(osd.id, 0) for osd in own) / sum(weights.values())
+    for alike in inputs.judge.rules.alike if total and any(weights.values()) else ():
+        pool_osds = [osd for osd in osds if any(take.reaches(osd) for take in alike.takes)]
+        size = total * sum(weights.get(osd.id, 0) for osd in pool_osds) / sum(weights.values())
         for pool in alike.pools if size else ():
-            ideal = pool.stored / (pool.data_chunks or 1) / size * len(own) * _PGS_FOR_EACH_OSD
+            ideal = (
+                pool.stored / (pool.data_chunks or 1) / size * len(pool_osds) * _PGS_FOR_EACH_OSD
+            )
             if ideal > pg_counts.AUTOSCALER_THRESHOLD * pool.pg_num:
                 wanted = 1 << int(ideal).bit_length() - 1
                 has = f"{format_bytes(pool.stored)} in {pluralize(pool.pg_num, 'PG')}"
                 text = f"pool {pool.name} has {has}, and needs {wanted}"
-                is_due = pool.parameters.get("pg_autoscale_mode") == "on"
-                severity = Severity.HINT if is_due else Severity.WARNING
+                is_autoscaled = pool.parameters.get("pg_autoscale_mode") == "on"
+                severity = Severity.HINT if is_autoscaled else Severity.WARNING
                 yield Found(severity, text, [remedies.set_pool(pool, "pg_num", wanted)])
 
 
-def imbalance(seen: Seen) -> Iterator[Found]:
-    """Writes stop when the fullest OSD is full. What the others have left then is lost."""
-    cluster, usage = seen.cluster, seen.cluster.osd_usage or {}
-    osds = (x for x in rule_places.weighted(cluster) if x.id in usage and usage[x.id].size)
-    for (_, kind), own in grouped(osds, lambda x: (x.location.get("root"), x.device_class)).items():
-        shares = {osd.id: usage[osd.id].used / usage[osd.id].size for osd in own}
-        fullest, size = max(shares, key=shares.__getitem__), sum(usage[x].size for x in shares)
+def imbalance(inputs: Seen) -> Iterator[Found]:
+    """Yield the device classes that lose capacity: writes stop when the fullest OSD is full."""
+    cluster, usage = inputs.cluster, inputs.cluster.osd_usage or {}
+    osds = (osd for osd in rule_places.weighted(cluster) if osd.id in usage and usage[osd.id].size)
+    for (_, kind), class_osds in grouped(
+        osds, lambda osd: (osd.location.get("root"), osd.device_class)
+    ).items():
+        shares = {osd.id: usage[osd.id].used / usage[osd.id].size for osd in class_osds}
+        fullest, size = max(shares, key=shares.__getitem__), sum(usage[osd].size for osd in shares)
         mean, most = sum(usage[osd].used for osd in shares) / size, shares[fullest]
-        if most >= _FILL_THAT_TELLS and (lost := 1 - mean / most) >= _LOSS_THAT_TELLS:
+        if most >= _FILL_FOR_HINT and (lost := 1 - mean / most) >= _LOSS_FOR_HINT:
             raw = format_bytes(lost * size * cluster.full_ratios.get("full", 1))
             text = (
                 f"osd.{fullest} is {most:.0%} full, the {kind or 'other'} OSDs {mean:.0%} on "
                 f"average: {raw} of raw capacity cannot be used"
             )
-            hurts = most >= _FILL_THAT_HURTS and lost >= _LOSS_THAT_HURTS
+            hurts = most >= _FILL_FOR_WARNING and lost >= _LOSS_FOR_WARNING
             commands = ["ceph balancer mode upmap", "ceph balancer on"]
             yield Found(Severity.WARNING if hurts else Severity.HINT, text, commands)

@@ -19,14 +19,16 @@ def set_pool(pool: Pool, name: str, value: object) -> str:
     return ceph("osd", "pool", "set", pool.name, name, value)
 
 
-def wider_level(pool: Pool, seen: Seen) -> str:
-    """Return the narrowest type of which one holds several copies, though there are enough."""
-    rule = redundancy.find_rule(pool.rule, seen.cluster)
+def wider_level(pool: Pool, inputs: Seen) -> str:
+    """Return a wider CRUSH bucket type over which the pool could spread its copies, or ""."""
+    rule = redundancy.find_rule(pool.rule, inputs.cluster)
     spread = redundancy.spread_of(rule)
     if rule is None or spread is None or rule.steps or pool.sure_chunks:
         return ""  # somebody has written this rule with care
-    osds, known = rule_places.weighted(seen.cluster), redundancy.LEVELS
-    for level in (x for x in seen.losses if x in known[known.index(spread.domain) + 1 :]):
+    osds, known = rule_places.weighted(inputs.cluster), redundancy.LEVELS
+    for level in (
+        level for level in inputs.losses if level in known[known.index(spread.domain) + 1 :]
+    ):
         take = rule_places.Take(
             root=rule.root, device_class=rule.device_class, levels=((pool.size, level),), copies=0
         )
@@ -35,8 +37,8 @@ def wider_level(pool: Pool, seen: Seen) -> str:
     return ""
 
 
-def spread(pool: Pool, level: str, seen: Seen) -> Iterator[str]:
-    if not (rule := redundancy.find_rule(pool.rule, seen.cluster)):
+def spread(pool: Pool, level: str, inputs: Seen) -> Iterator[str]:
+    if not (rule := redundancy.find_rule(pool.rule, inputs.cluster)):
         return
     classes = [rule.device_class] if rule.device_class else []
     name = "_".join((pool.name if pool.erasure_coded else rule.root, level, *classes))
@@ -56,10 +58,10 @@ def more_copies(pool: Pool) -> Iterator[str]:
         yield set_pool(pool, "size", COPIES)
 
 
-def survive(pool: Pool, seen: Seen) -> Iterator[str]:
+def survive(pool: Pool, inputs: Seen) -> Iterator[str]:
     """Yield what helps a pool that a single loss can stop."""
-    if level := wider_level(pool, seen):
-        yield from spread(pool, level, seen)
+    if level := wider_level(pool, inputs):
+        yield from spread(pool, level, inputs)
     yield from more_copies(pool)
     if pool.size == pool.min_size > (pool.data_chunks or 1) + 1:
         yield set_pool(pool, "min_size", pool.size - 1)

@@ -41,12 +41,16 @@ _INSECURE_OPTIONS = {
 """The value that is insecure, and the one that is not."""
 
 
-def flags(seen: Seen) -> Iterator[Found]:
-    """The flags of an open maintenance or upgrade were not left on."""
-    planned = {(one.bucket, "noout") for one in retirement.host_requests(seen.facts) if one.noout}
-    planned |= {("", autoscaler.FLAG)} if autoscaler.is_held(seen.cluster) else set()
-    for who, names in seen.cluster.osd_flags.items():
-        for flag in (x for x in names if x in _FLAGS and (who, x) not in planned):
+def flags(inputs: Seen) -> Iterator[Found]:
+    """Yield the flags that were left on. Those of an open maintenance or upgrade do not count."""
+    planned = {
+        (request.bucket, "noout")
+        for request in retirement.host_requests(inputs.facts)
+        if request.noout
+    }
+    planned |= {("", autoscaler.FLAG)} if autoscaler.is_held(inputs.cluster) else set()
+    for who, names in inputs.cluster.osd_flags.items():
+        for flag in (flag for flag in names if flag in _FLAGS and (who, flag) not in planned):
             name = "pause" if flag == "pauserd" else flag
             command = ceph("osd", "unset-group", name, who) if who else ceph("osd", "unset", name)
             yield Found(
@@ -54,7 +58,7 @@ def flags(seen: Seen) -> Iterator[Found]:
                 f"{name} is set{who and ' for '}{who}: {_FLAGS[flag]}",
                 ["ceph osd pool unset noautoscale" if flag == "noautoscale" else command],
             )
-    for pool in seen.cluster.pools or ():
+    for pool in inputs.cluster.pools or ():
         for name, (off, text) in redundancy.UNCHECKED.items():
             if pool.parameters.get(name) == off:
                 command = set_pool(pool, name, "crc32c" if name == "csum_type" else 0)
@@ -63,14 +67,14 @@ def flags(seen: Seen) -> Iterator[Found]:
                 )
 
 
-def faulty_version(seen: Seen) -> Iterator[Found]:
-    for version in sorted(releases.count_daemons_by_version(seen.cluster, "overall")):
+def faulty_version(inputs: Seen) -> Iterator[Found]:
+    for version in sorted(releases.count_daemons_by_version(inputs.cluster, "overall")):
         for text, fixed in version_warnings.faults(version):
             yield Found(Severity.WARNING, text, [_upgrade(fixed)])
 
 
-def mixed_versions(seen: Seen) -> Iterator[Found]:
-    versions = sorted(releases.count_daemons_by_version(seen.cluster, "overall"))
+def mixed_versions(inputs: Seen) -> Iterator[Found]:
+    versions = sorted(releases.count_daemons_by_version(inputs.cluster, "overall"))
     if versions[1:]:
         names = list(map(releases.format_version, versions))
         severity = Severity.HINT if versions[0][0] == versions[-1][0] else Severity.WARNING
@@ -81,33 +85,35 @@ def _upgrade(version: str) -> str:
     return f"ceph orch upgrade start --ceph-version {version}"
 
 
-def unfinished_upgrade(seen: Seen) -> Iterator[Found]:
-    release = osd_release.release_to_require(seen.cluster)
+def unfinished_upgrade(inputs: Seen) -> Iterator[Found]:
+    release = osd_release.release_to_require(inputs.cluster)
     if releases.major_version(release):
-        text = f"all OSDs run {release}, but only {seen.cluster.required_osd_release} is required"
+        text = f"all OSDs run {release}, but only {inputs.cluster.required_osd_release} is required"
         yield Found(Severity.WARNING, text, [ceph("osd", "require-osd-release", release)])
 
 
-def memory(seen: Seen) -> Iterator[Found]:
-    for host in () if "config" in seen.cluster.unanswered else seen.facts.hosts.values():
-        if (promise := osd_memory.promise(host, seen.cluster)).is_tight:
+def memory(inputs: Seen) -> Iterator[Found]:
+    for host in () if "config" in inputs.cluster.unanswered else inputs.facts.hosts.values():
+        if (budget := osd_memory.promise(host, inputs.cluster)).is_tight:
             mask = osd_memory.mask_of(host)
-            command = ceph("config", "set", mask, osd_memory.OPTION, promise.fitting)
+            command = ceph("config", "set", mask, osd_memory.OPTION, budget.fitting)
             yield Found(
-                Severity.WARNING if promise.is_beyond else Severity.HINT, str(promise), [command]
+                Severity.WARNING if budget.is_beyond else Severity.HINT, str(budget), [command]
             )
 
 
-def insecure_cephx(seen: Seen) -> Iterator[Found]:
-    """Health checks count also if they are muted."""
-    checks = mapping_at(seen.cluster.status, "health", "checks")
+def insecure_cephx(inputs: Seen) -> Iterator[Found]:
+    """Yield the insecure cephx options and health checks. Muted checks count too."""
+    checks = mapping_at(inputs.cluster.status, "health", "checks")
     for code in (code for code in _INSECURE_CHECKS if code in checks):
         text = text_at(checks, code, "summary", "message") or code
         yield Found(Severity.WARNING, text, [_INSECURE_CHECKS[code]])
-    stored = {(one.who, one.name, one.value) for one in seen.cluster.config}
-    sections = (pair for host in seen.facts.hosts.values() for pair in host.conf.sections.items())
+    stored = {(entry.who, entry.name, entry.value) for entry in inputs.cluster.config}
+    sections = (pair for host in inputs.facts.hosts.values() for pair in host.conf.sections.items())
     in_files = {("", *option) for _, options in sections for option in options.items()}
-    for who, name, value in sorted(x for x in stored | in_files if x[1] in _INSECURE_OPTIONS):
+    for who, name, value in sorted(
+        option for option in stored | in_files if option[1] in _INSECURE_OPTIONS
+    ):
         insecure, secure = _INSECURE_OPTIONS[name]
         if option_values.are_equivalent(value, insecure):
             text = f"{name} is {insecure} {f'for {who}' if who else 'in ceph.conf'}"
