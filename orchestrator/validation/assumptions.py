@@ -33,7 +33,10 @@ def enough_hosts(objects: Objects, platform: Platform) -> list[Host]:
     """Return hosts that stand in for an inventory: all that annotations name, and many more."""
     named = (
         name
-        for annotations in (objects.cluster.annotations, *(x.annotations for x in objects.children))
+        for annotations in (
+            objects.cluster.annotations,
+            *(child.annotations for child in objects.children),
+        )
         for key, value in annotations.items()
         if _NAMES_HOSTS.fullmatch(key)
         for name in value.replace(",", " ").split()
@@ -56,12 +59,12 @@ def facts(objects: Objects, hosts: Sequence[Host]) -> Facts:
 
 
 def _ready(host: Host, number: int, version: str) -> Host:
-    own = [f"{first + number}/0" for first in _BEFORE_FIRST]
+    assumed = [f"{first + number}/0" for first in _BEFORE_FIRST]
     listed = [f"{host.address}/{ip_address(host.address).max_prefixlen}"] if host.address else []
     return replace(
         supervisor.with_programs(host, *_PROGRAMS),
-        addresses=(*own, *listed),
-        interfaces=dict.fromkeys(own, "eth0"),
+        addresses=(*assumed, *listed),
+        interfaces=dict.fromkeys(assumed, "eth0"),
         package_policy=Policy.UNMANAGED,
         ceph_version=version,
     )

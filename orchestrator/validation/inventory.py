@@ -32,8 +32,8 @@ def read(members: Iterable[facts.Member], variables: Mapping[str, Variables]) ->
     hosts, tells = [], {Input.SECRET_KEYS, Input.SECRET_VALUES}
     secret_facts = cache(_secret_facts)  # most hosts have the same Secrets
     for member in members:
-        own = variables.get(member.name, {})
-        secrets = _revealed(own.get("ceph_secrets", {}), own)
+        host_variables = variables.get(member.name, {})
+        secrets = _revealed(host_variables.get("ceph_secrets", {}), host_variables)
         tells -= _hidden_inputs(secrets)
         host = facts.parse_host(member.name, secret_facts(json.dumps(secrets)))
         hosts.append(replace(host, **{name: getattr(member, name) for name in facts.SAID}))
@@ -79,7 +79,10 @@ def _has_hidden_value(keys: object) -> bool:
 
 
 def _secret_facts(listed: str) -> dict[str, Any]:
-    """Return what a look would say of these Secrets. A hidden certificate counts as sound."""
+    """Return the facts that a host would report for these Secrets.
+
+    A hidden certificate counts as valid.
+    """
     secrets = json.loads(listed)
     if not isinstance(secrets, Mapping):
         return Secrets({} if secrets == _HIDDEN else secrets).facts()

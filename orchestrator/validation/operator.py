@@ -43,7 +43,7 @@ class Admission:
 
 
 def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCluster) -> Admission:
-    """Judge files that the parser has taken. `cluster` is the one of them that is meant."""
+    """Check files that the parser has accepted. `cluster` is the CephCluster that is meant."""
     objects, _ = choice.apply_overrides(documents.read(files)[0], overriding)
     given = _settings(objects)
     forbidden: tuple[Problem, ...] = ()
@@ -62,7 +62,7 @@ def admit(files: Mapping[str, str], overriding: Collection[str], cluster: CephCl
     unsure = (replace(problem, message=f"{problem.message} by default") for problem in forbidden)
     return Admission(
         problems=(*_server_problems(objects), *(forbidden if given else ())),
-        reasons=tuple(_refusals(cluster, objects)),
+        reasons=tuple(_blockers(cluster, objects)),
         by_default=() if given else tuple(unsure),
     )
 
@@ -76,8 +76,8 @@ def _settings(objects: Sequence[Document]) -> OperatorSettings | None:
 def _server_problems(objects: Sequence[Document]) -> Iterator[Problem]:
     """Yield what the parser takes and the API server refuses, in our objects or in their pods."""
     for document in (document for document in objects if children.kind_of(document, KINDS)):
-        own = {key: document.raw.get(key) for key in ("metadata", "spec")}
-        yield from document.place.problems(list(_findings(own, ())))
+        sections = {key: document.raw.get(key) for key in ("metadata", "spec")}
+        yield from document.place.problems(list(_findings(sections, ())))
         if document.is_cluster and len(name := document.key.name) > LABEL_LIMIT:
             why, remedy = (
                 "is too long for the labels of its pods",
@@ -114,7 +114,7 @@ def _of_map(noun: str, entries: Mapping[str, str], path: Path) -> Iterator[Findi
         yield Finding(path, "are larger than 256 KiB", "shorten them")
 
 
-def _refusals(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Reason]:
+def _blockers(cluster: CephCluster, objects: Sequence[Document]) -> Iterator[Reason]:
     """Yield why the operator would do nothing for this CephCluster."""
     beside = (doc.key for doc in objects if doc.is_cluster and doc.key != cluster.key)
     if rivals := [key.name for key in beside if key.namespace == cluster.key.namespace]:
