@@ -127,7 +127,9 @@ def _step_message(step: Step) -> str:
     If the step restarts OSDs, the message lists these OSDs.
     """
     hosts = step.hosts if isinstance(step, OsdStep) else ()
-    named = [f'Processing OSD {osd} on node "{one.host}"' for one in hosts for osd in one.restarts]
+    named = [
+        f'Processing OSD {osd} on node "{host.host}"' for host in hosts for osd in host.restarts
+    ]
     return ", ".join(named) or MESSAGES[type(step)]
 
 
@@ -136,7 +138,7 @@ def detecting_version_condition() -> Condition:
     return _progressing_condition("Detecting Ceph version")
 
 
-def deleting_condition(obstacle: str = "") -> Condition:
+def deleting_condition(blocker: str = "") -> Condition:
     """Return the condition for a cluster that is being deleted.
 
     The optional text explains what blocks the deletion.
@@ -145,7 +147,7 @@ def deleting_condition(obstacle: str = "") -> Condition:
         type="Deleting",
         status=True,
         reason="ClusterDeleting",
-        message=f"{DELETING}: {obstacle}"[:LONGEST_TEXT] if obstacle else DELETING,
+        message=f"{DELETING}: {blocker}"[:LONGEST_TEXT] if blocker else DELETING,
         phase="Deleting",
         state="Deleting",
         cause=Cause.DELETING,
@@ -170,7 +172,7 @@ def end_of_pass_condition(
     """Return the condition to report at the end of a reconcile pass.
 
     There are four cases: all work is done, a run failed, work is blocked, or steps remain.
-    Temporary obstacles such as a mon election count as progress, not as an error. While a cluster
+    Temporary blockers such as a mon election count as progress, not as an error. While a cluster
     is being deleted, the condition stays Deleting.
     """
     condition = _pass_condition(plan, outcome, deleting=deleting)
@@ -178,8 +180,8 @@ def end_of_pass_condition(
         condition = _with_alarm(condition, plan, code, cause)
     condition = replace(condition, lost=losses.planned(plan.changes))
     # If the plan has no step, the condition's message already has all that is blocked.
-    untold = (*(plan.blocked if plan.steps else ()), *plan.notices)
-    outages = [format_reason(reason) for reason in untold if reason.code in _OUTAGES]
+    unreported = (*(plan.blocked if plan.steps else ()), *plan.notices)
+    outages = [format_reason(reason) for reason in unreported if reason.code in _OUTAGES]
     if not outages:
         return condition
     rest = (
@@ -200,7 +202,7 @@ def _with_alarm(condition: Condition, plan: Plan, code: str, cause: Cause) -> Co
 
 def _pass_condition(plan: Plan, outcome: Outcome | None, *, deleting: bool) -> Condition:
     failed = bool(outcome and not outcome.ok)
-    failures = "; ".join(str(one) for one in outcome.failures) if outcome else ""
+    failures = "; ".join(str(failure) for failure in outcome.failures) if outcome else ""
     if deleting:
         blocked = "; ".join(format_reason(reason) for reason in plan.blocked)
         return deleting_condition(
@@ -236,9 +238,9 @@ def _unused_disk_messages(decisions: Iterable[Decision]) -> Iterator[str]:
     One used disk is enough to avoid the message. It is normal that some selected disks stay
     unused, because a device filter can match more disks than the user wanted.
     """
-    for host, found in grouped(decisions, lambda decision: decision.host).items():
-        missed = [one for one in found if one.missed]
-        if missed and all(one.state is State.SKIPPED for one in found):
+    for host, of_host in grouped(decisions, lambda decision: decision.host).items():
+        missed = [decision for decision in of_host if decision.missed]
+        if missed and all(decision.state is State.SKIPPED for decision in of_host):
             first = missed[0]
             others = f", and {len(missed) - 1} more" if len(missed) > 1 else ""
             yield (
@@ -421,19 +423,19 @@ def _ceph_status(
     if cluster is None:
         return _failed_check_status("no mon in quorum answered", previous, now) if previous else {}
     raw = {"status": cluster.status, "versions": cluster.versions, "df": cluster.df}
-    found = {name: _search(name, raw) for name in _COMPILED}
+    values = {name: _search(name, raw) for name in _COMPILED}
     readable = {
-        "capacity": _capacity(found, previous.get("capacity") or {}, now),
-        "versions": _versions(found["versions"]) or previous.get("versions") or {},
+        "capacity": _capacity(values, previous.get("capacity") or {}, now),
+        "versions": _versions(values["versions"]) or previous.get("versions") or {},
         "fsid": cluster.fsid,
     }
-    health = found["health"]
+    health = values["health"]
     if not isinstance(health, str):
         return {
             **_failed_check_status(_unreadable_health_message(cluster), previous, now),
             **readable,
         }
-    details = _health_details(found["checks"])
+    details = _health_details(values["checks"])
     if "OSD_FULL" in details and (full := full_osds.describe(cluster)):  # Ceph only counts them
         details["OSD_FULL"]["message"] = f"{details['OSD_FULL']['message']}: {full}"[:LONGEST_TEXT]
     return {**_health(health[:LONGEST_NAME], previous, now), "details": details, **readable}
@@ -510,7 +512,7 @@ def _versions(raw: object) -> dict[str, dict[str, int]]:
     Ceph 16 also lists types that have no daemons. These types are left out, as in Rook.
     """
     counted = ((name, _count_by_version(mapping_at(raw, name))) for name in VERSION_KEYS)
-    return {name: found for name, found in counted if found}
+    return {name: counts for name, counts in counted if counts}
 
 
 def _count_by_version(raw_counts: Mapping[str, object]) -> dict[str, int]:
@@ -534,7 +536,7 @@ def _storage(cluster: Cluster) -> dict[str, Any]:
 
 def _version(spec: CephCluster, cluster: Cluster, previous: Mapping[str, Any]) -> dict[str, Any]:
     text = str(_search("mon_version", {"versions": cluster.versions}) or "")
-    found = re.search(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?", text)
-    version = f"{found[1]}-{found[2] or 0}" if found else previous.get("version", "")
+    match = re.search(r"ceph version (\d+\.\d+\.\d+)(?:-(\d+))?", text)
+    version = f"{match[1]}-{match[2] or 0}" if match else previous.get("version", "")
     image = spec.spec.ceph_version.image
     return {**({"image": image} if image else {}), "version": version}

@@ -99,10 +99,10 @@ def _surviving_conditions(
 ) -> list[dict[str, Any]]:
     """Return the existing conditions that stay in the status when a new condition is added."""
     return [
-        dict(one)
-        for one in old_conditions
-        if one.get("type") not in {new.type, "UpToDate"}
-        and (one.get("reason") in SURVIVING_REASONS or one.get("type") in SURVIVING_TYPES)
+        dict(entry)
+        for entry in old_conditions
+        if entry.get("type") not in {new.type, "UpToDate"}
+        and (entry.get("reason") in SURVIVING_REASONS or entry.get("type") in SURVIVING_TYPES)
     ]
 
 
@@ -124,7 +124,7 @@ def with_health(
     The message contains only the codes of the health checks, such as OSD_DOWN. Ceph's full texts
     contain changing numbers, and each change would reset `lastTransitionTime`.
     """
-    others = [dict(one) for one in conditions if one.get("type") != "Healthy"]
+    others = [dict(entry) for entry in conditions if entry.get("type") != "Healthy"]
     return [_with_timestamps(_healthy_condition(ceph), conditions, now), *others]
 
 
@@ -135,24 +135,27 @@ def with_redundancy(
     if cluster.pools is None or "pools" not in cluster.df:
         return list(conditions)
     others = [entry for entry in conditions if entry.get("type") != redundancy.CONDITION]
-    verdict = redundancy.condition(cluster.pools, cluster)
-    if verdict is None:
+    result = redundancy.condition(cluster.pools, cluster)
+    if result is None:
         return others
-    name, safe, reason, text = verdict
+    name, safe, reason, text = result
     entry = condition_entry(name, str(safe), reason, text)
     return [add_or_keep_timestamps(entry, conditions, now), *others]
 
 
 def with_losses(
-    conditions: Sequence[Mapping[str, Any]], due: Sequence[Loss], cluster: Cluster, now: datetime
+    conditions: Sequence[Mapping[str, Any]],
+    pending: Sequence[Loss],
+    cluster: Cluster,
+    now: datetime,
 ) -> list[Mapping[str, Any]]:
     """Update the condition NewAndEmpty, unless Ceph did not tell what is recorded."""
     if not cluster.requests.are_known:
         return list(conditions)
     others = [entry for entry in conditions if entry.get("type") != losses.CODE]
     earlier = (loss for of_owner in losses.recorded(cluster).values() for loss in of_owner)
-    if verdict := losses.condition(due, earlier):
-        return [add_or_keep_timestamps(condition_entry(*verdict), conditions, now), *others]
+    if result := losses.condition(pending, earlier):
+        return [add_or_keep_timestamps(condition_entry(*result), conditions, now), *others]
     return others
 
 
@@ -203,7 +206,7 @@ def deletion_condition(*, blocked: bool, reason: str, text: str) -> Condition:
 def find_condition(status: Mapping[str, Any], kind: str) -> Mapping[str, Any]:
     """Find the condition of the given type in the status. Returns {} if there is none."""
     known = status.get("conditions") or ()
-    return next((one for one in known if one.get("type") == kind), {})
+    return next((entry for entry in known if entry.get("type") == kind), {})
 
 
 def is_in_status(condition: Condition, status: Mapping[str, Any]) -> bool:
@@ -231,7 +234,7 @@ def _with_timestamps(
     The transition time changes only if the condition's status or message has changed.
     """
     stamp = timestamp(now)
-    same = next((one for one in old_conditions if one.get("type") == entry["type"]), {})
+    same = next((old for old in old_conditions if old.get("type") == entry["type"]), {})
     unchanged = bool(same) and all(same.get(name) == entry[name] for name in ("status", "message"))
     since = str(same.get("lastTransitionTime", stamp)) if unchanged else stamp
     return {**entry, "lastHeartbeatTime": stamp, "lastTransitionTime": since}
@@ -241,7 +244,7 @@ def add_or_keep_timestamps(
     entry: Mapping[str, str], old_conditions: Sequence[Mapping[str, Any]], now: datetime
 ) -> dict[str, Any]:
     """Add timestamps to a condition. If the condition is unchanged, keep its old timestamps."""
-    for one in old_conditions:
-        if all(one.get(name) == value for name, value in entry.items()):
-            return dict(one)
+    for old in old_conditions:
+        if all(old.get(name) == value for name, value in entry.items()):
+            return dict(old)
     return _with_timestamps(entry, old_conditions, now)
