@@ -17,8 +17,8 @@ def recipients(text: str, source: str) -> list[str]:
         raise BackupError(f"{source} is a private key; {remedy}")
     keys = []
     for number, line in enumerate(map(str.strip, text.splitlines()), 1):
-        if found := _PUBLIC.fullmatch(line):
-            keys.append(found[1])
+        if match := _PUBLIC.fullmatch(line):
+            keys.append(match[1])
         elif line and not line.startswith("#"):
             forms = "age1…, ssh-ed25519 … or ssh-rsa …"
             raise BackupError(f"line {number} of {source} is not a whole public key: {forms}")

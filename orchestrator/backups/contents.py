@@ -55,7 +55,9 @@ class Backup:
 def read(archive: bytes) -> Backup:
     try:
         with tarfile.open(fileobj=io.BytesIO(archive), mode="r:gz") as tar:
-            files = {one.name: file.read() for one in tar if (file := tar.extractfile(one))}
+            files = {
+                member.name: file.read() for member in tar if (file := tar.extractfile(member))
+            }
         summary = json.loads(files["backup.json"])
         if summary["format"] != FORMAT:
             raise BackupError(f"it has the format {summary['format']}; use a newer orchestrator")

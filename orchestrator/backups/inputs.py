@@ -13,10 +13,12 @@ def gather(objects: Objects, backup: Backup | None, lost: Collection[str]) -> Re
         lost=lost,
         backup_made=backup.made if backup else "",
         backup_epochs=backup.epochs if backup else (0, 0),
-        caps={ceph_user_name(one): dict(one.spec.caps) for one in objects.of("CephClient")},
+        caps={
+            ceph_user_name(client): dict(client.spec.caps) for client in objects.of("CephClient")
+        },
         several_ranks=tuple(
-            one.key.name
-            for one in objects.of("CephFilesystem")
-            if one.spec.metadata_server.active_count > 1
+            filesystem.key.name
+            for filesystem in objects.of("CephFilesystem")
+            if filesystem.spec.metadata_server.active_count > 1
         ),
     )
