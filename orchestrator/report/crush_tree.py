@@ -54,7 +54,7 @@ def tree(osds: Sequence[OsdFill], ratios: Mapping[str, float]) -> Tree:
 
 def _buckets(osds: Sequence[OsdFill], depth: int) -> list[Bucket]:
     """Return the buckets at this depth of the tree, in natural order: host2 before host10."""
-    inside = grouped((osd for osd in osds if len(osd.place) > depth), lambda x: x.place[depth])
+    inside = grouped((osd for osd in osds if len(osd.place) > depth), lambda osd: osd.place[depth])
     return [
         Bucket(
             name=name,

@@ -86,7 +86,9 @@ def picture(
         title=title,
         rows=rows,
         pools=[
-            x for x in forecast.pools if format_bytes(x.room_before) != format_bytes(x.room_after)
+            pool
+            for pool in forecast.pools
+            if format_bytes(pool.room_before) != format_bytes(pool.room_after)
         ],
         tree=crush_tree.tree(forecast.osds, ratios),
         made=created_at,
@@ -108,8 +110,8 @@ def audit(shown: Shown, created_at: datetime) -> str:
 
 def _reasons(record: RunRecord) -> tuple[tuple[str, Reason], ...]:
     return (
-        *(("blocked", one) for one in record.blocked),
-        *(("note", one) for one in record.notices),
+        *(("blocked", reason) for reason in record.blocked),
+        *(("note", reason) for reason in record.notices),
     )
 
 
@@ -120,9 +122,9 @@ def _code_explanations(
 
     The page includes them, because its reader may not have the documentation.
     """
-    told = {one.code for _, one in reasons}
-    told |= {str(disk.get("code", "")) for card in cards for disk in card.disks}
-    return {code: explanations()[code] for code in sorted(told) if code in explanations()}
+    codes = {reason.code for _, reason in reasons}
+    codes |= {str(disk.get("code", "")) for card in cards for disk in card.disks}
+    return {code: explanations()[code] for code in sorted(codes) if code in explanations()}
 
 
 def _template(name: str) -> jinja2.Template:
@@ -146,10 +148,10 @@ def _template(name: str) -> jinja2.Template:
 def _format_timestamp(stamp: str) -> str:
     """Write an ISO time as `2026-11-30 06:15:08 UTC`. Any other text stays as it is."""
     try:
-        found = datetime.fromisoformat(stamp)
+        time = datetime.fromisoformat(stamp)
     except ValueError:
         return stamp
-    return f"{found:%Y-%m-%d %H:%M:%S} UTC"
+    return f"{time:%Y-%m-%d %H:%M:%S} UTC"
 
 
 def _css_class(word: str) -> str:

@@ -98,8 +98,8 @@ def _adapter() -> TypeAdapter[RunRecord]:
 
 def document(record: RunRecord) -> dict[str, Any]:
     """Convert the record of a run to a dict that can be stored as JSON."""
-    found: dict[str, Any] = _adapter().dump_python(record, mode="json")
-    return found
+    dumped: dict[str, Any] = _adapter().dump_python(record, mode="json")
+    return dumped
 
 
 def parse(document: dict[str, Any]) -> RunRecord | None:
@@ -145,13 +145,15 @@ def host_summaries(facts: Facts) -> tuple[SeenHost, ...]:
 def _host_summary(host: Host, facts: Facts) -> SeenHost:
     return SeenHost(
         name=host.name,
-        address=host.address or next((one.split("/")[0] for one in host.addresses), ""),
+        address=host.address or next((cidr.split("/")[0] for cidr in host.addresses), ""),
         groups=tuple(group for group in host.groups if group != "ungrouped"),
         ceph_version=host.ceph_version,
         error="" if host.reachable else host.error or host.refusal,
         daemons=tuple(
-            SeenDaemon(name=one.name, running=one.running, state=_daemon_state_text(one, facts))
-            for one in host.daemons
+            SeenDaemon(
+                name=daemon.name, running=daemon.running, state=_daemon_state_text(daemon, facts)
+            )
+            for daemon in host.daemons
         ),
     )
 

@@ -68,40 +68,40 @@ def run_rows(record: RunRecord, tasks: Tasks, spans: Sequence[Span]) -> tuple[Ru
 
 
 def _run_row(number: int, run: PlaybookRun, results: Sequence[TaskResult], span: Span) -> RunRow:
-    changed = (one.host for one in results if one.state is TaskState.CHANGED)
+    changed = (result.host for result in results if result.state is TaskState.CHANGED)
     return RunRow(
         number=number,
         name=span.name,
         run=run.run,
         seconds=span.end - span.start,
         known=bool(results),
-        hosts=len({one.host for one in results}),
+        hosts=len({result.host for result in results}),
         changed_on=wording.join_limited(tuple(dict.fromkeys(changed)), NAMES),
         changes=run.changes,
         tasks=task_rows(results, span.name),
-        failed=any(one.state in BAD for one in results),
+        failed=any(result.state in BAD for result in results),
     )
 
 
 def task_rows(results: Sequence[TaskResult], run: str) -> tuple[TaskRow, ...]:
     """Return a table row for each Ansible task, sorted by start time."""
     grouped: dict[tuple[str, str], list[TaskResult]] = {}
-    for one in sorted(results, key=lambda one: one.start):
-        grouped.setdefault((one.role, one.task), []).append(one)
-    return tuple(_task_row(run, role, task, found) for (role, task), found in grouped.items())
+    for result in sorted(results, key=lambda result: result.start):
+        grouped.setdefault((result.role, result.task), []).append(result)
+    return tuple(_task_row(run, role, task, of_task) for (role, task), of_task in grouped.items())
 
 
 def _task_row(run: str, role: str, task: str, results: Sequence[TaskResult]) -> TaskRow:
-    slowest = max(results, key=lambda one: one.seconds)
+    slowest = max(results, key=lambda result: result.seconds)
     return TaskRow(
         run=run,
         role=role,
         task=task,
         seconds=slowest.seconds,
         slowest=slowest.host,
-        hosts=len({one.host for one in results}),
-        changed=sum(one.state is TaskState.CHANGED for one in results),
-        failed=sum(one.state in BAD for one in results),
+        hosts=len({result.host for result in results}),
+        changed=sum(result.state is TaskState.CHANGED for result in results),
+        failed=sum(result.state in BAD for result in results),
     )
 
 
@@ -121,26 +121,26 @@ def spans(record: RunRecord, tasks: Tasks) -> tuple[Span, ...]:
 
 
 def _span(run: PlaybookRun, results: Sequence[TaskResult]) -> Span:
-    first = min((one.start for one in results), default=0.0)
+    first = min((result.start for result in results), default=0.0)
     start = _parse_start_time(run.run) or first
-    end = max((one.start + one.seconds for one in results), default=start)
+    end = max((result.start + result.seconds for result in results), default=start)
     name = run.playbook.removesuffix(".yml")
     return Span(name=name, start=min(start, first or start), end=max(start, end))
 
 
 def _parse_start_time(run: str) -> float:
     try:
-        found = datetime.strptime(f"{run.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
+        start = datetime.strptime(f"{run.partition('-')[0]}+0000", "%Y%m%dT%H%M%S.%f%z")
     except ValueError:
         return 0.0
-    return found.timestamp()
+    return start.timestamp()
 
 
 def host_cards(record: RunRecord, status: Mapping[str, Any]) -> tuple[HostCard, ...]:
     """Return a HostCard for each host in `record.hosts` or in `status.storage.devices`."""
     disks: dict[str, list[Mapping[str, Any]]] = {}
-    for one in (status.get("storage") or {}).get("devices") or ():
-        disks.setdefault(str(one.get("host", "")), []).append(one)
+    for disk in (status.get("storage") or {}).get("devices") or ():
+        disks.setdefault(str(disk.get("host", "")), []).append(disk)
     seen = {host.name: host for host in record.hosts}
     names = (*seen, *(name for name in disks if name not in seen))
     return tuple(
@@ -151,12 +151,12 @@ def host_cards(record: RunRecord, status: Mapping[str, Any]) -> tuple[HostCard, 
 
 def results_in_host_order(record: RunRecord, tasks: Tasks) -> list[TaskResult]:
     """Return all task results, sorted by the order of hosts in the inventory."""
-    return _sort_by_host(record, [one for found in tasks.values() for one in found])
+    return _sort_by_host(record, [result for results in tasks.values() for result in results])
 
 
 def _sort_by_host(record: RunRecord, results: Sequence[TaskResult]) -> list[TaskResult]:
     order = {host.name: number for number, host in enumerate(record.hosts)}
-    return sorted(results, key=lambda one: order.get(one.host, len(order)))
+    return sorted(results, key=lambda result: order.get(result.host, len(order)))
 
 
 def total_seconds(record: RunRecord, run_spans: Sequence[Span]) -> float:

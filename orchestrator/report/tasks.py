@@ -42,8 +42,8 @@ def read(artifacts: Path, run: str, playbook: str) -> tuple[TaskResult, ...]:
     The result is empty if the artifacts have been removed.
     """
     fold = Fold(run=run, playbook=playbook)
-    found = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
-    return tuple(result for result in found if result)
+    results = (_result(fold, event) for event in _read_events(artifacts / run / "job_events"))
+    return tuple(result for result in results if result)
 
 
 def _read_events(directory: Path) -> Iterator[dict[str, Any]]:
@@ -87,7 +87,7 @@ def _parse_timestamp(stamp: object) -> float | None:
     Old versions leave out the time zone. The time is then in UTC.
     """
     try:
-        found = datetime.fromisoformat(str(stamp))
+        time = datetime.fromisoformat(str(stamp))
     except ValueError:
         return None
-    return (found if found.tzinfo else found.replace(tzinfo=UTC)).timestamp()
+    return (time if time.tzinfo else time.replace(tzinfo=UTC)).timestamp()

@@ -92,7 +92,9 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
         seconds=seconds,
         runs=tuple(_run_bar(span, begin, seconds) for span in spans),
         lanes=tuple(
-            _lane(name, found, begin, seconds) for name, found in hosts.items() if name in chosen
+            _lane(name, of_host, begin, seconds)
+            for name, of_host in hosts.items()
+            if name in chosen
         ),
         ticks=ticks(seconds),
         omitted=len(hosts) - len(chosen),
@@ -100,7 +102,7 @@ def timeline(spans: Sequence[Span], results: Sequence[TaskResult]) -> Timeline:
 
 
 def _host_priority(results: Sequence[TaskResult]) -> tuple[bool, float]:
-    return any(one.state in BAD for one in results), sum(one.seconds for one in results)
+    return any(result.state in BAD for result in results), sum(result.seconds for result in results)
 
 
 def _run_bar(span: Span, begin: float, seconds: float) -> Bar:
@@ -114,7 +116,9 @@ def _lane(name: str, results: Sequence[TaskResult], begin: float, seconds: float
     return Lane(
         name=name,
         label=_lane_summary(name, results),
-        bars=tuple(_bar(one, begin, seconds) for one in sorted(kept, key=lambda one: one.start)),
+        bars=tuple(
+            _bar(result, begin, seconds) for result in sorted(kept, key=lambda result: result.start)
+        ),
         omitted=len(results) - len(kept),
     )
 
@@ -140,9 +144,9 @@ def _bar_position(offset: float, length: float, axis_seconds: float) -> tuple[fl
 
 
 def _lane_summary(name: str, results: Sequence[TaskResult]) -> str:
-    changed = sum(one.state is TaskState.CHANGED for one in results)
-    bad = sum(one.state in BAD for one in results)
-    busy = duration(sum(one.seconds for one in results))
+    changed = sum(result.state is TaskState.CHANGED for result in results)
+    bad = sum(result.state in BAD for result in results)
+    busy = duration(sum(result.seconds for result in results))
     failed = f", {bad} failed" if bad else ""
     tasks = wording.pluralize(len(results), "task")
     return f"{name}: {tasks}, {changed} changed{failed}, {busy} of work"
