@@ -46,11 +46,13 @@ def test_paths_in_contributing_exist() -> None:
     assert not [path for path in sorted(told) if not (ROOT / path).exists()]
 
 
-@pytest.mark.parametrize("rooms", ["orchestrator", "orchestrator/planning", "plugins/module_utils"])
-def test_how_it_works_names_every_room(rooms: str) -> None:
-    page = (ROOT / "docs" / "architecture.md").read_text()
-    folders = {path.parent.name for path in (ROOT / rooms).glob("*/*.py")}
-    section = page.partition(f"### `{rooms}`\n")[2].partition("\n#")[0]
+@pytest.mark.parametrize(
+    "package", ["orchestrator", "orchestrator/planning", "plugins/module_utils"]
+)
+def test_contributing_names_every_folder(package: str) -> None:
+    page = (ROOT / "CONTRIBUTING.md").read_text()
+    folders = {path.parent.name for path in (ROOT / package).glob("*/*.py")}
+    section = page.partition(f"### `{package}`\n")[2].partition("\n#")[0]
     cells = re.findall(r"^\| (`[^|]+) \|", section, re.MULTILINE)
     assert {name for cell in cells for name in re.findall(r"`(\w+)`", cell)} == folders
 
