@@ -272,6 +272,12 @@ class Living(Machines):
             failures = (Failure(host=needed[0], task="a task", message=str(error)),)
         return replace(self._outcome(variables.playbook, names, failures), recovery=answers or {})
 
+    def _outcome(self, playbook, names, failures):
+        """`reboot.yml` ends before its hosts go down, and gathers no facts."""
+        return Machines._outcome(
+            self, playbook, [] if playbook == "reboot.yml" else names, failures
+        )
+
     def _play(self, variables):
         extra = variables.extra
         own = {

@@ -101,10 +101,6 @@ class Serving(Living):
         finally:
             self.has_unseen_failure = False
 
-    def _outcome(self, playbook, names, failures):
-        """`reboot.yml` ends before its hosts go down, and gathers no facts."""
-        return Living._outcome(self, playbook, [] if playbook == "reboot.yml" else names, failures)
-
     def _assets(self):
         assets = Living._assets(self)
         if self.has_unseen_failure:
