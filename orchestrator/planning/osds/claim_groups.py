@@ -50,30 +50,30 @@ class Group:
 
     @property
     def deleting(self) -> bool:
-        return any(one.deleting for one in self.claims.values())
+        return any(claim.deleting for claim in self.claims.values())
 
     @property
     def names(self) -> str:
-        return " ".join(one.name for _, one in sorted(self.claims.items()))
+        return " ".join(claim.name for _, claim in sorted(self.claims.items()))
 
     @property
     def used(self) -> tuple[VolumeClaim, ...]:
         """The PersistentVolumeClaims that the OSD uses."""
         names = self.osd.volumes.values() if self.osd else ()
-        return tuple(one for _, one in sorted(self.claims.items()) if one.name in names)
+        return tuple(claim for _, claim in sorted(self.claims.items()) if claim.name in names)
 
 
 def find(context: Context) -> list[Group]:
-    found: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
-    for one in context.view.claims or ():
-        if one.device_set:
-            found.setdefault((one.device_set, one.index), {})[one.role] = one
-    groups = [_group(context, *key, claims) for key, claims in found.items()]
+    claims_by_osd: dict[tuple[str, int], dict[str, VolumeClaim]] = {}
+    for claim in context.view.claims or ():
+        if claim.device_set:
+            claims_by_osd.setdefault((claim.device_set, claim.index), {})[claim.role] = claim
+    groups = [_group(context, *key, claims) for key, claims in claims_by_osd.items()]
     return sorted(_mark_surplus(groups), key=lambda group: (group.device_set, group.index))
 
 
 def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
-    """Give the `count` places of each set to the groups that are nearest to having an OSD."""
+    """Mark the groups that exceed their set's `count`. Those closest to having an OSD are kept."""
 
     def distance(group: Group) -> tuple[bool, bool, bool, int]:
         return not group.taken, group.deleting, bool(group.unbound), group.index
@@ -87,8 +87,13 @@ def _mark_surplus(groups: Sequence[Group]) -> Iterator[Group]:
 
 def _group(context: Context, name: str, index: int, claims: Mapping[str, VolumeClaim]) -> Group:
     sets = context.spec.storage.storage_class_device_sets
-    wanted, data = next((one for one in sets if one.name == name), None), claims.get(DATA)
-    foreign = next((one.fsid for one in claims.values() if one.fsid not in {"", context.fsid}), "")
+    wanted, data = (
+        next((device_set for device_set in sets if device_set.name == name), None),
+        claims.get(DATA),
+    )
+    foreign = next(
+        (claim.fsid for claim in claims.values() if claim.fsid not in {"", context.fsid}), ""
+    )
     osd = (data.osd or _new_osd(context, data, wanted)) if data and not foreign else None
     return Group(
         device_set=name, index=index, claims=claims, wanted=wanted, osd=osd, foreign=foreign

@@ -19,48 +19,48 @@ WEEKLY = "@weekly"
 
 
 def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
-    deployed = {one.osd_uuid for _, one in context.view.daemons(DaemonType.OSD)}
+    deployed = {osd.osd_uuid for _, osd in context.view.daemons(DaemonType.OSD)}
     work = (
-        one
+        changes
         for group, osd in _encrypted(groups)
-        for one in _work(context, group, osd, deployed=osd.uuid in deployed)
+        for changes in _work(context, group, osd, deployed=osd.uuid in deployed)
     )
     yield from claim_orders.step(Phase.OSDS, work, context.fsid, context.admin_host)
 
 
 def _encrypted(groups: Sequence[Group]) -> Iterator[tuple[Group, ClaimedOsd]]:
-    return ((one, one.osd) for one in groups if one.osd and one.osd.key_store)
+    return ((group, group.osd) for group in groups if group.osd and group.osd.key_store)
 
 
 def _work(
     context: Context, group: Group, osd: ClaimedOsd, *, deployed: bool
 ) -> Iterator[claim_orders.ClaimChanges]:
-    held = group.claims[DATA].rotation
+    cron_job = group.claims[DATA].rotation
     if why := _why_not_rotated(context, group, osd):
-        if held:
-            yield claim_steps.rotation_removal(held, why)
+        if cron_job:
+            yield claim_steps.rotation_removal(cron_job, why)
     elif deployed:
-        order = _order(context, group, osd)
-        if held is None or held.record != order["record"]:
+        request = _rotation_request(context, group, osd)
+        if cron_job is None or cron_job.record != request["record"]:
             change = Change(
-                action=Action.UPDATE if held else Action.CREATE,
+                action=Action.UPDATE if cron_job else Action.CREATE,
                 subject=Subject(DaemonType.OSD, osd.id).part("key rotation"),
-                reason=f"{order['schedule']}, in {key_stores.describe(osd.key_store)}",
+                reason=f"{request['schedule']}, in {key_stores.describe(osd.key_store)}",
             )
-            yield (change,), order
+            yield (change,), request
 
 
 def _why_not_rotated(context: Context, group: Group, osd: ClaimedOsd) -> str:
     if not context.spec.security.key_rotation.enabled:
         return "security.keyRotation is not enabled"
-    gone = group.deleting or claim_groups.is_purged(context, osd)
-    return f"osd.{osd.id} is gone" if gone else ""
+    is_removed = group.deleting or claim_groups.is_purged(context, osd)
+    return f"osd.{osd.id} is gone" if is_removed else ""
 
 
-def _order(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
+def _rotation_request(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
     spec = context.spec
     settings = claim_settings.for_existing_osd(spec, group.wanted, osd)
-    order = {
+    request = {
         "action": "rotate",
         "name": osd.volumes[DATA],
         "id": osd.id,
@@ -70,9 +70,9 @@ def _order(context: Context, group: Group, osd: ClaimedOsd) -> dict[str, Any]:
         "tolerations": settings.get("scheduling", {}).get("tolerations", []),
     }
     maps = (spec.labels, spec.annotations)
-    marks = [one.get(key) for one in maps for key in ("all", "keyrotation")]
-    shared = [spec.ceph_version.image, spec.priority_class_names, marks]
-    return {**order, "record": config_hash(shared=shared, **order)}
+    metadata = [by_component.get(key) for by_component in maps for key in ("all", "keyrotation")]
+    shared = [spec.ceph_version.image, spec.priority_class_names, metadata]
+    return {**request, "record": config_hash(shared=shared, **request)}
 
 
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:

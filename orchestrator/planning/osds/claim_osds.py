@@ -78,16 +78,16 @@ def wanted_osds(context: Context, groups: Sequence[Group], network: str) -> dict
     `network` has the network options that all OSDs read when they start.
     """
     return {
-        one.osd.uuid: Wanted(
-            group=one,
-            osd=one.osd,
-            settings=claim_settings.for_existing_osd(context.spec, one.wanted, one.osd),
+        group.osd.uuid: Wanted(
+            group=group,
+            osd=group.osd,
+            settings=claim_settings.for_existing_osd(context.spec, group.wanted, group.osd),
             # If a volume has grown, the OSD must restart to use the new space.
-            restart_on=f"{network} bytes={sum(claim.capacity for claim in one.used)}".strip(),
-            key_store=key_stores.for_osd(context.spec, one.osd.key_store),
+            restart_on=f"{network} bytes={sum(claim.capacity for claim in group.used)}".strip(),
+            key_store=key_stores.for_osd(context.spec, group.osd.key_store),
         )
-        for one in groups
-        if one.osd
+        for group in groups
+        if group.osd
     }
 
 
@@ -97,16 +97,22 @@ def needs(context: Context, osds: Mapping[str, Wanted]) -> Iterator[Need]:
     An OSD is skipped if one of its claims was deleted, because a new pod could not start.
     """
     hosts = context.view.hosts.values()
-    made = {one.id for host in hosts for one in (*host.daemons_of(DaemonType.OSD), *host.stranded)}
-    found = {one.osd_uuid: (host, one) for host, one in context.view.daemons(DaemonType.OSD)}
-    for uuid, one in osds.items():
-        whole = len(one.group.used) == len(one.osd.volumes) and not one.group.deleting
-        if not whole or not one.osd.plain or claim_groups.is_purged(context, one.osd):
+    deployed_ids = {
+        daemon.id for host in hosts for daemon in (*host.daemons_of(DaemonType.OSD), *host.stranded)
+    }
+    deployed = {
+        daemon.osd_uuid: (host, daemon) for host, daemon in context.view.daemons(DaemonType.OSD)
+    }
+    for uuid, wanted in osds.items():
+        has_all_pvcs = (
+            len(wanted.group.used) == len(wanted.osd.volumes) and not wanted.group.deleting
+        )
+        if not has_all_pvcs or not wanted.osd.plain or claim_groups.is_purged(context, wanted.osd):
             continue
-        if uuid in found:
-            yield from _repair(context, one, *found[uuid])
-        elif str(one.osd.id) not in made and context.known_osds is not None:
-            yield from _activation(context, one)
+        if uuid in deployed:
+            yield from _repair(context, wanted, *deployed[uuid])
+        elif str(wanted.osd.id) not in deployed_ids and context.known_osds is not None:
+            yield from _activation(context, wanted)
 
 
 def _should_run(context: Context, host: Host, osd: ClaimedOsd) -> bool:
@@ -127,11 +133,11 @@ def _activation(context: Context, wanted: Wanted) -> Iterator[Need]:
 
 
 def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Iterator[Need]:
-    turn = context.view.turn(host, daemon)
-    if turn.held or turn.rest or not _should_run(context, host, wanted.osd):
+    directive = context.view.turn(host, daemon)
+    if directive.held or directive.rest or not _should_run(context, host, wanted.osd):
         return
-    restarts = osd_trials.needs_restart(daemon, turn, wanted.record)
-    if restarts and not wanted.settings and not turn.upgrade_to:
+    restarts = osd_trials.needs_restart(daemon, directive, wanted.record)
+    if restarts and not wanted.settings and not directive.upgrade_to:
         return  # Rook made it, and its set has left the manifest: its placement is unknown
     if wanted.osd.id in osd_keys.find_outdated_keys(context, host):
         stops = restarts or osd_keys.needs_ok_to_stop(context, host, wanted.osd.id)
@@ -139,21 +145,21 @@ def _repair(context: Context, wanted: Wanted, host: Host, daemon: Daemon) -> Ite
         yield Need(wanted=wanted, host=host, change=change, restarts=stops, renewed=True)
         return
     repair = needed_repair(
-        host, daemon, turn, record=wanted.record, fsid=context.fsid, mons=context.mons
+        host, daemon, directive, record=wanted.record, fsid=context.fsid, mons=context.mons
     )
     if repair and not repair.conf_only:
         yield Need(wanted=wanted, host=host, change=repair.change, restarts=restarts)
 
 
 def step(context: Context, work: Sequence[Need]) -> OsdStep:
-    names = dict.fromkeys(one.host.name for one in work)
+    names = dict.fromkeys(need.host.name for need in work)
     return OsdStep(
         phase=Phase.OSDS,
-        changes=tuple(one.change for one in work),
+        changes=tuple(need.change for need in work),
         fsid=context.fsid,
         mons=context.mons,
         admin_host=context.admin_host,
-        hosts=tuple(_host([one for one in work if one.host.name == name]) for name in names),
+        hosts=tuple(_host([need for need in work if need.host.name == name]) for name in names),
     )
 
 
@@ -162,9 +168,9 @@ def _host(work: Sequence[Need]) -> OsdHost:
         host=work[0].host.name,
         crush_location="",
         record="",
-        osds=tuple(one.wanted.osd.id for one in work),
-        restarts=tuple(one.wanted.osd.id for one in work if one.restarts),
-        renewed=tuple(one.wanted.osd.id for one in work if one.renewed),
+        osds=tuple(need.wanted.osd.id for need in work),
+        restarts=tuple(need.wanted.osd.id for need in work if need.restarts),
+        renewed=tuple(need.wanted.osd.id for need in work if need.renewed),
         claimed=tuple(map(_variables, work)),
     )
 

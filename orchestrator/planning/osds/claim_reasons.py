@@ -85,8 +85,12 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
             "but its Deployment is not changed; remove the OSD, or let Rook keep the cluster"
         )
         yield Reason(code="NotBuiltYet", message=text)
-    others = (one for _, one in context.view.daemons(DaemonType.OSD) if one.osd_uuid != osd.uuid)
-    if any(one.id == str(osd.id) for one in others) and not claim_groups.is_purged(context, osd):
+    others = (
+        daemon for _, daemon in context.view.daemons(DaemonType.OSD) if daemon.osd_uuid != osd.uuid
+    )
+    if any(daemon.id == str(osd.id) for daemon in others) and not claim_groups.is_purged(
+        context, osd
+    ):
         text = (
             f"osd.{osd.id} on {group.names} cannot start: the Deployment rook-ceph-osd-{osd.id} "
             "belongs to an OSD that Ceph no longer has; delete that Deployment"
@@ -97,8 +101,8 @@ def _osd_reasons(context: Context, group: Group, osd: ClaimedOsd) -> Iterator[Re
 def notices(context: Context, groups: Sequence[Group]) -> Iterator[Reason]:
     if context.view.claims is None:
         return
-    yield from (Reason(code="ClaimUnused", message=one) for one in _unused(context, groups))
-    yield from (Reason(code="ClaimDiffers", message=one) for one in _differences(context, groups))
+    yield from (Reason(code="ClaimUnused", message=text) for text in _unused(context, groups))
+    yield from (Reason(code="ClaimDiffers", message=text) for text in _differences(context, groups))
 
 
 def _unused(context: Context, groups: Sequence[Group]) -> Iterator[str]:
@@ -152,12 +156,15 @@ def _differences(context: Context, groups: Sequence[Group]) -> Iterator[str]:
 
 
 def _surplus(context: Context, groups: Sequence[Group]) -> Iterator[str]:
-    used = [one for one in groups if one.osd and not claim_groups.is_purged(context, one.osd)]
-    for name in dict.fromkeys(one.device_set for one in used):
-        own = [one for one in used if one.device_set == name]
-        count = own[0].wanted.count if own[0].wanted else 0
-        if len(own) > count:
+    used = [
+        group for group in groups if group.osd and not claim_groups.is_purged(context, group.osd)
+    ]
+    for name in dict.fromkeys(group.device_set for group in used):
+        of_set = [group for group in used if group.device_set == name]
+        count = of_set[0].wanted.count if of_set[0].wanted else 0
+        if len(of_set) > count:
             yield (
-                f"the device set {name} has {wording.pluralize(len(own), 'OSD')}, and the manifest "
-                f"asks for {count}; all stay until `orchestrator osd remove` takes them out"
+                f"the device set {name} has {wording.pluralize(len(of_set), 'OSD')}, "
+                f"and the manifest asks for {count}; "
+                "all stay until `orchestrator osd remove` takes them out"
             )

@@ -69,5 +69,5 @@ def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
 
 def _resources(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
     name = claim_templates.annotation(device_set, claim_templates.DEVICE_CLASS)
-    every = spec.resources.get(f"osd-{name}") or spec.resources.get("osd") or Resources()
-    return device_sets.as_written(device_set.resources) or device_sets.as_written(every)
+    default = spec.resources.get(f"osd-{name}") or spec.resources.get("osd") or Resources()
+    return device_sets.as_written(device_set.resources) or device_sets.as_written(default)

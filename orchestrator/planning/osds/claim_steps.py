@@ -34,9 +34,13 @@ def steps(context: Context, groups: Sequence[Group]) -> Iterator[ClaimStep]:
     if context.view.claims is None:
         return
     work = (
-        *_mon_notes(context),
-        *(one for group in groups for one in _group_work(context, group)),
-        *(one for each in _device_sets(context) for one in _new_groups(context, each, groups)),
+        *_mon_pvc_annotations(context),
+        *(changes for group in groups for changes in _group_work(context, group)),
+        *(
+            changes
+            for device_set in _device_sets(context)
+            for changes in _new_groups(context, device_set, groups)
+        ),
     )
     yield from claim_orders.step(Phase.OSDS, work, context.fsid, context.admin_host)
     yield from claim_orders.step(
@@ -51,14 +55,14 @@ def _device_sets(context: Context) -> tuple[StorageClassDeviceSet, ...]:
     Ceph version than the mons.
     """
     upgrade = context.view.upgrade
-    ahead = upgrade and upgrade.current is DaemonType.MON
-    return () if ahead else context.spec.storage.storage_class_device_sets
+    are_mons_upgrading = upgrade and upgrade.current is DaemonType.MON
+    return () if are_mons_upgrading else context.spec.storage.storage_class_device_sets
 
 
 def _new_groups(
     context: Context, device_set: StorageClassDeviceSet, groups: Sequence[Group]
 ) -> Iterator[ClaimChanges]:
-    indexes = [one.index for one in groups if one.device_set == device_set.name]
+    indexes = [group.index for group in groups if group.device_set == device_set.name]
     first = max(indexes, default=-1) + 1
     for index in range(first, first + device_set.count - len(indexes)):
         group = Group(device_set=device_set.name, index=index, claims={}, wanted=device_set)
@@ -67,7 +71,7 @@ def _new_groups(
 
 def _group_work(context: Context, group: Group) -> Iterator[ClaimChanges]:
     if group.osd and not group.deleting:
-        yield from _osd_notes(group)
+        yield from _osd_pvc_annotations(group)
     if group.job and (why := _why_job_ends(context, group, group.job)):
         yield job_removal(group.job, why)
     outdated = outdated_claims(group)
@@ -88,7 +92,7 @@ def outdated_claims(group: Group) -> list[VolumeClaim]:
     ]
 
 
-def _job_record(context: Context, device_set: StorageClassDeviceSet) -> str:
+def _job_config_hash(context: Context, device_set: StorageClassDeviceSet) -> str:
     settings = claim_settings.for_job(context.spec, device_set)
     roles = sorted(claim_templates.by_role(device_set))
     return config_hash(image=context.spec.ceph_version.image, roles=roles, **settings)
@@ -105,7 +109,7 @@ def _why_job_ends(context: Context, group: Group, job: ClaimJob) -> str:
         return ""
     if group.wanted is None or group.surplus:
         return "the manifest no longer asks for its OSD"
-    same = job.record == _job_record(context, group.wanted) and not outdated_claims(group)
+    same = job.record == _job_config_hash(context, group.wanted) and not outdated_claims(group)
     return "" if same else "its settings have changed"
 
 
@@ -142,31 +146,33 @@ def _preparation(context: Context, device_set: StorageClassDeviceSet, group: Gro
     ), {
         "action": "prepare",
         "index": group.index,
-        "templates": {role: device_sets.as_written(one) for role, one in templates.items()},
+        "templates": {
+            role: device_sets.as_written(template) for role, template in templates.items()
+        },
         "job": {
             **claim_settings.for_job(context.spec, device_set),
-            "record": _job_record(context, device_set),
+            "record": _job_config_hash(context, device_set),
         },
     }
 
 
-def _osd_notes(group: Group) -> Iterator[ClaimChanges]:
+def _osd_pvc_annotations(group: Group) -> Iterator[ClaimChanges]:
     for claim in group.used:
         if group.osd and not claim.fsid:
             kept = {**asdict(group.osd), "settings": {}} if claim.role == DATA else {}
-            yield _note(claim, f"osd.{group.osd.id}", kept)
+            yield _annotate(claim, f"osd.{group.osd.id}", kept)
 
 
-def _mon_notes(context: Context) -> Iterator[ClaimChanges]:
+def _mon_pvc_annotations(context: Context) -> Iterator[ClaimChanges]:
     cluster = context.view.cluster
     members = cluster.quorum_names if cluster else ()
     used = {mon.claim for _, mon in context.view.daemons(DaemonType.MON) if mon.id in members}
     for claim in context.view.claims or ():
         if claim.name in used and not claim.fsid and not claim.deleting:
-            yield _note(claim, f"mon.{claim.mon}", {})
+            yield _annotate(claim, f"mon.{claim.mon}", {})
 
 
-def _note(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChanges:
+def _annotate(claim: VolumeClaim, daemon: str, osd: dict[str, Any]) -> ClaimChanges:
     why = f"an annotation says that it holds {daemon}"
     subject = Subject(Noun.VOLUME_CLAIM, claim.name)
     change = Change(action=Action.UPDATE, subject=subject, reason=why)
@@ -193,8 +199,10 @@ def claims_with_templates(
     """
     for group in groups:
         templates = claim_templates.by_role(group.wanted) if group.wanted else {}
-        yield from ((one, templates[one.role]) for one in group.used if one.role in templates)
-    claims = {one.name: one for one in context.view.claims or ()}
+        yield from (
+            (claim, templates[claim.role]) for claim in group.used if claim.role in templates
+        )
+    claims = {claim.name: claim for claim in context.view.claims or ()}
     for host, mon in context.view.daemons(DaemonType.MON):
         if mon.claim in claims and (template := claim_templates.for_mon(context.spec, host.labels)):
             yield claims[mon.claim], template

@@ -29,7 +29,7 @@ LOOK_SECONDS = 60.0
 """Rook's default interval between two health checks of OSDs, in seconds."""
 
 UNKNOWN_SECONDS = 5.0
-"""When to look again if Ceph has not told enough."""
+"""Seconds until the next check, if Ceph's answers are incomplete."""
 
 OSD, HOST = "osd", "host"
 LEVELS = (OSD, HOST, *reversed(tuple(topology.LEVELS)))
@@ -64,9 +64,9 @@ class Wanted:
 
     @property
     def settings(self) -> dict[str, object]:
-        found = {**asdict(self), "domains": list(self.domains), "released": list(self.released)}
-        del found["mons_away"]  # so the hash of an earlier release still holds
-        return found | ({"mons_away": list(self.mons_away)} if self.mons_away else {})
+        fields = {**asdict(self), "domains": list(self.domains), "released": list(self.released)}
+        del fields["mons_away"]  # so the hash of an earlier release still holds
+        return fields | ({"mons_away": list(self.mons_away)} if self.mons_away else {})
 
     @property
     def reason(self) -> str:
@@ -112,14 +112,14 @@ class _Drain:
         An OSD should run if it has a Deployment. On a node that does not answer, we assume that
         every OSD should run.
         """
-        made = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
+        deployed = {daemon.id for _, daemon in self.facts.daemons(DaemonType.OSD)}
         hosts, buckets = self.facts.hosts.values(), Buckets(facts=self.facts)
-        silent = (host for host in hosts if not host.reachable and not host.failed_in_run)
-        lost = {buckets.of(host) for host in silent}
+        unreachable = (host for host in hosts if not host.reachable and not host.failed_in_run)
+        lost = {buckets.of(host) for host in unreachable}
         return tuple(
-            one
-            for one in self.cluster.osds
-            if not one.up and (str(one.id) in made or one.host in lost)
+            osd
+            for osd in self.cluster.osds
+            if not osd.up and (str(osd.id) in deployed or osd.host in lost)
         )
 
     @property
@@ -127,21 +127,24 @@ class _Drain:
         """The failure domains in which an OSD is down because its node is being drained."""
         buckets = Buckets(facts=self.facts)
         nodes = {buckets.of(host) for host in self.facts.hosts.values() if host.cordon}
-        return {self.domain(one) for one in self.down if one.host in nodes}
+        return {self.domain(osd) for osd in self.down if osd.host in nodes}
 
     @property
     def in_maintenance(self) -> list[Osd]:
-        ids = {osd for one in retirement.maintenances(self.facts) for osd in one.osds}
+        ids = {osd for request in retirement.maintenances(self.facts) for osd in request.osds}
         return [osd for osd in self.cluster.osds if osd.id in ids]
 
     def draining(self) -> str:
-        """A host in maintenance may be switched off at any moment, so it counts as drained."""
+        """Return the failure domain that is being drained, or "".
+
+        A host in maintenance may be switched off at any moment, so it counts as drained.
+        """
         if self.level == OSD:
             return ""
         return self._domain_that_is_down() or min(map(self.domain, self.in_maintenance), default="")
 
     def _domain_that_is_down(self) -> str:
-        domains = {self.domain(one) for one in self.down} - {""}
+        domains = {self.domain(osd) for osd in self.down} - {""}
         if not domains:
             return (
                 self.noted
@@ -149,15 +152,15 @@ class _Drain:
                 else ""
             )
         likely = sorted(self.cordoned - {""}) or sorted(domains)
-        found = self.noted if self.noted in domains else likely[0]
-        settled = found == self.noted and self.seconds >= SETTLING
-        if self.clean and not self.missed and (settled or found not in self.cordoned):
+        domain = self.noted if self.noted in domains else likely[0]
+        settled = domain == self.noted and self.seconds >= SETTLING
+        if self.clean and not self.missed and (settled or domain not in self.cordoned):
             return ""
-        return found
+        return domain
 
     @property
     def missed(self) -> list[Osd]:
-        """The down OSDs that keep their PGs. These stay "clean" until a mgr counts them again."""
+        """The down OSDs that still have PGs. These look clean until a mgr counts them again."""
         has_pgs = stop_consent.pgmap(self.cluster).get("num_pgs")
         weights = self.cluster.crush_weights
         return [osd for osd in self.down if has_pgs and osd.in_ and weights.get(osd.id) != 0]
@@ -212,7 +215,9 @@ def eviction_rules(spec: CephClusterSpec, facts: Facts, notes: Mapping[str, str]
         most=drain.most(draining),
         domains=tuple(_protected_domains(drain, draining)),
         released=(set_before,) if set_before and not (noout and set_before == draining) else (),
-        mons_away=tuple(sorted(mon for one in retirement.maintenances(facts) for mon in one.mons)),
+        mons_away=tuple(
+            sorted(mon for request in retirement.maintenances(facts) for mon in request.mons)
+        ),
     )
 
 
@@ -222,8 +227,8 @@ def recheck_seconds(spec: CephClusterSpec) -> float:
     For example, the budgets during a node drain are temporary. The interval comes from
     `healthCheck.daemonHealth.osd.interval` in the manifest.
     """
-    found = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
-    return found if found > 0 else LOOK_SECONDS
+    seconds = float(durations.seconds(spec.health_check.daemon_health.osd.interval))
+    return seconds if seconds > 0 else LOOK_SECONDS
 
 
 def smallest_failure_domain(domains: tuple[str, ...]) -> str:
@@ -235,7 +240,10 @@ def smallest_failure_domain(domains: tuple[str, ...]) -> str:
 
 
 def _protected_domains(drain: _Drain, draining: str) -> Iterator[str]:
-    """The drained domain is protected too while copies are missing in a second one."""
+    """Yield the failure domains whose OSDs must not be evicted during the drain.
+
+    The drained domain is protected too while replicas are missing in a second one.
+    """
     if draining:
         names = {drain.domain(osd) for osd in drain.cluster.osds} - {""}
         failed = {drain.domain(osd) for osd in drain.missed} - {"", draining}

@@ -9,7 +9,10 @@ from orchestrator.shared.wording import join_limited
 
 
 def lost_reasons(facts: Facts, among: Collection[OsdId] | None = None) -> Iterator[Reason]:
-    """At each start, ceph-volume fetches an OSD's passphrase with a user of its own."""
+    """Report the encrypted OSDs whose lockbox user is missing from the mons.
+
+    At each start, ceph-volume fetches an OSD's passphrase as `client.osd-lockbox.UUID`.
+    """
     if facts.cluster is None or not facts.cluster.auth:
         return
     users = {user.entity for user in facts.cluster.auth}

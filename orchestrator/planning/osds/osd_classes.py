@@ -26,8 +26,8 @@ def resources_by_class(context: Context, host: Host) -> dict[str, DaemonResource
     empty if the manifest sets no CPU or memory for OSDs.
     """
     names = (REST, *resources.osd_classes(context.spec))
-    found = {name: limits(context, host, name) for name in names}
-    return found if any(one != UNLIMITED for one in found.values()) else {}
+    by_class = {name: limits(context, host, name) for name in names}
+    return by_class if any(class_limits != UNLIMITED for class_limits in by_class.values()) else {}
 
 
 def are_classes_unknown(context: Context) -> bool:

@@ -1,4 +1,4 @@
-"""Says how a new or moved OSD changes the CRUSH map, so that the forecast can judge it."""
+"""Describes how a new or moved OSD changes the CRUSH map, for the forecast of data movement."""
 
 from collections.abc import Iterator, Mapping
 
@@ -14,8 +14,8 @@ _TIB = 1 << 40
 
 def location(work: OsdHost, host: Host) -> dict[str, str]:
     line = work.crush_location or host.conf.crush_location or work.first_place
-    usual = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
-    return topology.parse_location(line) or usual
+    default = {"root": topology.ROOT, "host": host.hostname.partition(".")[0]}
+    return topology.parse_location(line) or default
 
 
 def of_activation(change: Change, place: Mapping[str, str]) -> Iterator[Edit]:
@@ -29,14 +29,16 @@ def of_device(
     device: WantedDevice, host: Host, place: Mapping[str, str], cluster: Cluster
 ) -> Iterator[Edit]:
     disk = next(
-        (one for one in host.devices if device.path in {one.path, one.by_id, *one.links}), None
+        (disk for disk in host.devices if device.path in {disk.path, disk.by_id, *disk.links}), None
     )
     kind = device.device_class or ("hdd" if disk and disk.rotational else "ssd")
     size = (disk.size if disk else device.size) // device.osds_per_device + (
         device.database_size_mb << 20
     )
     given = (device.initial_weight, *_initial_weights(cluster))
-    weight = next((float(one) for one in given if one and float(one) >= 0), round(size / _TIB, 4))
+    weight = next(
+        (float(text) for text in given if text and float(text) >= 0), round(size / _TIB, 4)
+    )
     new = {"key": edits.NEW, "size": size}
     yield from ({**new, "osd": osd} for osd in device.osd_ids)
     for _ in range(device.osds_per_device - len(device.osd_ids)):
@@ -46,4 +48,8 @@ def of_device(
 def _initial_weights(cluster: Cluster) -> list[str]:
     if "osd/osd_crush_initial_weight" in pace.record(cluster).options:
         return []
-    return [x.value for x in cluster.config if x.name == "osd_crush_initial_weight" and not x.mask]
+    return [
+        option.value
+        for option in cluster.config
+        if option.name == "osd_crush_initial_weight" and not option.mask
+    ]

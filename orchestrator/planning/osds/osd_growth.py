@@ -13,8 +13,8 @@ def is_due(daemon: Daemon) -> bool:
 
 def among(host: Host, osds: Iterable[OsdId]) -> tuple[OsdId, ...]:
     """Return those of the given OSDs that need a restart to use an enlarged device."""
-    due = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
-    return tuple(osd for osd in osds if str(osd) in due)
+    grown = {daemon.id for daemon in host.daemons_of(DaemonType.OSD) if is_due(daemon)}
+    return tuple(osd for osd in osds if str(osd) in grown)
 
 
 def change(host: Host, daemon: Daemon) -> Change:

@@ -26,14 +26,14 @@ def find_outdated_keys(context: Context, host: Host) -> Mapping[OsdId, bool]:
     cluster, known = context.view.cluster, context.known_osds or {}
     if cluster is None:
         return {}
-    keys = {one.entity: one.key_digest for one in cluster.auth}
-    found = {
-        OsdId(int(one.id)): one
-        for one in host.daemons_of(DaemonType.OSD)
-        if is_whole(one.id) and _has_outdated_key(one, keys.get(one.name, ""))
-        if not key_generations.is_unfinished(context.view, f"osd/{one.name}")
+    keys = {user.entity: user.key_digest for user in cluster.auth}
+    outdated = {
+        OsdId(int(daemon.id)): daemon
+        for daemon in host.daemons_of(DaemonType.OSD)
+        if is_whole(daemon.id) and _has_outdated_key(daemon, keys.get(daemon.name, ""))
+        if not key_generations.is_unfinished(context.view, f"osd/{daemon.name}")
     }
-    return {osd: not known[osd].up for osd in found if osd in known}
+    return {osd: not known[osd].up for osd in outdated if osd in known}
 
 
 def needs_ok_to_stop(context: Context, host: Host, osd: OsdId) -> bool:

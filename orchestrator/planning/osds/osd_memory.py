@@ -1,4 +1,4 @@
-"""Compares the memory that the OSDs of a host aim at with the memory that it has."""
+"""Compares the sum of `osd_memory_target` of a host's OSDs with the memory of the host."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ from orchestrator.shared.wording import format_bytes, pluralize
 OPTION = "osd_memory_target"
 USUAL = 4 << 30
 """Ceph's default. The system, a mon and a mgr need as much together."""
-_SLACK = 0.9  # the kernel keeps some of the memory that was bought
+_SLACK = 0.9  # the kernel reserves some of the installed memory
 
 
 class Promise(NamedTuple):
@@ -36,7 +36,7 @@ class Promise(NamedTuple):
 
     @property
     def fitting(self) -> int:
-        """A target for each OSD that leaves room for the rest. Ceph refuses a lower one."""
+        """The target for each OSD that leaves memory for the system. Ceph's minimum is 896 MiB."""
         return max(896, (self.host.memory_bytes - USUAL) // len(self.targets) >> 20) << 20
 
     def __str__(self) -> str:
@@ -49,24 +49,33 @@ def promise(host: Host, cluster: Cluster | None) -> Promise:
     classes = _classes(cluster)
     targets = []
     for osd in host.daemons_of(DaemonType.OSD):
-        asked = mapping_at(osd.described, "resources").get("memory_request", USUAL)
+        requested = mapping_at(osd.described, "resources").get("memory_request", USUAL)
         masks = (osd.name, *_masks(host, classes.get(osd.id, "")))
-        targets.append(_target(host, masks, _stored(cluster)) or int(asked))
+        targets.append(_target(host, masks, _stored(cluster)) or int(requested))
     return Promise(host, targets)
 
 
 def notices(spec: CephClusterSpec, facts: Facts, devices: Sequence[Decision]) -> Iterator[Reason]:
-    """A target that was tuned for fewer OSDs also holds for the new ones."""
+    """Report the hosts whose memory will be tight once their new OSDs exist.
+
+    A target that was tuned for fewer OSDs also applies to the new ones.
+    """
     new: Counter[str] = Counter()
-    for device in (one for one in devices if one.state is State.SELECTED and one.wanted):
+    for device in (
+        decision for decision in devices if decision.state is State.SELECTED and decision.wanted
+    ):
         new[device.host] += device.wanted.osds_per_device if device.wanted else 0
-    wished = {who: str(own[OPTION]) for who, own in spec.ceph_config.items() if OPTION in own}
-    asked = resources.for_osd(spec, None, "").memory_request or USUAL
+    from_spec = {
+        who: str(options[OPTION]) for who, options in spec.ceph_config.items() if OPTION in options
+    }
+    requested = resources.for_osd(spec, None, "").memory_request or USUAL
     for host in (host for host in facts.hosts.values() if new[host.name]):
-        each = _target(host, _masks(host, ""), {**_stored(facts.cluster), **wished}) or asked
-        old = [each for _ in host.daemons_of(DaemonType.OSD)] if wished else None
+        target = (
+            _target(host, _masks(host, ""), {**_stored(facts.cluster), **from_spec}) or requested
+        )
+        old = [target for _ in host.daemons_of(DaemonType.OSD)] if from_spec else None
         after = Promise(
-            host, [*(old or promise(host, facts.cluster).targets), *[each] * new[host.name]]
+            host, [*(old or promise(host, facts.cluster).targets), *[target] * new[host.name]]
         )
         if after.is_tight:
             text = f"{after}; use fewer disks, or lower {OPTION} in spec.cephConfig"
@@ -78,7 +87,7 @@ def mask_of(host: Host) -> str:
 
 
 def _masks(host: Host, device_class: str) -> tuple[str, ...]:
-    """The most special one comes first."""
+    """Return the config sections and masks that apply to an OSD, the most specific first."""
     return (mask_of(host), f"osd/class:{device_class}", "osd", "global")
 
 
@@ -93,7 +102,11 @@ def _target(host: Host, masks: Sequence[str], stored: Mapping[str, str]) -> int:
 
 @derived
 def _stored(cluster: Cluster | None) -> dict[str, str]:
-    return {one.who: one.value for one in cluster.config if one.name == OPTION} if cluster else {}
+    return (
+        {option.who: option.value for option in cluster.config if option.name == OPTION}
+        if cluster
+        else {}
+    )
 
 
 @derived

@@ -19,14 +19,19 @@ from orchestrator.planning.disks import osd_places
 
 def steps(context: Context) -> Iterator[AbsentStep]:
     hosts = context.view.hosts
-    gone = [
+    removals = [
         (hosts[moved.old], moved.daemon, f"its disk is {moved.new.path} on {moved.new.host} now")
         for moved in context.survey.moved
         if is_obsolete(context, moved)
     ]
-    if gone:
+    if removals:
         yield daemon_removal.step(
-            Phase.OSD_CLEANUP, gone, Remains.ASIDE, context.fsid, context.mons, context.admin_host
+            Phase.OSD_CLEANUP,
+            removals,
+            Remains.ASIDE,
+            context.fsid,
+            context.mons,
+            context.admin_host,
         )
 
 
@@ -48,7 +53,9 @@ def is_obsolete(context: Context, moved_osd: osd_places.Moved) -> bool:
 
 def _runs_on_new_host(context: Context, moved_osd: osd_places.Moved) -> bool:
     daemons = context.view.hosts[moved_osd.new.host].daemons
-    return any(each.running and each.osd_uuid == moved_osd.daemon.osd_uuid for each in daemons)
+    return any(
+        daemon.running and daemon.osd_uuid == moved_osd.daemon.osd_uuid for daemon in daemons
+    )
 
 
 def _osd_map_entry(context: Context, moved_osd: osd_places.Moved) -> Osd | None:

@@ -32,7 +32,9 @@ def blocking_reasons(context: Context) -> Iterator[Reason]:
     yield from _conflicts(context)
     yield from osd_places.duplicate_osd_reasons(survey.places)
     yield from (
-        osd_places.moved_osd_notice(one) for one in _needed_units(context) if one.daemon.running
+        osd_places.moved_osd_notice(moved)
+        for moved in _needed_units(context)
+        if moved.daemon.running
     )
     for decisions in survey.decisions.values():
         yield from unused_disks.impossible_setting_reasons(decisions)
@@ -53,7 +55,7 @@ def _conflicts(context: Context) -> Iterator[Reason]:
 
 
 def _needed_units(context: Context) -> list[osd_places.Moved]:
-    return [one for one in context.survey.moved if not osd_moves.is_obsolete(context, one)]
+    return [moved for moved in context.survey.moved if not osd_moves.is_obsolete(context, moved)]
 
 
 def running_elsewhere_reason(
@@ -63,7 +65,9 @@ def running_elsewhere_reason(
 
     If we started it, two daemons would write to the same disk. Return None if it is safe to start.
     """
-    if any(one.daemon.osd_uuid == uuid and one.daemon.running for one in context.survey.moved):
+    if any(
+        moved.daemon.osd_uuid == uuid and moved.daemon.running for moved in context.survey.moved
+    ):
         text = f"osd.{osd} still runs on the host that its disk came from"
         return Reason(code="OsdStillUp", host=host.name, message=text)
     buckets = context.survey.buckets
@@ -87,21 +91,26 @@ def notices(context: Context, known: Mapping[OsdId, Osd] | None) -> Iterator[Rea
     yield from topology.notices(context.spec, survey.buckets)
     yield from crush_line.notices(survey.buckets)
     yield from (
-        osd_places.moved_osd_notice(one) for one in _needed_units(context) if not one.daemon.running
+        osd_places.moved_osd_notice(moved)
+        for moved in _needed_units(context)
+        if not moved.daemon.running
     )
-    gone = {one.daemon.osd_uuid for one in survey.moved}
+    moved_uuids = {moved.daemon.osd_uuid for moved in survey.moved}
     for host in survey.hosts:
         if host.reachable:
             yield from _unused_disk_notices(context, host)
             yield from _orphans(context, host, known)
-            yield from _lost_disks(host, gone)
+            yield from _lost_disks(host, moved_uuids)
             yield from _ignored_volumes(host, known or {})
 
 
 def _ignored_volumes(host: Host, known: Mapping[OsdId, Osd]) -> Iterator[Reason]:
-    """An OSD that is up has its disk elsewhere too, and is hidden here on purpose."""
+    """Report the down OSDs whose disks are missing from LVM's devices file.
+
+    If such an OSD is up, it runs on another host that sees the disk, and is hidden here on purpose.
+    """
     for group, uuids in host.system.ignored_groups.items():
-        if names := [f"osd.{one.id}" for one in known.values() if one.uuid in uuids and not one.up]:
+        if names := [f"osd.{osd.id}" for osd in known.values() if osd.uuid in uuids and not osd.up]:
             text = (
                 f"LVM does not see {', '.join(names)}, because its devices file lacks the disks of "
                 f"{group}; run `lvm vgimportdevices {group}` and `vgchange -ay {group}` there"
@@ -114,21 +123,25 @@ def _excluded_host_notices(context: Context) -> Iterator[Reason]:
 
     With `useAllNodes`, report nothing as long as at least one host can get OSDs.
     """
-    survey, every = context.survey, context.spec.storage.use_all_nodes
-    if every and any(survey.selector(host) for host in survey.hosts):
+    survey, uses_all_nodes = context.survey, context.spec.storage.use_all_nodes
+    if uses_all_nodes and any(survey.selector(host) for host in survey.hosts):
         return
-    asked = (
+    placements = (
         placing.for_daemon_type(context.spec, DaemonType.OSD),
         placing.for_osd_preparation(context.spec),
     )
     hosts = tuple(context.view.hosts.values())
-    lacking = [reason for one in asked for reason in host_rules.missing_label_reasons(one, hosts)]
+    lacking = [
+        reason
+        for placement in placements
+        for reason in host_rules.missing_label_reasons(placement, hosts)
+    ]
     yield from lacking[:1]
-    found: dict[str, list[str]] = {}
+    hosts_by_reason: dict[str, list[str]] = {}
     for host in survey.hosts:
         if host.name in survey.excluded and host.name in survey.assignment.selectors:
-            found.setdefault(survey.excluded[host.name], []).append(str(host.name))
-    for why, names in found.items():
+            hosts_by_reason.setdefault(survey.excluded[host.name], []).append(str(host.name))
+    for why, names in hosts_by_reason.items():
         yield Reason(code="HostExcluded", message=f"no OSD is made on {', '.join(names)}: {why}")
 
 
@@ -152,7 +165,7 @@ def _unused_disk_notices(context: Context, host: Host) -> Iterator[Reason]:
 
 
 def _orphans(context: Context, host: Host, osd_map: Mapping[OsdId, Osd] | None) -> Iterator[Reason]:
-    removed = {one.uuid for one in context.survey.requests}
+    removed = {request.uuid for request in context.survey.requests}
     for disk in host.devices:
         if disk.osd and disk.osd.uuid in removed:
             continue

@@ -33,7 +33,7 @@ def unneeded_osds(context: Context) -> Mapping[OsdId, Osd]:
     if cluster is None or not _is_removal_enabled(context):
         return {}
     safe = set(cluster.safe_to_destroy or ())
-    return {one.id: one for one in cluster.osds if _is_down_and_out(one) and one.id in safe}
+    return {osd.id: osd for osd in cluster.osds if _is_down_and_out(osd) and osd.id in safe}
 
 
 def _is_removal_enabled(context: Context) -> bool:
@@ -54,11 +54,11 @@ def needed_osds(context: Context, host: Host, present: Mapping[OsdId, str]) -> d
     - It has no Deployment, and Ceph could not tell us whether it is safe to destroy.
     - It is down and is being removed. Its systemd unit or Deployment is already gone.
     """
-    found = unneeded_osds(context)
-    idle = _osds_of_unknown_safety(context, present) | set(found)
+    unneeded = unneeded_osds(context)
+    idle = _osds_of_unknown_safety(context, present) | set(unneeded)
     daemons = host.daemons_of(DaemonType.OSD)
-    kept = {one.id for one in daemons if not _is_removable(context, host, one, found)}
-    leaving = _leaving_and_down(context) - {one.osd_uuid for one in host.daemons}
+    kept = {daemon.id for daemon in daemons if not _is_removable(context, host, daemon, unneeded)}
+    leaving = _leaving_and_down(context) - {daemon.osd_uuid for daemon in host.daemons}
     return {
         osd: uuid
         for osd, uuid in present.items()
@@ -73,10 +73,10 @@ def _leaving_and_down(context: Context) -> set[str]:
     """
     known = context.known_osds or {}
     return {
-        one.uuid
-        for one in context.survey.requests
-        for osd in [known.get(one.id)]
-        if one.goal is not OsdGoal.KEEP and not (osd and osd.up)
+        request.uuid
+        for request in context.survey.requests
+        for osd in [known.get(request.id)]
+        if request.goal is not OsdGoal.KEEP and not (osd and osd.up)
     }
 
 
@@ -86,8 +86,8 @@ def _osds_of_unknown_safety(context: Context, present: Mapping[OsdId, str]) -> s
         return set()
     if "osds" in cluster.unanswered:
         return set(present)
-    told = cluster.safe_to_destroy is not None
-    return set() if told else {one.id for one in cluster.osds if _is_down_and_out(one)}
+    is_answered = cluster.safe_to_destroy is not None
+    return set() if is_answered else {osd.id for osd in cluster.osds if _is_down_and_out(osd)}
 
 
 def steps(context: Context) -> Iterator[AbsentStep]:
@@ -95,19 +95,24 @@ def steps(context: Context) -> Iterator[AbsentStep]:
 
     Only Deployments that are older than an hour are removed.
     """
-    if gone := list(_osds_to_remove(context)):
+    if removals := list(_osds_to_remove(context)):
         yield daemon_removal.step(
-            Phase.OSD_CLEANUP, gone, Remains.KEEP, context.fsid, context.mons, context.admin_host
+            Phase.OSD_CLEANUP,
+            removals,
+            Remains.KEEP,
+            context.fsid,
+            context.mons,
+            context.admin_host,
         )
 
 
 def notices(context: Context) -> Iterator[Reason]:
     """Report OSDs that the cluster no longer needs, so that an admin can purge them."""
     hosts = context.view.hosts.values()
-    made = {one.id for host in hosts for one in (*host.daemons, *host.stranded)}
-    leaving = {one.id for one in context.survey.requests if not one.done}
+    deployed = {daemon.id for host in hosts for daemon in (*host.daemons, *host.stranded)}
+    leaving = {request.id for request in context.survey.requests if not request.done}
     for osd in sorted(unneeded_osds(context).keys() - leaving):
-        if str(osd) not in made:
+        if str(osd) not in deployed:
             text = (
                 f"osd.{osd} is down, out and safe to destroy, so it is not started ({FIELD}); "
                 f"`ceph osd purge {osd}` removes it for good, `ceph osd in {osd}` brings it back"

@@ -53,36 +53,39 @@ def plan_round(
         return Round()
     cluster = context.view.cluster
     answers = cluster.ok_to_stop if cluster else None
-    how = stop_consent.restart_policy(context.spec, osds)
+    policy = stop_consent.restart_policy(context.spec, osds)
     order = stop_consent.sort_for_ok_to_stop(waiting, answers, context.view.restarts.waiting)
-    restarts = _restarts(context, order, how.most)
-    obstacle = (
+    restarts = _restarts(context, order, policy.most)
+    blocker = (
         next(lockboxes.lost_reasons(context.view, waiting), None)
         or trials.obstacle(waiting, context.view.namespace)
         or _gate_reason(context, waiting)
     )
-    if obstacle:
-        return Round(restarts=restarts, blocked=(obstacle,))
-    batch = stop_consent.next_batch(order, answers, how, restarts.refused_seconds)
+    if blocker:
+        return Round(restarts=restarts, blocked=(blocker,))
+    batch = stop_consent.next_batch(order, answers, policy, restarts.refused_seconds)
     batch = replace(batch, osds=trials.first(batch.osds))
     refused = bool(batch.refused) and not (batch.consented or batch.unanswered)
     restarts = replace(restarts, refused=refused)
-    rest = [osd for osd in order if osd not in batch.osds]
+    remaining = [osd for osd in order if osd not in batch.osds]
     down = [osd.id for osd in (cluster.osds if cluster else ()) if osd.in_ and not osd.up]
-    reason = _progress_reason(restarts, batch, rest, _remedy(restarts, how, down))
+    reason = _progress_reason(restarts, batch, remaining, _remedy(restarts, policy, down))
     return Round(
         batch=batch,
         restarts=restarts,
-        next=replace(restarts, waiting=tuple(rest)) if how.asked else NO_RESTARTS,
+        next=replace(restarts, waiting=tuple(remaining)) if policy.asked else NO_RESTARTS,
         blocked=() if batch.osds else (reason,),
-        notices=(reason,) if batch.osds and rest else (),
+        notices=(reason,) if batch.osds and remaining else (),
     )
 
 
 def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Restarts:
-    """Nobody knows whether an OSD on a silent host has restarted, so it is not counted."""
-    silent = {name for name, host in context.view.hosts.items() if not host.reachable}
-    unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in silent}
+    """Return the progress of the rolling restart.
+
+    An OSD on an unreachable host is not counted, because nobody knows whether it has restarted.
+    """
+    unreachable = {name for name, host in context.view.hosts.items() if not host.reachable}
+    unseen = {osd.id for osd in (context.known_osds or {}).values() if osd.host in unreachable}
     begun = sorted({*context.view.restarts.begun} - unseen | {*order})
     seconds = context.view.restarts.refused_seconds
     return Restarts(
@@ -91,21 +94,24 @@ def _restarts(context: Context, order: Sequence[OsdId], max_parallel: int) -> Re
 
 
 def _gate_reason(context: Context, waiting: Sequence[OsdId]) -> Reason | None:
-    """A batch that the gate would delay is not worth a look, and no override helps it."""
+    """Return the gate's blocker if none of the waiting OSDs may restart.
+
+    An ok-to-stop check would then be wasted, and no field of the manifest overrides the gate.
+    """
     names = [f"osd.{osd}" for osd in waiting]
-    objection = gate.Gate(spec=context.spec, view=context.view).objection_to_all(names)
-    return objection and gate.delay(names, objection)
+    blocker = gate.Gate(spec=context.spec, view=context.view).objection_to_all(names)
+    return blocker and gate.delay(names, blocker)
 
 
 def _progress_reason(
     restarts: Restarts,
     batch: stop_consent.Batch,
-    rest: Sequence[OsdId],
+    remaining: Sequence[OsdId],
     remedy: str,
 ) -> Reason:
     """Report how many OSDs have restarted, and why the remaining OSDs must wait."""
-    said = join_limited(list(_wait_messages(batch, rest)), separator="; ")
-    text = f"OSDs restarted so far: {restarts.progress}; {said}"
+    messages = join_limited(list(_wait_messages(batch, remaining)), separator="; ")
+    text = f"OSDs restarted so far: {restarts.progress}; {messages}"
     if batch.osds:
         return Reason(code="RestartsFollow", message=text)
     if batch.unanswered:
@@ -125,9 +131,9 @@ def _remedy(restarts: Restarts, policy: stop_consent.Consent, down: Sequence[Osd
     )
 
 
-def _wait_messages(batch: stop_consent.Batch, rest: Sequence[OsdId]) -> Iterator[str]:
-    yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in rest if osd in batch.refused)
-    others = [osd for osd in rest if osd not in batch.refused]
+def _wait_messages(batch: stop_consent.Batch, remaining: Sequence[OsdId]) -> Iterator[str]:
+    yield from (f"osd.{osd}: {batch.refused[osd]}" for osd in remaining if osd in batch.refused)
+    others = [osd for osd in remaining if osd not in batch.refused]
     if others and batch.osds:
         yield f"{format_osd_names(others)} will follow when Ceph allows it"
     elif others:

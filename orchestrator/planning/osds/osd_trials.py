@@ -32,10 +32,12 @@ def startup_options_hash(record: str) -> str:
     return record.partition(".")[2]
 
 
-def needs_restart(daemon: Daemon, turn: Turn, expected: str) -> bool:
+def needs_restart(daemon: Daemon, directive: Turn, expected: str) -> bool:
     """Return whether the running OSD must restart, for new start options or for an upgrade."""
     known, wanted = map(startup_options_hash, (daemon.record, expected))
-    changed = bool(turn.upgrade_to or turn.renewal) or (bool(daemon.record) and known != wanted)
+    changed = bool(directive.upgrade_to or directive.renewal) or (
+        bool(daemon.record) and known != wanted
+    )
     return daemon.running and changed
 
 
@@ -59,8 +61,8 @@ class Trials:
         `batch` will get proven options, return all OSDs that will get proven options. Otherwise,
         return only the first OSD, as a canary.
         """
-        known = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
-        return known if known and known[0] == batch[0] else tuple(batch[:1])
+        proven = tuple(osd for osd in batch if self.wanted.get(osd) in self.proven)
+        return proven if proven and proven[0] == batch[0] else tuple(batch[:1])
 
     def obstacle(self, waiting: Sequence[OsdId], namespace: str) -> Reason | None:
         """Check whether all restarted OSDs are up again.
@@ -96,20 +98,20 @@ def evaluate_canaries(context: Context, expected: Callable[[Host, Daemon], str])
     lost: dict[OsdId, HostName] = {}
     for host, daemon in context.view.daemons(DaemonType.OSD):
         osd = known.get(OsdId(int(daemon.id))) if is_whole(daemon.id) else None
-        turn = context.view.turn(host, daemon)
-        if osd is None or osd.uuid != daemon.osd_uuid or turn.rest:
+        directive = context.view.turn(host, daemon)
+        if osd is None or osd.uuid != daemon.osd_uuid or directive.rest:
             continue
         if parts.died_before_upgrade(osd, context.view) or drained_nodes.waits(host, daemon):
             continue  # it says nothing about its settings
-        record = expected(host, daemon)
-        wanted[osd.id] = startup_options_hash(record)
+        expected_hash = expected(host, daemon)
+        wanted[osd.id] = startup_options_hash(expected_hash)
         tried = bool(daemon.record) and startup_options_hash(daemon.record) == wanted[osd.id]
         upgrade = context.view.upgrade
-        if turn.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
+        if directive.renewal or (upgrade and daemon.version not in {"", upgrade.target}):
             tried = False  # it proves nothing about the new programs
         if tried and osd.up:
             proven.add(wanted[osd.id])
-        elif not osd.up and (tried or did_not_come_back(daemon, record, turn)):
+        elif not osd.up and (tried or did_not_come_back(daemon, expected_hash, directive)):
             lost[osd.id] = host.name
     hosts = context.view.hosts
     return Trials(

@@ -59,7 +59,7 @@ class Updates:
     def classes(self) -> dict[OsdId, str]:
         """The classes to set, by the id of the OSD."""
         allowed = self.context.spec.storage.allow_device_class_update
-        return {one.osd: one.wanted for one in self._differing_classes} if allowed else {}
+        return {change.osd: change.wanted for change in self._differing_classes} if allowed else {}
 
     @cached_property
     def weights(self) -> dict[OsdId, float]:
@@ -67,41 +67,41 @@ class Updates:
 
         The weight of an OSD follows from its size. Weights only become larger.
         """
-        return {one.id: round(one.size, DIGITS) for one in self._grown_osds}
+        return {osd.id: round(osd.size, DIGITS) for osd in self._grown_osds}
 
     @property
     def _grown_osds(self) -> tuple[GrownOsd, ...]:
-        """An OSD that is being removed has a low weight on purpose."""
+        """The OSDs whose weight should grow. One that is being removed keeps its low weight."""
         facts, allowed = self.context.view, self.context.spec.storage.allow_osd_crush_weight_update
         if not (facts.cluster and allowed) or retirement.are_requests_unknown(facts):
             return ()
-        requests = (one for one in retirement.osd_requests(facts) if not one.done)
-        leaving = {one.id for one in requests if one.goal is not OsdGoal.KEEP}
-        return tuple(one for one in facts.cluster.grown_osds if one.id not in leaving)
+        requests = (request for request in retirement.osd_requests(facts) if not request.done)
+        leaving = {request.id for request in requests if request.goal is not OsdGoal.KEEP}
+        return tuple(osd for osd in facts.cluster.grown_osds if osd.id not in leaving)
 
     @property
     def changes(self) -> Iterator[Change]:
         yield from self._class_changes
-        for one in self._grown_osds:
+        for osd in self._grown_osds:
             reason = (
-                f"{self.weights[one.id]:g} instead of {one.weight:g}, by its size, as "
+                f"{self.weights[osd.id]:g} instead of {osd.weight:g}, by its size, as "
                 "storage.allowOsdCrushWeightUpdate allows"
             )
-            subject = Subject(DaemonType.OSD, one.id).part("CRUSH weight")
-            edit = {"key": edits.OF_OSDS, "osd": one.id, "weight": self.weights[one.id]}
+            subject = Subject(DaemonType.OSD, osd.id).part("CRUSH weight")
+            edit = {"key": edits.OF_OSDS, "osd": osd.id, "weight": self.weights[osd.id]}
             yield Change(action=Action.SET, subject=subject, reason=reason, moves=(edit,))
 
     @property
     def _class_changes(self) -> Iterator[Change]:
-        for one in self._differing_classes if self.classes else ():
-            was = f"instead of {one.current}" if one.current else "and it has none"
-            reason = f"{one.wanted} {was}, as storage.allowDeviceClassUpdate allows"
+        for change in self._differing_classes if self.classes else ():
+            was = f"instead of {change.current}" if change.current else "and it has none"
+            reason = f"{change.wanted} {was}, as storage.allowDeviceClassUpdate allows"
             yield Change(
                 action=Action.SET,
-                subject=Subject(DaemonType.OSD, one.osd).part("device class"),
-                host=one.host,
+                subject=Subject(DaemonType.OSD, change.osd).part("device class"),
+                host=change.host,
                 reason=reason,
-                moves=({"key": edits.OF_OSDS, "osd": one.osd, "device_class": one.wanted},),
+                moves=({"key": edits.OF_OSDS, "osd": change.osd, "device_class": change.wanted},),
             )
 
     @property
@@ -110,10 +110,12 @@ class Updates:
 
         OSDs that need the same change, such as `hdd` to `ssd`, share one message.
         """
-        found: dict[tuple[str, str], list[str]] = {}
-        for one in () if self.classes else self._differing_classes:
-            found.setdefault((one.wanted, one.current), []).append(f"osd.{one.osd}")
-        for (wanted, current), osds in sorted(found.items()):
+        osds_by_change: dict[tuple[str, str], list[str]] = {}
+        for change in () if self.classes else self._differing_classes:
+            osds_by_change.setdefault((change.wanted, change.current), []).append(
+                f"osd.{change.osd}"
+            )
+        for (wanted, current), osds in sorted(osds_by_change.items()):
             text = (
                 f"the manifest gives {join_limited(osds)} the device class {wanted}, and Ceph has "
                 f"{current or 'none'}; it is not changed, because that may move data. Set "
@@ -123,8 +125,10 @@ class Updates:
 
     @cached_property
     def _differing_classes(self) -> tuple[Class, ...]:
-        found = {one.osd: one for one in self._classes()}
-        return tuple(one for _, one in sorted(found.items()) if one.current != one.wanted)
+        by_osd = {classes.osd: classes for classes in self._classes()}
+        return tuple(
+            classes for _, classes in sorted(by_osd.items()) if classes.current != classes.wanted
+        )
 
     def _classes(self) -> Iterator[Class]:
         """Yield the current and the desired device class of each OSD.
@@ -147,12 +151,19 @@ class Updates:
 def _classes_on_host(
     decisions: Iterable[Decision], placed: dict[OsdId, Osd], uuids: set[str]
 ) -> Iterator[Class]:
-    for one in decisions:
-        meant = (placed.get(osd) for osd in one.osds if one.code in CERTAIN and one.device_class)
-        for osd in meant:
+    for decision in decisions:
+        osds = (
+            placed.get(osd)
+            for osd in decision.osds
+            if decision.code in CERTAIN and decision.device_class
+        )
+        for osd in osds:
             if osd and osd.uuid in uuids:
                 yield Class(
-                    host=one.host, osd=osd.id, current=osd.device_class, wanted=one.device_class
+                    host=decision.host,
+                    osd=osd.id,
+                    current=osd.device_class,
+                    wanted=decision.device_class,
                 )
 
 

@@ -91,7 +91,7 @@ class OsdChanges:
 class HostWork:
     """All work for OSDs on one host.
 
-    - `quiet`: work that stops no OSD
+    - `quiet`: the work that stops no OSD
     - `restarts`: the OSDs that must restart
     - `present`: the uuid of each OSD on the host
     - `never`: the uuids of OSDs that must not run on this host
@@ -137,9 +137,9 @@ def plan_osds(context: Context) -> Part:
     groups = claim_groups.find(context)
     claimed = claim_osds.wanted_osds(context, groups, startup_network_options(context.spec))
     needs = list(claim_osds.needs(context, claimed))
-    due = {one.wanted.osd.id: one.change for one in needs if one.restarts}
-    due |= {osd: change for work in works for osd, change in work.restarts.items()}
-    waiting = sorted(due)
+    pending_restarts = {need.wanted.osd.id: need.change for need in needs if need.restarts}
+    pending_restarts |= {osd: change for work in works for osd, change in work.restarts.items()}
+    waiting = sorted(pending_restarts)
     trials = osd_trials.evaluate_canaries(
         context,
         lambda host, daemon: (
@@ -148,27 +148,31 @@ def plan_osds(context: Context) -> Part:
             else expected.of(host, daemon)
         ),
     )
-    found = osd_restarts.plan_round(context, waiting, None if known is None else len(known), trials)
+    restart_round = osd_restarts.plan_round(
+        context, waiting, None if known is None else len(known), trials
+    )
     return Part(
         claims=(*claim_steps.steps(context, groups), *claim_keys.steps(context, groups)),
-        steps=tuple(_steps(context, works, needs, found)),
-        later=tuple(due[osd] for osd in waiting if osd not in found.batch.osds),
+        steps=tuple(_steps(context, works, needs, restart_round)),
+        later=tuple(
+            pending_restarts[osd] for osd in waiting if osd not in restart_round.batch.osds
+        ),
         blocked=(
             *osd_reasons.blocking_reasons(context),
             *(reason for work in works for reason in work.blocked),
-            *found.blocked,
+            *restart_round.blocked,
             *claim_reasons.blocking_reasons(context, groups),
         ),
         notices=(
             *osd_reasons.notices(context, known),
             *osd_removal.notices(context),
             *osd_growth.notices(work.quiet.host for work in works),
-            *found.notices,
+            *restart_round.notices,
             *claim_reasons.notices(context, groups),
             *claim_keys.notices(context, groups),
         ),
-        restarts=found.restarts,
-        asks=found.batch.asks,
+        restarts=restart_round.restarts,
+        asks=restart_round.batch.asks,
     )
 
 
@@ -186,12 +190,12 @@ def _steps(
     quiet = [work.quiet for work in works if work.quiet.changes]
     if quiet:
         yield _step(context, quiet)
-    if needs := [one for one in on_claims if not one.restarts]:
+    if needs := [need for need in on_claims if not need.restarts]:
         yield claim_osds.step(context, needs)
     batch = frozenset(restart_round.batch.osds)
     restarts = [_restart_work(work, batch) for work in works if batch & set(work.restarts)]
     steps = [_step(context, restarts)] if restarts else []
-    if needs := [one for one in on_claims if one.restarts and one.wanted.osd.id in batch]:
+    if needs := [need for need in on_claims if need.restarts and need.wanted.osd.id in batch]:
         steps.append(claim_osds.step(context, needs))
     for step in steps:
         yield replace(
@@ -291,11 +295,19 @@ def osd_record(spec: CephClusterSpec, host: Host, limits: DaemonResources = UNLI
     host to a new rack anyway.
     """
     location = f"root={topology.root(spec)} host={crush_name(str(host.name))}"
-    found = describe(type="osd", crush_location=location, **resources.config_hash_fields(limits))
-    read, environment = startup_network_options(spec), resources.environment(limits)
-    told = {"environment": environment} if environment else {}
-    record = f"{found}.{config_hash(restart_on=read, **told)}" if read or told else found
-    return Description(record, {**found.settings, **({"network": read} if read else {})})
+    description = describe(
+        type="osd", crush_location=location, **resources.config_hash_fields(limits)
+    )
+    network, environment = startup_network_options(spec), resources.environment(limits)
+    extra = {"environment": environment} if environment else {}
+    record = (
+        f"{description}.{config_hash(restart_on=network, **extra)}"
+        if network or extra
+        else description
+    )
+    return Description(
+        record, {**description.settings, **({"network": network} if network else {})}
+    )
 
 
 def startup_network_options(spec: CephClusterSpec) -> str:
@@ -305,20 +317,25 @@ def startup_network_options(spec: CephClusterSpec) -> str:
     """
     ranges = spec.network.address_ranges
     networks = {"public": ranges.public, "cluster": ranges.cluster}
-    found = {name: ",".join(map(str, given)) for name, given in networks.items() if given}
+    ranges_by_name = {name: ",".join(map(str, given)) for name, given in networks.items() if given}
     return " ".join(
-        f"{name}={value}" for name, value in {**found, **network_options.bind_options(spec)}.items()
+        f"{name}={value}"
+        for name, value in {**ranges_by_name, **network_options.bind_options(spec)}.items()
     )
 
 
 def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     upgrade = context.view.upgrade
-    ahead = upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
-    decisions = () if ahead else context.survey.decisions[host.name]  # no OSD newer than the mons
+    is_ahead_of_mons = (
+        upgrade and upgrade.current is DaemonType.MON and host.ceph_version == upgrade.target
+    )
+    decisions = (
+        () if is_ahead_of_mons else context.survey.decisions[host.name]
+    )  # no OSD newer than the mons
     present = osd_removal.needed_osds(context, host, _osd_uuids_on_host(context, host))
     needs = list(_needs(context, host, present, expected))
-    blocked = {present[one.osd] for one in needs if one.blocked}
-    restarts = {one.osd: one.change for one in needs if one.change and one.restarts}
+    blocked = {present[need.osd] for need in needs if need.blocked}
+    restarts = {need.osd: need.change for need in needs if need.change and need.restarts}
     daemons = host.daemons_of(DaemonType.OSD)
     blocked |= {osd.osd_uuid for osd in daemons if context.view.turn(host, osd).held}
     blocked |= {osd.osd_uuid for osd in daemons if from_cephadm.is_left_stopped(host, osd)}
@@ -329,15 +346,21 @@ def _work(context: Context, host: Host, expected: _Hashes) -> HostWork:
     return HostWork(
         quiet=OsdChanges(
             host=host,
-            devices=tuple((_prepare(host, one), one.wanted) for one in decisions if one.wanted),
+            devices=tuple(
+                (_prepare(host, decision), decision.wanted)
+                for decision in decisions
+                if decision.wanted
+            ),
             cleaning=tuple(_cleanup_changes(context, host, decisions)),
-            osds=tuple((one.change, one.osd) for one in needs if one.change and not one.restarts),
+            osds=tuple(
+                (need.change, need.osd) for need in needs if need.change and not need.restarts
+            ),
             ignored=tuple(sorted(never | {present[osd] for osd in restarts})),
         ),
         restarts=restarts,
         present=present,
         never=frozenset(never),
-        blocked=tuple(one.blocked for one in needs if one.blocked),
+        blocked=tuple(need.blocked for need in needs if need.blocked),
     )
 
 
@@ -362,12 +385,12 @@ def _cleanup_changes(
 
     A device that is about to be prepared again needs no separate cleanup, and is skipped.
     """
-    again = {one.disk.stable_path for one in decisions if one.wanted}
-    for one in host.unfinished:
-        if one.fsid in {"", context.fsid} and one.by_id not in again:
+    prepared_again = {decision.disk.stable_path for decision in decisions if decision.wanted}
+    for unfinished in host.unfinished:
+        if unfinished.fsid in {"", context.fsid} and unfinished.by_id not in prepared_again:
             yield Change(
                 action=Action.REPAIR,
-                subject=Subject(Noun.DEVICE, one.by_id).part("unfinished osd", "on"),
+                subject=Subject(Noun.DEVICE, unfinished.by_id).part("unfinished osd", "on"),
                 host=host.name,
                 reason="an earlier preparation was interrupted here",
             )
@@ -399,30 +422,32 @@ def _needs(
             )
             yield Need(osd=osd, blocked=elsewhere) if elsewhere else _activation(context, host, osd)
             continue
-        turn = context.view.turn(host, daemon)
-        if turn.held or turn.rest or from_cephadm.is_left_stopped(host, daemon):
+        directive = context.view.turn(host, daemon)
+        if directive.held or directive.rest or from_cephadm.is_left_stopped(host, daemon):
             continue
         expected = hashes.of(host, daemon)
         need = needed_repair(
             host,
             daemon,
-            turn,
+            directive,
             record=expected,
             fsid=context.fsid,
             mons=context.mons,
             location=location,
         )
-        restarts = osd_trials.needs_restart(daemon, turn, expected) or osd_growth.is_due(daemon)
+        restarts = osd_trials.needs_restart(daemon, directive, expected) or osd_growth.is_due(
+            daemon
+        )
         if (
             restarts
-            and not (turn.upgrade_to or turn.renewal)
+            and not (directive.upgrade_to or directive.renewal)
             and context.survey.selector(host) is None
         ):
             continue  # only new programs restart an OSD that the manifest omits
         if osd in rekeyed:
             stops = restarts or osd_keys.needs_ok_to_stop(context, host, osd)
             yield Need(osd=osd, change=osd_keys.change(host, daemon), restarts=stops)
-        elif osd_growth.is_due(daemon) and not turn.upgrade_to:
+        elif osd_growth.is_due(daemon) and not directive.upgrade_to:
             yield Need(osd=osd, change=osd_growth.change(host, daemon), restarts=True)
         elif need and not (need.conf_only and conf_named):
             conf_named = conf_named or need.conf_only
@@ -473,6 +498,6 @@ def _osd_uuids_on_host(context: Context, host: Host) -> dict[OsdId, str]:
 
 
 def _our_osd_labels(context: Context, host: Host) -> list[OsdLabel | LvmOsd]:
-    seen = (disk.osd for disk in host.devices if disk.osd)
-    labels: list[OsdLabel | LvmOsd] = [*seen, *host.osds_lvm]
+    on_disks = (disk.osd for disk in host.devices if disk.osd)
+    labels: list[OsdLabel | LvmOsd] = [*on_disks, *host.osds_lvm]
     return [label for label in labels if label.fsid == context.fsid and label.id >= 0]
