@@ -45,17 +45,17 @@ def notices(spec: CephClusterSpec, view: View, now: Mons) -> Iterator[Reason]:
     `now` is the current plan for the mons.
     """
     staying = {mon.name for mon in now.placed}
-    left = {name: rest for name, rest in _seconds_left(spec, view).items() if name in staying}
+    left = {name: seconds for name, seconds in _seconds_left(spec, view).items() if name in staying}
     if not left:
         return
     seconds = max(left.values())
-    then = mon_places.of_existing_cluster(spec, _later(view, seconds))
+    after_timeout = mon_places.of_existing_cluster(spec, _later(view, seconds))
     names = ", ".join(f"mon.{name}" for name in left)
     start = f"{names} out of quorum; if that lasts for another {seconds} s"
-    if any(mon.name in left for mon in then.removed):
-        moves = ", then ".join(map(_describe, then.moves))
+    if any(mon.name in left for mon in after_timeout.removed):
+        moves = ", then ".join(map(_describe, after_timeout.moves))
         yield Reason(code="MonFailoverPending", message=f"{start}, a run will {moves}")
-    elif _lacks_a_host(then) and not _lacks_a_host(now):
+    elif _lacks_a_host(after_timeout) and not _lacks_a_host(now):
         drained = drained_nodes.names(view, DaemonType.MON)
         remedy = f"uncordon {drained}" if drained else "add a host"
         text = f"{start}, a new mon is needed, but no other host may hold one; {remedy}"
@@ -79,18 +79,18 @@ def pause_before_next_run(
     return min(usual, max(SHORTEST_PAUSE, limit / 2)) if limit and spec.mon.count > PAIR else usual
 
 
-def _pause_in_outage(usual: float, seconds_left: float, look_seconds: float) -> float:
+def _pause_in_outage(usual: float, seconds_left: float, gather_seconds: float) -> float:
     """Return the seconds until the next run while a mon is out of quorum.
 
     The goal is to replace the mon as soon as its failover timeout ends. For example, the
     timeout ends in 40 seconds (`seconds_left`), and a run needs 15 seconds to collect facts
-    (`look_seconds`). Then the run that replaces the mon must start in 25 seconds.
+    (`gather_seconds`). Then the run that replaces the mon must start in 25 seconds.
 
     We use the regular, shorter pause only if there is time for one more run before that.
     """
-    until_timeout = max(0.0, seconds_left - look_seconds)
+    until_timeout = max(0.0, seconds_left - gather_seconds)
     pause = min(usual, OUTAGE_PAUSE)
-    return pause if pause + look_seconds <= until_timeout else until_timeout
+    return pause if pause + gather_seconds <= until_timeout else until_timeout
 
 
 def _seconds_left(spec: CephClusterSpec, facts: Facts) -> dict[str, int]:

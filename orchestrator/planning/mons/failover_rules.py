@@ -20,16 +20,16 @@ DEFAULT_TIMEOUT = 600.0
 def _has_host_failed_in_run(facts: Facts, mon: PlacedMon) -> bool:
     """Return whether the mon's host is skipped in this run, because a task failed there."""
     return any(
-        host.failed_in_run and mon_members.is_data_of(one, mon)
-        for host, one in facts.daemons(DaemonType.MON)
+        host.failed_in_run and mon_members.is_data_of(daemon, mon)
+        for host, daemon in facts.daemons(DaemonType.MON)
     )
 
 
 def _start_failed(facts: Facts, mon: PlacedMon) -> bool:
     """Return whether systemd or Kubernetes has stopped trying to start the mon."""
     host = facts.hosts.get(mon.host) if mon.host else None
-    own = host.daemons_of(DaemonType.MON) if host else ()
-    return any(mon_members.is_data_of(one, mon) and one.failed for one in own)
+    daemons = host.daemons_of(DaemonType.MON) if host else ()
+    return any(mon_members.is_data_of(daemon, mon) and daemon.failed for daemon in daemons)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,22 +48,24 @@ class Judge:
 
     def faults(self, mons: Sequence[PlacedMon]) -> dict[str, str]:
         """Return the mons that must be replaced, by name, each with the reason."""
-        found = {mon.name: self._fault(mon) for mon in mons}
-        for mon in self._mons_sharing_a_host(mons, found):
-            found[mon.name] = f"mon.{mon.name} shares its host, and allowMultiplePerNode is false"
-        return {name: why for name, why in found.items() if why}
+        faults = {mon.name: self._fault(mon) for mon in mons}
+        for mon in self._mons_sharing_a_host(mons, faults):
+            faults[mon.name] = f"mon.{mon.name} shares its host, and allowMultiplePerNode is false"
+        return {name: why for name, why in faults.items() if why}
 
     def _fault(self, mon: PlacedMon) -> str:
         return self._placement_fault(mon) or self._address_fault(mon) or self._timeout_fault(mon)
 
     def _placement_fault(self, mon: PlacedMon) -> str:
-        silent = any(not host.reachable for host in self.view.hosts.values())
+        is_any_unreachable = any(not host.reachable for host in self.view.hosts.values())
         if mon.host is not None:
             return self.evicted(self.view.hosts[mon.host])
-        at = next((one for one in self.view.hosts.values() if one.address == mon.address), None)
-        if at is not None:
-            return self.evicted(at)
-        if silent or not mon.address:
+        address_owner = next(
+            (host for host in self.view.hosts.values() if host.address == mon.address), None
+        )
+        if address_owner is not None:
+            return self.evicted(address_owner)
+        if is_any_unreachable or not mon.address:
             return ""
         for request in retirement.host_requests(self.view):
             if request.goal is HostGoal.DRAIN and mon.name in request.mons:

@@ -1,6 +1,6 @@
 """Decides what happens to a mon whose PersistentVolumeClaim is deleted, gone or without a volume.
 
-A mon that has lost its claim gets a new one on the same node, and copies the data of the others.
+A mon that has lost its PVC gets a new one on the same node, and copies the data of the others.
 That needs their quorum: mons with empty stores could elect each other, and begin an empty cluster.
 """
 
@@ -36,13 +36,13 @@ def _lacks_store(spec: CephClusterSpec, view: View, host: Host, mon: Daemon) -> 
 
 
 def forbids_new_pod(facts: Facts, mon: str) -> bool:
-    """Return whether a new pod could not start, because the claim is deleted or has no volume."""
+    """Return whether a new pod could not start, because the PVC is deleted or has no volume."""
     claim = _claim_of(facts, mon)
     return claim is not None and (claim.deleting or claim.unbound)
 
 
 def steps(context: Context) -> Iterator[ClaimStep]:
-    """Discard claims that wait for the wrong volume. The mon's own step makes the right one."""
+    """Delete the unbound PVCs whose template has changed. The mon's own step creates new ones."""
     outdated = (
         claim
         for mon in context.mons

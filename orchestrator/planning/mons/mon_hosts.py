@@ -92,8 +92,8 @@ class Places:
         return tuple(host_rules.missing_label_reasons(self.rules().placement, hosts))
 
     def unfit(self) -> tuple[Reason, ...]:
-        found = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
-        return (self.doubt, *found) if self.doubt else found
+        reasons = tuple(reason for host in self.candidates if (reason := self._unfit_reason(host)))
+        return (self.doubt, *reasons) if self.doubt else reasons
 
     def address(self, host: Host) -> str | None:
         """Return the IP that a mon on this host gets.
@@ -104,8 +104,8 @@ class Places:
         if host.mon_services:
             return ""
         if host.platform.assigns_addresses:  # as in Rook, use what Kubernetes reports for the node
-            found = self.networks
-            return addresses.mon_address(host, found.ranges, found.family, found.shared)
+            networks = self.networks
+            return addresses.mon_address(host, networks.ranges, networks.family, networks.shared)
         return self.networks.address(host)
 
     @cached_property
@@ -117,8 +117,14 @@ class Places:
         """
         if self.facts.platform.assigns_addresses:
             return {}
-        held = (mon for _, mon in self.facts.daemons(DaemonType.MON))
-        return {one.name: one.addr for mon in held if mon.data for one in mon.monmap if one.addr}
+        mons = (mon for _, mon in self.facts.daemons(DaemonType.MON))
+        return {
+            member.name: member.addr
+            for mon in mons
+            if mon.data
+            for member in mon.monmap
+            if member.addr
+        }
 
     def may_keep(self, host: Host, address: str) -> bool:
         """Return whether `address` is still valid for a mon on this host.
@@ -226,9 +232,11 @@ class Places:
         Ceph's usual ports.
         """
         v2 = {ports.v2 for ports in used} | {ports.v1 - MSGR1_PORT + MSGR2_PORT for ports in used}
-        step = next(step for step in range(2 * MOST_MONS + 1) if MSGR2_PORT + step not in v2)
-        old = 0 if self.spec.network.connections.only_msgr2 else MSGR1_PORT + step
-        return Ports(v2=MSGR2_PORT + step, v1=old)
+        offset = next(
+            offset for offset in range(2 * MOST_MONS + 1) if MSGR2_PORT + offset not in v2
+        )
+        v1 = 0 if self.spec.network.connections.only_msgr2 else MSGR1_PORT + offset
+        return Ports(v2=MSGR2_PORT + offset, v1=v1)
 
     def _unfit_reason(self, host: Host) -> Reason | None:
         if not host.reachable:

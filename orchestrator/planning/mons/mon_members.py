@@ -16,12 +16,16 @@ def members(facts: Facts) -> tuple[PlacedMon, ...]:
 
     The host is None if it is unknown.
     """
-    homes = _hosts_by_address(facts)
-    found = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
+    hosts_by_address = _hosts_by_address(facts)
+    mons = _members_from_quorum(facts) if facts.cluster else _members_from_disks(facts)
     served = any(host.mon_services for host in facts.hosts.values())
     return tuple(
-        replace(mon, host=_find_host(facts, homes, mon), served=served and mon.address not in homes)
-        for mon in found
+        replace(
+            mon,
+            host=_find_host(facts, hosts_by_address, mon),
+            served=served and mon.address not in hosts_by_address,
+        )
+        for mon in mons
     )
 
 
@@ -37,8 +41,8 @@ def _members_from_disks(facts: Facts) -> Iterator[PlacedMon]:
 
     This monmap is used if there is no quorum that could report the current monmap.
     """
-    held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
-    newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
+    with_data = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
+    newest = max(with_data, key=lambda mon: mon.monmap_epoch, default=None)
     for member in newest.monmap if newest else ():
         _, ports = endpoints.parse_ip_and_ports(member.addrs)
         known = ports if member.addrs else endpoints.BOTH
@@ -73,7 +77,9 @@ def _find_host(
     if host is not None:
         return host.name if host.reachable else None
     holders = [
-        at.name for at, daemon in facts.daemons(DaemonType.MON) if _data_matches_member(daemon, mon)
+        holder.name
+        for holder, daemon in facts.daemons(DaemonType.MON)
+        if _data_matches_member(daemon, mon)
     ]
     return holders[0] if len(holders) == 1 else None
 
@@ -84,7 +90,7 @@ def _data_matches_member(daemon: Daemon, mon: PlacedMon) -> bool:
     The same name is not enough, because an older mon may have used that name. The monmap in
     the data directory must also contain the address of `mon`.
     """
-    known = any(one.name == mon.name and one.addr == mon.address for one in daemon.monmap)
+    known = any(member.name == mon.name and member.addr == mon.address for member in daemon.monmap)
     return is_data_of(daemon, mon) and known
 
 
@@ -99,7 +105,9 @@ def is_data_of(daemon: Daemon, mon: PlacedMon) -> bool:
 def has_data_on_host(facts: Facts, mon: PlacedMon) -> bool:
     """Return whether the mon's data is on its host."""
     host = facts.hosts.get(mon.host) if mon.host else None
-    return host is not None and any(is_data_of(one, mon) for one in host.daemons_of(DaemonType.MON))
+    return host is not None and any(
+        is_data_of(daemon, mon) for daemon in host.daemons_of(DaemonType.MON)
+    )
 
 
 def lacks_data(facts: Facts, mon: PlacedMon) -> bool:
@@ -121,7 +129,7 @@ def can_be_repaired(facts: Facts, mon: PlacedMon) -> bool:
     host = facts.hosts.get(mon.host) if mon.host else None
     if host is None or not host.reachable:
         return False
-    own = [one for one in host.daemons_of(DaemonType.MON) if is_data_of(one, mon)]
-    if not own or deleted_claims.lost_by(facts, own[0]):
+    daemons = [daemon for daemon in host.daemons_of(DaemonType.MON) if is_data_of(daemon, mon)]
+    if not daemons or deleted_claims.lost_by(facts, daemons[0]):
         return True
-    return not (own[0].running or own[0].store)
+    return not (daemons[0].running or daemons[0].store)

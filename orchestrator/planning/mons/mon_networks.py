@@ -49,12 +49,12 @@ class MonNetworks:
         """
         if self.is_doubtful:
             return None
-        own = self._usable_addresses(host)
-        found = next(
-            (one for one in own if _is_in_networks(one, self.common)),
-            self._fallback_address(host, own),
+        usable = self._usable_addresses(host)
+        chosen = next(
+            (address for address in usable if _is_in_networks(address, self.common)),
+            self._fallback_address(host, usable),
         )
-        return str(found.ip) if found else None
+        return str(chosen.ip) if chosen else None
 
     def is_on_other_network(self, host: Host) -> bool:
         """Return whether all mons share one network and `host` is outside that network.
@@ -64,13 +64,15 @@ class MonNetworks:
         """
         if not self.common or len(self.mons) != self._count_mons_in(self.mons, self.common[0]):
             return False
-        return not any(_is_in_networks(one, self.common) for one in self._usable_addresses(host))
+        return not any(
+            _is_in_networks(address, self.common) for address in self._usable_addresses(host)
+        )
 
     def accepts(self, address: str) -> bool:
         """Return whether a mon with this address can find the other mons."""
         where = [str(network) for network in self.common]
-        asked = addresses.is_allowed_ip(address, self.ranges, self.family)
-        return asked and addresses.is_allowed_ip(address, where, None)
+        is_in_spec = addresses.is_allowed_ip(address, self.ranges, self.family)
+        return is_in_spec and addresses.is_allowed_ip(address, where, None)
 
     @property
     def is_doubtful(self) -> bool:
@@ -84,20 +86,22 @@ class MonNetworks:
         The result is empty if the hosts have no common network. If the result has several networks,
         the user must choose one of them.
         """
-        every = tuple(sorted(self._networks, key=_order))
-        if found := _highest_rated(every, lambda one: self._count_mons_in(self.mons, one)):
-            return found[:1]
-        fewest = max(self.needed, min(2, len(self.hosts)))
-        found = tuple(one for one in every if len(self._networks[one]) >= fewest)
-        if not self._is_ipv6_considered:
-            found = tuple(one for one in found if one.version == IPV4) or found
-        for count in (
-            lambda one: self._count_mons_in(self.begun, one),
-            self._count_hosts_reached,
-            lambda one: len(self._networks[one]),
+        networks = tuple(sorted(self._networks, key=_order))
+        if best := _highest_rated(
+            networks, lambda network: self._count_mons_in(self.mons, network)
         ):
-            found = _highest_rated(found, count) or found
-        return found if self._is_choice_ambiguous(found) else found[:1]
+            return best[:1]
+        fewest = max(self.needed, min(2, len(self.hosts)))
+        best = tuple(network for network in networks if len(self._networks[network]) >= fewest)
+        if not self._is_ipv6_considered:
+            best = tuple(network for network in best if network.version == IPV4) or best
+        for count in (
+            lambda network: self._count_mons_in(self.begun, network),
+            self._count_hosts_reached,
+            lambda network: len(self._networks[network]),
+        ):
+            best = _highest_rated(best, count) or best
+        return best if self._is_choice_ambiguous(best) else best[:1]
 
     def _is_choice_ambiguous(self, networks: Sequence[Network]) -> bool:
         """Return whether the user must choose one of these networks for the mons.
@@ -108,15 +112,15 @@ class MonNetworks:
         """
         if self.ranges or len(self.hosts) == 1:
             return False
-        hosts = [host for one in networks for host in self._networks[one]]
+        hosts = [host for network in networks for host in self._networks[network]]
         return len(hosts) != len(set(hosts))
 
     def lacking(self, host: Host) -> str:
         """Return a message that says why `host` has no address for a mon, and how to fix that."""
-        if own := self._usable_addresses(host):
+        if usable := self._usable_addresses(host):
             text = (
                 "has several addresses "
-                f"({_join_with_commas([one.ip for one in own])}) and no network in "
+                f"({_join_with_commas([address.ip for address in usable])}) and no network in "
             )
             return f"{text}common with the other hosts; {REMEDY}, or set ansible_host to an IP"
         kind = f"{self.family} address" if self.family else "address"
@@ -141,17 +145,23 @@ class MonNetworks:
 
         Two networks that contain exactly the same host addresses count as one network.
         """
-        named = {one.network for own in self._addresses_by_host.values() for one in own}
+        named = {
+            address.network for usable in self._addresses_by_host.values() for address in usable
+        }
         lengths = {(network.version, network.prefixlen) for network in named}
-        found: dict[Network, dict[HostName, Interface]] = {network: {} for network in named}
-        for host, own in self._addresses_by_host.items():
-            for one in own:
+        hosts_by_network: dict[Network, dict[HostName, Interface]] = {
+            network: {} for network in named
+        }
+        for host, usable in self._addresses_by_host.items():
+            for address in usable:
                 for version, length in lengths:
-                    network = _enclosing_network(one, length) if version == one.version else None
-                    if network in found:
-                        found[network].setdefault(host, one)
-        distinct = {tuple(there.items()): network for network, there in found.items()}
-        return {network: found[network] for network in distinct.values()}
+                    network = (
+                        _enclosing_network(address, length) if version == address.version else None
+                    )
+                    if network in hosts_by_network:
+                        hosts_by_network[network].setdefault(host, address)
+        distinct = {tuple(there.items()): network for network, there in hosts_by_network.items()}
+        return {network: hosts_by_network[network] for network in distinct.values()}
 
     @cached_property
     def _addresses_by_host(self) -> Mapping[HostName, tuple[Interface, ...]]:
@@ -167,10 +177,10 @@ class MonNetworks:
 
     def _find_usable_addresses(self, host: Host) -> tuple[Interface, ...]:
         return tuple(
-            one
-            for one in addresses.permanent_addresses(host)
-            if str(one.ip) not in self.shared
-            and addresses.is_allowed_ip(str(one.ip), self.ranges, self.family)
+            address
+            for address in addresses.permanent_addresses(host)
+            if str(address.ip) not in self.shared
+            and addresses.is_allowed_ip(str(address.ip), self.ranges, self.family)
         )
 
     def _fallback_address(
@@ -182,9 +192,14 @@ class MonNetworks:
         """
         if not self._is_ipv6_considered:
             host_addresses = (
-                tuple(one for one in host_addresses if one.version == IPV4) or host_addresses
+                tuple(address for address in host_addresses if address.version == IPV4)
+                or host_addresses
             )
-        reached = [one for one in host_addresses if str(one.ip) in {host.address, host.reached_at}]
+        reached = [
+            address
+            for address in host_addresses
+            if str(address.ip) in {host.address, host.reached_at}
+        ]
         return (
             host_addresses[0]
             if reached or len(host_addresses) == 1 or (host_addresses and self.ranges)
@@ -231,9 +246,11 @@ def _highest_rated(
 
     The result is empty if all ratings are 0.
     """
-    counts = [count(one) for one in networks]
+    counts = [count(network) for network in networks]
     best = max(counts, default=0)
-    return tuple(one for one, own in zip(networks, counts, strict=True) if own == best and best)
+    return tuple(
+        network for network, rating in zip(networks, counts, strict=True) if rating == best and best
+    )
 
 
 def _join_with_commas(items: Sequence[object]) -> str:

@@ -70,31 +70,35 @@ def find_rejected_mon(
     replaced.
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
-    voters = [(mon, one) for mon in members if mon.name in quorum for one in _daemon(facts, mon)]
-    age = min((one.monmap_age for _, one in voters if one.monmap_age >= 0), default=None)
+    voters = [
+        (mon, daemon) for mon in members if mon.name in quorum for daemon in _daemon(facts, mon)
+    ]
+    age = min((daemon.monmap_age for _, daemon in voters if daemon.monmap_age >= 0), default=None)
     if age is None:
         return None
-    older = (mon for mon, one in voters if one.running_seconds > age)
+    older = (mon for mon, daemon in voters if daemon.running_seconds > age)
     mons = (
         mon
         for mon in members
         if mon.name not in faulty and _is_out_since_map_change(facts, mon, age)
     )
     mon = next(mons, None)
-    cut = {name for one in (_daemon(facts, mon) if mon else ()) for name in one.unreached}
-    heard = [peer for peer in older if peer.name not in cut]
-    peers = tuple(sorted(heard, key=lambda mon: mon.name == quorum[0]))
+    unreached = {
+        name for daemon in (_daemon(facts, mon) if mon else ()) for name in daemon.unreached
+    }
+    reachable = [peer for peer in older if peer.name not in unreached]
+    peers = tuple(sorted(reachable, key=lambda mon: mon.name == quorum[0]))
     if mon is None or not peers:
         return None
-    running = [one for _, one in voters] + list(_daemon(facts, mon))
-    certain = age >= GRACE and all(one.running_seconds >= GRACE for one in running)
+    running = [daemon for _, daemon in voters] + list(_daemon(facts, mon))
+    certain = age >= GRACE and all(daemon.running_seconds >= GRACE for daemon in running)
     return KeptOut(mon=mon, peers=peers, certain=certain)
 
 
 def _is_out_since_map_change(facts: Facts, mon: PlacedMon, age: float) -> bool:
     """Return whether a running mon has been out of quorum since about the last monmap change."""
     outage = retirement.unexpected_outages(facts).get(mon.name)
-    running = any(one.running and one.mon_state in OUTSIDE for one in _daemon(facts, mon))
+    running = any(daemon.running and daemon.mon_state in OUTSIDE for daemon in _daemon(facts, mon))
     if outage is None or outage.seconds < _min_outage_seconds(facts, mon):
         return False
     return running and outage.seconds + SOON >= age
@@ -112,8 +116,10 @@ def network_problem_reasons(facts: Facts, members: Sequence[PlacedMon]) -> Itera
     """
     quorum = facts.cluster.quorum_names if facts.cluster else ()
     for mon in members:
-        cut = {name for one in _daemon(facts, mon) if one.running for name in one.unreached}
-        names = ", ".join(f"mon.{name}" for name in quorum if name in cut)
+        unreached = {
+            name for daemon in _daemon(facts, mon) if daemon.running for name in daemon.unreached
+        }
+        names = ", ".join(f"mon.{name}" for name in quorum if name in unreached)
         if names:
             text = (
                 f"mon.{mon.name} runs and its host cannot connect to {names}: look at the network "
@@ -127,18 +133,21 @@ def find_deadlocked_mons(facts: Facts, members: Sequence[PlacedMon]) -> tuple[Pl
 
     A restart does no harm then, because there is no quorum to lose.
     """
-    found = [(mon, one) for mon in members for one in _daemon(facts, mon)]
-    if facts.cluster or len(found) < len(members):
+    daemons = [(mon, daemon) for mon in members for daemon in _daemon(facts, mon)]
+    if facts.cluster or len(daemons) < len(members):
         return ()
-    if not all(one.running and one.mon_state == PROBING and not one.unreached for _, one in found):
+    if not all(
+        daemon.running and daemon.mon_state == PROBING and not daemon.unreached
+        for _, daemon in daemons
+    ):
         return ()
-    ages = [one.monmap_age for _, one in found]
-    if min(ages) < GRACE or any(one.running_seconds < GRACE for _, one in found):
+    ages = [daemon.monmap_age for _, daemon in daemons]
+    if min(ages) < GRACE or any(daemon.running_seconds < GRACE for _, daemon in daemons):
         return ()
-    return tuple(mon for mon, one in found if one.running_seconds > min(ages))
+    return tuple(mon for mon, daemon in daemons if daemon.running_seconds > min(ages))
 
 
 def _daemon(facts: Facts, mon: PlacedMon) -> Iterator[Daemon]:
     host = facts.hosts.get(mon.host) if mon.host else None
     if host is not None and host.reachable:
-        yield from (one for one in host.daemons_of(DaemonType.MON) if one.id == mon.name)
+        yield from (daemon for daemon in host.daemons_of(DaemonType.MON) if daemon.id == mon.name)

@@ -77,19 +77,21 @@ class Mons:
 
 def locate(spec: CephClusterSpec, view: View, identity: Known | Fresh) -> Mons:
     """Find the hosts of existing mons, and choose hosts for new mons."""
-    found = (
+    mons = (
         _mons_of_new_cluster(Places(spec=spec, facts=view))
         if isinstance(identity, Fresh)
         else of_existing_cluster(spec, view)
     )
-    return replace(found, limits=resources.for_daemon_type(spec, DaemonType.MON))
+    return replace(mons, limits=resources.for_daemon_type(spec, DaemonType.MON))
 
 
 def of_existing_cluster(spec: CephClusterSpec, view: View) -> Mons:
     places, members = Places(spec=spec, facts=view), mon_members.members(view)
-    found = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
+    with_zones = tuple(mon_spreading.with_zone(places.zones, view, mon) for mon in members)
     return _mark_mons_without_data(
-        spec, view, _plan_monmap_changes(places, found) if view.cluster else Mons(placed=found)
+        spec,
+        view,
+        _plan_monmap_changes(places, with_zones) if view.cluster else Mons(placed=with_zones),
     )
 
 
@@ -98,11 +100,11 @@ def _mark_mons_without_data(spec: CephClusterSpec, view: View, mons: Mons) -> Mo
 
     They move from the list `Mons.placed` to the list `Mons.remade`.
     """
-    unclaimed = mon_claims.without_store(spec, view)
+    without_pvc = mon_claims.without_store(spec, view)
     empty = tuple(
         mon
         for mon in mons.placed
-        if mon_members.lacks_data(view, mon) or (mon.host and mon.name in unclaimed)
+        if mon_members.lacks_data(view, mon) or (mon.host and mon.name in without_pvc)
     )
     return replace(mons, placed=tuple(mon for mon in mons.placed if mon not in empty), remade=empty)
 
@@ -116,24 +118,24 @@ def _mons_of_new_cluster(places: Places) -> Mons:
     if places.doubt:
         return Mons(blocked=(places.doubt,))
     count = places.spec.mon.count
-    found: list[PlacedMon] = []
+    planned: list[PlacedMon] = []
     for name in host_choice.next_daemon_ids(count, ()):
-        mon = places.place(name, found)
+        mon = places.place(name, planned)
         if mon is None:
-            why = places.excluded(found, ())
-            if len(found) + sum(one.code == "MissingPackage" for one in why) < count:
-                why = (_too_few_hosts_reason(places.spec, len(found)), *why)
-            zones = mon_spreading.missing_host_reasons(places.zones, found)
+            why = places.excluded(planned, ())
+            if len(planned) + sum(reason.code == "MissingPackage" for reason in why) < count:
+                why = (_too_few_hosts_reason(places.spec, len(planned)), *why)
+            zones = mon_spreading.missing_host_reasons(places.zones, planned)
             return Mons(blocked=(*zones, *(places.unlabelled() or why)))
-        found.append(_reuse_earlier_address(places, mon))
-    stray = (*_stray_mon_reasons(places, found), *_mixed_family_reasons(places.spec, found))
+        planned.append(_reuse_earlier_address(places, mon))
+    stray = (*_stray_mon_reasons(places, planned), *_mixed_family_reasons(places.spec, planned))
     if stray:
         return Mons(blocked=stray, notices=places.unfit())
     made = {mon.id for _, mon in places.facts.daemons(DaemonType.MON) if mon.data}
     return Mons(
         forming=True,
-        placed=tuple(mon for mon in found if mon.name in made),
-        missing=tuple(mon for mon in found if mon.name not in made),
+        placed=tuple(mon for mon in planned if mon.name in made),
+        missing=tuple(mon for mon in planned if mon.name not in made),
         notices=places.unfit(),
     )
 
@@ -170,8 +172,8 @@ def _mixed_family_reasons(spec: CephClusterSpec, mons: Sequence[PlacedMon]) -> I
     """
     families = {addresses.family_of(mon.address) for mon in mons}
     if len(families) > 1 and not spec.network.dual_stack:
-        found = ", ".join(f"mon.{mon.name} {mon.address}" for mon in mons)
-        text = f"mons would have IPv4 and IPv6 addresses ({found}); set spec.network.ipFamily"
+        listed = ", ".join(f"mon.{mon.name} {mon.address}" for mon in mons)
+        text = f"mons would have IPv4 and IPv6 addresses ({listed}); set spec.network.ipFamily"
         yield Reason(code="MixedFamilies", message=text)
 
 
@@ -183,21 +185,23 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
         return Mons(blocked=(_unreadable_monmap_reason(unread),))
     if unread:
         return Mons(placed=members)  # a monmap that cannot be read is not changed
-    judge = failover_rules.Judge(spec=spec, view=facts, evicted=places.evicted)
-    faults = judge.faults(members)
+    evaluator = failover_rules.Judge(spec=spec, view=facts, evicted=places.evicted)
+    faults = evaluator.faults(members)
     faults = {**faults, **mon_spreading.misplaced(places.zones, members, faults)}
     seats = Seats(members=members, quorum=_expected_quorum(facts, members, faults), faults=faults)
     names = iter(host_choice.next_daemon_ids(2 * MOST_MONS, _used_ids(facts, members)))
-    begun = _unjoined_mons(facts, members)
-    found = tuple(
-        transitions(seats, spec.mon.count, lambda now: _place_next_mon(places, now, begun, names))
+    unjoined = _unjoined_mons(facts, members)
+    outcomes = tuple(
+        transitions(
+            seats, spec.mon.count, lambda now: _place_next_mon(places, now, unjoined, names)
+        )
     )
-    moves = tuple(one for one in found if not isinstance(one, Reason))
-    reasons = tuple(one for one in found if isinstance(one, Reason))
-    gone = {move.mon.name for move in moves if isinstance(move, Remove)}
-    staying = tuple(mon for mon in members if mon.name not in gone)
+    moves = tuple(outcome for outcome in outcomes if not isinstance(outcome, Reason))
+    reasons = tuple(outcome for outcome in outcomes if isinstance(outcome, Reason))
+    removed = {move.mon.name for move in moves if isinstance(move, Remove)}
+    staying = tuple(mon for mon in members if mon.name not in removed)
     gate = Gate(spec=spec, view=facts)
-    spoken = tuple(
+    with_new_ports = tuple(
         _with_wanted_ports(spec, mon)
         if _may_change_ports(seats, mon)
         and not gate.objection(f"mon.{mon.name}")
@@ -207,32 +211,34 @@ def _plan_monmap_changes(places: Places, members: tuple[PlacedMon, ...]) -> Mons
     )
     kept_out = mon_peers.find_rejected_mon(facts, staying, faults)
     added = tuple(move.mon for move in moves if isinstance(move, Add))
-    short = len(members) + len(added) < spec.mon.count and not reasons
-    stuck = short or any(reason.code == "MonNotReplaced" for reason in reasons)
+    lacks_hosts = len(members) + len(added) < spec.mon.count and not reasons
+    stuck = lacks_hosts or any(reason.code == "MonNotReplaced" for reason in reasons)
     why = places.unlabelled() if stuck else ()
-    blocked = (_too_few_hosts_reason(spec, len(members) + len(added)),) if short and not why else ()
+    blocked = (
+        (_too_few_hosts_reason(spec, len(members) + len(added)),) if lacks_hosts and not why else ()
+    )
     if stuck and not why:
         why = (
             *mon_spreading.missing_host_reasons(places.zones, (*seats.good, *added)),
             *places.excluded((*members, *added), places.members),
         )
     return Mons(
-        placed=spoken,
-        readdressed=tuple(mon for mon in spoken if mon not in staying),
-        missing=tuple(mon for mon in added if mon.name not in gone),
-        removed=tuple(mon for mon in members if mon.name in gone),
+        placed=with_new_ports,
+        readdressed=tuple(mon for mon in with_new_ports if mon not in staying),
+        missing=tuple(mon for mon in added if mon.name not in removed),
+        removed=tuple(mon for mon in members if mon.name in removed),
         moves=moves,
         kept_out=kept_out,
         blocked=(
             *blocked,
-            *(one for one in reasons if one.code != "MonSurplus"),
+            *(reason for reason in reasons if reason.code != "MonSurplus"),
             *_quorum_wait_reasons(spec, seats, staying, kept_out),
             *why,
         ),
         notices=(
             *mon_peers.network_problem_reasons(facts, staying),
             *(places.unfit() if added and not stuck else ()),
-            *(one for one in reasons if one.code == "MonSurplus"),
+            *(reason for reason in reasons if reason.code == "MonSurplus"),
         ),
     )
 
@@ -254,9 +260,9 @@ def _with_wanted_ports(spec: CephClusterSpec, mon: PlacedMon) -> PlacedMon:
     The manifest asks either for v1 and v2, or only for v2. Ports that the mon already has
     stay the same.
     """
-    step = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
-    old = 0 if spec.network.connections.only_msgr2 else mon.ports.v1 or MSGR1_PORT + step
-    return replace(mon, ports=Ports(v2=MSGR2_PORT + step, v1=old))
+    offset = (mon.ports.v2 or MSGR2_PORT) - MSGR2_PORT
+    v1 = 0 if spec.network.connections.only_msgr2 else mon.ports.v1 or MSGR1_PORT + offset
+    return replace(mon, ports=Ports(v2=MSGR2_PORT + offset, v1=v1))
 
 
 def _quorum_wait_reasons(
@@ -291,10 +297,10 @@ def _place_next_mon(
     """
     kept = [mon for mon in seats.members if not _frees_its_host(places, seats, mon)]
     for name, host in unjoined_mons:
-        if found := places.place(name, kept, places.members, host, seats.faults):
-            return found
-    found = places.place("", kept, places.members, leaving=seats.faults)
-    return replace(found, name=next(names)) if found else None
+        if placed := places.place(name, kept, places.members, host, seats.faults):
+            return placed
+    placed = places.place("", kept, places.members, leaving=seats.faults)
+    return replace(placed, name=next(names)) if placed else None
 
 
 def _unjoined_mons(facts: Facts, members: Sequence[PlacedMon]) -> Iterator[tuple[str, Host]]:
@@ -321,15 +327,15 @@ def _expected_quorum(
     The result includes mons that will join after they are started or created again.
     """
     present = set(facts.cluster.quorum_names if facts.cluster else ())
-    mended = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
-    return frozenset(present | mended - set(faults))
+    repairable = {mon.name for mon in members if mon_members.can_be_repaired(facts, mon)}
+    return frozenset(present | repairable - set(faults))
 
 
 def _used_ids(facts: Facts, members: Sequence[PlacedMon]) -> tuple[str, ...]:
     """Return all mon ids that are known to be in use, or that were in use before."""
-    seen = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
+    on_hosts = [mon.id for _, mon in facts.daemons(DaemonType.MON)]
     aside = [name for host in facts.hosts.values() for name in host.removed_mons]
-    return (*(mon.name for mon in members), *seen, *aside)
+    return (*(mon.name for mon in members), *on_hosts, *aside)
 
 
 def _too_few_hosts_reason(spec: CephClusterSpec, possible: int) -> Reason:
@@ -355,12 +361,12 @@ def electing(facts: Facts) -> bool:
     """
     if facts.cluster:
         return bool(facts.cluster.errors) and _is_quorum_outdated(facts, facts.cluster.quorum_names)
-    held = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
-    newest = max(held, key=lambda mon: mon.monmap_epoch, default=None)
+    with_data = [mon for _, mon in facts.daemons(DaemonType.MON) if mon.fsid]
+    newest = max(with_data, key=lambda mon: mon.monmap_epoch, default=None)
     if newest is None:
         return False
     members = {member.name for member in newest.monmap}
-    running = {mon.id for mon in held if mon.running and mon.mon_state}
+    running = {mon.id for mon in with_data if mon.running and mon.mon_state}
     return 2 * len(running & members) > len(members)
 
 

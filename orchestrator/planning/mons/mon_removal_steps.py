@@ -28,13 +28,15 @@ def step(
     The daemon is stopped only if its host answers.
     """
     mon, subject = move.mon, Subject(DaemonType.MON, move.mon.name)
-    gone = [
+    removals = [
         (host, daemon, move.reason)
         for host, daemon in facts.daemons(DaemonType.MON)
         if host.name == mon.host and daemon.id == mon.name and host.reachable
     ]
-    removal = daemon_removal.step(Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
-    # The gate judges the new monmap, and after that the mon is of no use.
+    removal = daemon_removal.step(
+        Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
+    )
+    # `ends` is empty: the gate checks the new monmap instead, and then the mon serves nobody.
     change = Change(
         action=Action.REMOVE, subject=subject, host=mon.host, reason=move.reason, ends=""
     )
@@ -52,21 +54,23 @@ def leftover_removal_steps(
     if facts.cluster is None:
         return
     members = {member.name for member in facts.cluster.mons}
-    found = [
+    leftovers = [
         (host, mon)
         for host, mon in facts.daemons(DaemonType.MON)
         if host.reachable and _is_leftover(mons, host, mon, fsid)
     ]
-    if found:
-        gone = [(host, mon, "the monmap has no such mon here") for host, mon in found]
+    if leftovers:
+        removals = [(host, mon, "the monmap has no such mon here") for host, mon in leftovers]
         removal = daemon_removal.step(
-            Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host
+            Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
         )
-        yield replace(removal, unmapped=tuple(mon.id for _, mon in found if mon.id not in members))
+        yield replace(
+            removal, unmapped=tuple(mon.id for _, mon in leftovers if mon.id not in members)
+        )
 
 
 def is_leftover_in_the_way(facts: Facts, fsid: Fsid | None, mons: Mons) -> bool:
-    """Return whether one runs where a new mon needs its ports."""
+    """Return whether a leftover mon runs on a host where a new mon needs its ports."""
     needed = {mon.host for mon in (*mons.missing, *mons.remade)}
     return any(
         host.name in needed and mon.running and _is_leftover(mons, host, mon, fsid)
@@ -81,6 +85,6 @@ def _is_leftover(mons: Mons, host: Host, mon: Daemon, fsid: Fsid | None) -> bool
     unknown. Then a mon.a on any host could be the real one.
     """
     known = (*mons.wanted, *mons.removed)
-    if any(one.name == mon.id and one.host in (host.name, None) for one in known):
+    if any(other.name == mon.id and other.host in (host.name, None) for other in known):
         return False
     return not mon.fsid or mon.fsid == fsid

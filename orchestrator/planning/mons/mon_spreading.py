@@ -24,7 +24,9 @@ def with_zone(zones: Zones | None, facts: Facts, mon: PlacedMon) -> PlacedMon:
     if zones is None:
         return mon
     host = facts.hosts.get(mon.host) if mon.host else None
-    listed = {one.name: one.location for one in facts.cluster.mons} if facts.cluster else {}
+    listed = (
+        {member.name: member.location for member in facts.cluster.mons} if facts.cluster else {}
+    )
     by_location = {_location(zones, zone): zone for zone in zones.seats}
     zone = by_location.get(listed.get(mon.name, "")) or (zones.of(host.labels) if host else "")
     in_stretch = zones.arbiter and zone in zones.seats
@@ -53,17 +55,17 @@ def misplaced(
     If a zone has too many mons, the newest ones move. A mon is skipped if it already has a problem
     in `faults`, or if both its zone and its host are unknown.
     """
-    found: dict[str, str] = {}
+    reasons: dict[str, str] = {}
     taken: Counter[str] = Counter()
     for mon in sorted(mons, key=lambda mon: (len(mon.name), mon.name)):
         if zones is None or mon.name in faults or not (mon.zone or mon.host):
             continue
         taken[mon.zone] += 1
         if mon.zone not in zones.seats:
-            found[mon.name] = f"its host is in none of the zones {', '.join(zones.seats)}"
+            reasons[mon.name] = f"its host is in none of the zones {', '.join(zones.seats)}"
         elif taken[mon.zone] > zones.seats[mon.zone]:
-            found[mon.name] = f"zone {mon.zone} has more than {zones.seats[mon.zone]} mon(s)"
-    return found
+            reasons[mon.name] = f"zone {mon.zone} has more than {zones.seats[mon.zone]} mon(s)"
+    return reasons
 
 
 def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
@@ -74,8 +76,8 @@ def spec_for_host(spec: CephClusterSpec, host: Host) -> CephClusterSpec:
     zones = mon_zones.of_stretch_cluster(spec)
     if not (zones and ARBITER in spec.placement and zones.of(host.labels) == zones.arbiter):
         return spec
-    own = {**spec.placement, placing.ALL: placing.NONE, "mon": spec.placement[ARBITER]}
-    return spec.model_copy(update={"placement": own})
+    placement = {**spec.placement, placing.ALL: placing.NONE, "mon": spec.placement[ARBITER]}
+    return spec.model_copy(update={"placement": placement})
 
 
 def missing_host_reasons(zones: Zones | None, mons: Sequence[PlacedMon]) -> tuple[Reason, ...]:

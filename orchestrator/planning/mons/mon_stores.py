@@ -43,7 +43,8 @@ def without_damaged_mons(view: View) -> View:
         return view
     hosts = {
         name: replace(
-            host, daemons=tuple(one for one in host.daemons if not _needs_recreation(view, one))
+            host,
+            daemons=tuple(daemon for daemon in host.daemons if not _needs_recreation(view, daemon)),
         )
         for name, host in view.hosts.items()
     }
@@ -83,12 +84,14 @@ def steps(
 
     Later steps create these mons again.
     """
-    found = [
+    damaged = [
         (host, mon) for host, mon in facts.daemons(DaemonType.MON) if _needs_recreation(facts, mon)
     ]
-    if found:
-        gone = [(host, mon, f"its data is put aside: {mon.problem}") for host, mon in found]
-        yield daemon_removal.step(Phase.MONS, gone, Remains.ASIDE, fsid, mons.wanted, admin_host)
+    if damaged:
+        removals = [(host, mon, f"its data is put aside: {mon.problem}") for host, mon in damaged]
+        yield daemon_removal.step(
+            Phase.MONS, removals, Remains.ASIDE, fsid, mons.wanted, admin_host
+        )
 
 
 def store_problem_reasons(facts: Facts) -> Iterator[Reason]:

@@ -44,7 +44,7 @@ class Seats:
         return replace(self, members=(*self.members, mon), quorum=self.quorum | {mon.name})
 
     def without(self, mon: PlacedMon) -> "Seats":
-        members = tuple(one for one in self.members if one.name != mon.name)
+        members = tuple(member for member in self.members if member.name != mon.name)
         return replace(self, members=members, quorum=self.quorum - {mon.name})
 
 
@@ -79,17 +79,17 @@ def transitions(seats: Seats, count: int, place: Place) -> Iterator[Transition |
     If that is impossible, the last item is the reason.
     """
     while True:
-        found = _next_transition(seats, count, place)
-        if found is None:
+        transition = _next_transition(seats, count, place)
+        if transition is None:
             return
-        yield found
-        match found:
+        yield transition
+        match transition:
             case Reason():
                 return
             case Add():
-                seats = seats.with_(found.mon)
+                seats = seats.with_(transition.mon)
             case Remove():
-                seats = seats.without(found.mon)
+                seats = seats.without(transition.mon)
 
 
 def _next_transition(seats: Seats, count: int, place: Place) -> Transition | Reason | None:
@@ -119,11 +119,11 @@ def _removal(seats: Seats, count: int) -> Transition | Reason:
         )
         return Reason(code="MonSurplus", message=text)
     victim = _mon_to_remove(seats)
-    rest = seats.without(victim)
-    others = {mon.name for mon in rest.members}
+    remaining = seats.without(victim)
+    others = {mon.name for mon in remaining.members}
     if victim.name in seats.quorum and not others <= seats.quorum:
         return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
-    if not rest.has_majority():
+    if not remaining.has_majority():
         return out_of_quorum_reason(replace(seats, faults={}), "no mon is removed")
     surplus = f"{len(seats.members)} mons exist, {count} wanted"
     return Remove(mon=victim, reason=seats.faults.get(victim.name, surplus), seats=seats)

@@ -65,8 +65,8 @@ def steps(
     if mons.forming:
         yield from _new_cluster_steps(view, fsid, mons, beginning)
         return
-    heard = mon_messengers.with_present_ports(view, mons.wanted)
-    late = mon_messengers.deferred_ceph_conf_changes(heard)
+    with_current_ports = mon_messengers.with_present_ports(view, mons.wanted)
+    deferred = mon_messengers.deferred_ceph_conf_changes(with_current_ports)
     batches = _repairs(view, fsid, mons)
     earlier: list[MonStep | AbsentStep] = [
         *(_repair_step(view, fsid, mons, batch) for batch in batches.first),
@@ -76,9 +76,9 @@ def steps(
             else _restarts_of_deadlocked(view, fsid, mons)
         ),
     ]
-    yield from (replace(step, mons=heard) for step in earlier) if late else earlier
-    written = {target.host for step in earlier for target in _targets(step) if not late}
-    for batch in [late] if late and mons.readdressed else batches.last:
+    yield from (replace(step, mons=with_current_ports) for step in earlier) if deferred else earlier
+    written = {target.host for step in earlier for target in _targets(step) if not deferred}
+    for batch in [deferred] if deferred and mons.readdressed else batches.last:
         if mons.kept_out is not None:
             return  # first all mons must be in quorum
         if left := [(change, mon) for change, mon in batch if mon.host not in written]:
@@ -172,16 +172,18 @@ def _repairs(view: View, fsid: Fsid | None, mons: Mons) -> Batches:
     alone: list[Batch] = []
     conf: Batch = []
     waiting: list[str] = []
-    lost = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
+    has_a_restart_failed = any(_has_failed_restart(view, mons, mon) for mon in mons.placed)
     for mon in sorted(mons.placed, key=lambda mon: _is_upgraded_last(view, mon)):
         for host, daemon in _daemon(view, mon):
-            turn, record = view.turn(host, daemon), mon_record(mon, mons.limits)
-            need = needed_repair(host, daemon, turn, record=record, fsid=fsid, mons=mons.wanted)
+            directive, wanted_hash = view.turn(host, daemon), mon_record(mon, mons.limits)
+            need = needed_repair(
+                host, daemon, directive, record=wanted_hash, fsid=fsid, mons=mons.wanted
+            )
             if need is None or mon_stores.is_starting(daemon):
                 continue
             if mon_claims.forbids_new_pod(view, mon.name):
                 continue
-            if need.restarts and not lost:
+            if need.restarts and not has_a_restart_failed:
                 alone.append([(need.change, mon)])
             elif need.restarts:
                 waiting.append(mon.name)
@@ -215,9 +217,9 @@ def _has_failed_restart(view: View, mons: Mons, mon: PlacedMon) -> bool:
     """
     host = view.hosts.get(mon.host) if mon.host else None
     return host is not None and any(
-        did_not_come_back(one, mon_record(mon, mons.limits), view.turn(host, one))
-        for one in host.daemons_of(DaemonType.MON)
-        if one.id == mon.name
+        did_not_come_back(daemon, mon_record(mon, mons.limits), view.turn(host, daemon))
+        for daemon in host.daemons_of(DaemonType.MON)
+        if daemon.id == mon.name
     )
 
 
@@ -225,8 +227,10 @@ def postponed_restart_reasons(view: View, fsid: Fsid | None, mons: Mons) -> Iter
     """Say which mons do not restart, because another has not come back from the same restart."""
     names = () if mons.forming else _repairs(view, fsid, mons).waiting
     if names and view.cluster:
-        there = view.cluster.quorum_names
-        outside = [f"mon.{one.name}" for one in view.cluster.mons if one.name not in there]
+        quorum = view.cluster.quorum_names
+        outside = [
+            f"mon.{member.name}" for member in view.cluster.mons if member.name not in quorum
+        ]
         text = (
             f"{', '.join(f'mon.{name}' for name in names)} cannot start again while "
             f"{', '.join(outside)} is out of quorum: bring it back, or let it be replaced"
@@ -289,8 +293,8 @@ def _restarts_of_deadlocked(facts: Facts, fsid: Fsid | None, mons: Mons) -> Iter
 
     This is safe, because the cluster has no quorum anyway.
     """
-    if found := _restartable(facts, mon_peers.find_deadlocked_mons(facts, mons.wanted)):
-        yield _restart_step(fsid, mons, found, "the mons do not find each other")
+    if deadlocked := _restartable(facts, mon_peers.find_deadlocked_mons(facts, mons.wanted)):
+        yield _restart_step(fsid, mons, deadlocked, "the mons do not find each other")
 
 
 def _restart_step(
@@ -345,8 +349,8 @@ def _step(facts: Facts, fsid: Fsid | None, mons: Mons, mon: PlacedMon, change: C
 
 def _target(mons: Mons, mon: PlacedMon) -> PlacedDaemon:
     assert mon.host is not None  # noqa: S101 - only mons with a host are created or repaired
-    record_ = mon_record(mon, mons.limits)
-    return PlacedDaemon(id=mon.name, host=mon.host, record=record_, resources=mons.limits)
+    wanted_hash = mon_record(mon, mons.limits)
+    return PlacedDaemon(id=mon.name, host=mon.host, record=wanted_hash, resources=mons.limits)
 
 
 def mon_record(mon: PlacedMon, limits: DaemonResources = UNLIMITED) -> str:
