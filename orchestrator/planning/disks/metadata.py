@@ -40,7 +40,7 @@ class Metadata:
     disks: Mapping[str, Disk | None]
 
     def is_one(self, disk: Disk) -> bool:
-        return any(disk is found for found in self.disks.values())
+        return any(disk is device for device in self.disks.values())
 
 
 NONE = Metadata(disks={})
@@ -66,10 +66,10 @@ def check_metadata_devices(
     conflicts = _conflicts(metadata, drafts)
     for decision, wanted in drafts:
         names = wanted.other_devices.items()
-        found = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
+        devices = {key: disk for key, name in names if (disk := metadata.disks.get(name))}
         problems = (
             conflicts.get(disk.name) or next(device_problems(key, disk, wanted, tree, fsid), None)
-            for key, disk in found.items()
+            for key, disk in devices.items()
         )
         if missing:
             text = f"{missing} is not on this host, so nothing is prepared here"
@@ -77,7 +77,7 @@ def check_metadata_devices(
         elif problem := next(filter(None, problems), None):
             yield _mark_skipped(decision, problem)
         else:
-            paths = (found[key].stable_path if key in found else "" for key in KEYS)
+            paths = (devices[key].stable_path if key in devices else "" for key in KEYS)
             yield replace(decision, wanted=wanted.wanted(decision.disk, *paths))
 
 
@@ -101,11 +101,11 @@ def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding
     As in Rook, all disks that share a metadata device must have the same number of OSDs and the
     same database size. It is also a conflict if a metadata device is used as a `walDevice`.
     """
-    wishes: dict[str, tuple[str, set[tuple[int, int]]]] = {}
+    requested: dict[str, tuple[str, set[tuple[int, int]]]] = {}
     for _, wanted in drafts:
-        found = metadata.disks.get(wanted.metadata_device)
-        if found:
-            _, shapes = wishes.setdefault(found.name, (found.stable_path, set()))
+        disk = metadata.disks.get(wanted.metadata_device)
+        if disk:
+            _, shapes = requested.setdefault(disk.name, (disk.stable_path, set()))
             shapes.add((wanted.osds_per_device, wanted.database_size_mb))
     logs = {log.name for _, wanted in drafts if (log := metadata.disks.get(wanted.wal_device))}
     both = "is both metadataDevice and walDevice; a log on the database's device needs no walDevice"
@@ -114,7 +114,7 @@ def _conflicts(metadata: Metadata, drafts: Sequence[Draft]) -> dict[str, Finding
             "MetadataConflict",
             f"{path} {both}" if name in logs else _contradiction(path, shapes),
         )
-        for name, (path, shapes) in wishes.items()
+        for name, (path, shapes) in requested.items()
         if len(shapes) > 1 or name in logs
     }
 
@@ -150,13 +150,13 @@ def unusable_reasons(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[str]
         yield "is read-only, removable or without a medium"
     if any(disk.mountpoints):
         yield f"is mounted on {', '.join(disk.mountpoints)}"
-    foreign = {one.fsid for one in tree.host.osds_lvm if _holds_db_of(disk, one)} - {fsid}
+    foreign = {osd.fsid for osd in tree.host.osds_lvm if _holds_db_of(disk, osd)} - {fsid}
     if foreign:
         yield f"holds databases of cluster {', '.join(sorted(foreign)) or 'unknown'}"
     volumes = _holds_our_volumes(disk, tree)
-    held = [name for name in (disk.filesystem, *disk.signatures) if name]
-    if any(name != "LVM2_member" or not volumes for name in held):
-        yield f"holds {', '.join(dict.fromkeys(held))}"
+    contents = [name for name in (disk.filesystem, *disk.signatures) if name]
+    if any(name != "LVM2_member" or not volumes for name in contents):
+        yield f"holds {', '.join(dict.fromkeys(contents))}"
     if disk.partition_table and disk.type != "part":
         yield f"has a {disk.partition_table} partition table"
     if (disk.children or disk.holders) and not volumes:

@@ -34,28 +34,36 @@ class _Share:
         return (len(self.volumes) + self.planned + more) / self.disk.size, self.disk.stable_path
 
     def has_room(self, more: int, megabytes: int) -> bool:
-        """Without a size, the module divides the disk by the number of all its volumes."""
-        new, free = self.planned + more, self.disk.size - sum(one.size for one in self.volumes)
-        each = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
-        return free >= each * (new - 1 + lvm_layout.ENOUGH)
+        """Return whether the disk has space for `more` new volumes of this size.
+
+        Without a size, the module divides the disk by the number of all its volumes.
+        """
+        new, free = (
+            self.planned + more,
+            self.disk.size - sum(volume.size for volume in self.volumes),
+        )
+        volume_size = megabytes * _MIB or self.disk.size / (len(self.volumes) + new)
+        return free >= volume_size * (new - 1 + lvm_layout.ENOUGH)
 
 
 def spread(
     filters: Mapping[str, Narrowing],
     tree: Tree,
     fsid: Fsid | None,
-    verdicts: Sequence[Decision],
+    decisions: Sequence[Decision],
     settings: Mapping[str, OsdSettings],
 ) -> tuple[list[Decision], dict[str, OsdSettings]]:
-    """Return the verdicts, and by name the settings of the selected disks with their devices."""
-    decided, chosen = {one.disk.name: one for one in verdicts}, dict(settings)
+    """Return the updated decisions, and the settings of each selected disk with its devices."""
+    decided, chosen = {decision.disk.name: decision for decision in decisions}, dict(settings)
     for use, narrowing in filters.items():
         shares = _shares(use, narrowing, tree, fsid, list(decided.values()))
         for name in sorted(chosen, key=lambda name: decided[name].disk.stable_path):
             if f"{use}Device" not in chosen[name].other_devices:
                 decided[name], chosen[name] = _place(use, decided[name], chosen[name], shares)
         chosen = {
-            name: one for name, one in chosen.items() if decided[name].state is State.SELECTED
+            name: osd_settings
+            for name, osd_settings in chosen.items()
+            if decided[name].state is State.SELECTED
         }
         for share in shares:
             users = f" of {join_limited(share.users)}" if share.users else ""
@@ -67,12 +75,25 @@ def spread(
 
 
 def _shares(
-    use: str, narrowing: Narrowing, tree: Tree, fsid: Fsid | None, verdicts: Sequence[Decision]
+    use: str, narrowing: Narrowing, tree: Tree, fsid: Fsid | None, decisions: Sequence[Decision]
 ) -> list[_Share]:
-    """Disks that serve OSDs already count first for the limit."""
-    taken = [x.disk for x in verdicts if x.state is not State.SKIPPED or x.code in _MEANT_ELSEWHERE]
-    matching = (x.disk for x in verdicts if x.disk not in taken and not narrowing.mismatch(x.disk))
-    usable = (x for x in matching if _is_blank(x, tree, fsid) or _serves(use, x, tree, fsid))
+    """Return the disks that may take databases or logs, up to the filter's limit.
+
+    Disks that already serve OSDs count first towards the limit.
+    """
+    taken = [
+        decision.disk
+        for decision in decisions
+        if decision.state is not State.SKIPPED or decision.code in _MEANT_ELSEWHERE
+    ]
+    matching = (
+        decision.disk
+        for decision in decisions
+        if decision.disk not in taken and not narrowing.mismatch(decision.disk)
+    )
+    usable = (
+        disk for disk in matching if _is_blank(disk, tree, fsid) or _serves(use, disk, tree, fsid)
+    )
     ordered = sorted(usable, key=lambda disk: (not disk.children, disk.stable_path))
     disks = list(_without_second_paths(ordered, taken))[: narrowing.limit or None]
     return [_Share(disk=disk, volumes=tree.children(disk)) for disk in disks]
@@ -85,8 +106,10 @@ def _is_blank(disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
 
 def _serves(use: str, disk: Disk, tree: Tree, fsid: Fsid | None) -> bool:
     """Return whether it holds databases, or logs, of this cluster and no OSD's data."""
-    own = (x.wal_devices if use == "wal" else x.db_devices for x in tree.served(disk))
-    is_used = any({*paths} & {*device_names(disk)} for paths in own)
+    paths_by_osd = (
+        osd.wal_devices if use == "wal" else osd.db_devices for osd in tree.served(disk)
+    )
+    is_used = any({*paths} & {*device_names(disk)} for paths in paths_by_osd)
     has_data = any(label.id >= 0 for label in tree.labels(disk))
     is_usable = disk.type in WHOLE and not any(metadata.unusable_reasons(disk, tree, fsid))
     return is_used and is_usable and not has_data
@@ -109,13 +132,13 @@ def _place(
         if use == "wal"
         else settings.database_size_mb
     )
-    roomy = [share for share in shares if share.has_room(count, size)]
-    if not roomy:
+    with_space = [share for share in shares if share.has_room(count, size)]
+    if not with_space:
         code = "MetadataDeviceFull" if shares else "MetadataDeviceMissing"
         why = "has capacity for it" if shares else "is blank and not selected for data"
         text = f"its {noun} has no place: no disk that matches the {use} filters {why}"
         return replace(decision, state=State.SKIPPED, code=code, reason=text, missed=True), settings
-    share = min(roomy, key=lambda share: share.load(count))
+    share = min(with_space, key=lambda share: share.load(count))
     share.planned += count
     share.users.append(decision.disk.name)
     path = share.disk.stable_path

@@ -38,19 +38,19 @@ def locate_osds(facts: Facts, fsid: Fsid | None) -> Places:
 
     Several paths to one disk count as one place.
     """
-    found: dict[str, list[Place]] = {}
+    places: dict[str, list[Place]] = {}
     for host in facts.hosts.values():
-        seen: dict[str, list[Device]] = {}
+        disks_by_uuid: dict[str, list[Device]] = {}
         for disk in host.devices:
             if disk.osd and disk.osd.fsid == fsid and disk.osd.id >= 0:
-                seen.setdefault(disk.osd.uuid, []).append(disk)
-        for uuid, disks in seen.items():
-            found.setdefault(uuid, []).extend(_distinct_places(host.name, disks))
+                disks_by_uuid.setdefault(disk.osd.uuid, []).append(disk)
+        for uuid, disks in disks_by_uuid.items():
+            places.setdefault(uuid, []).extend(_distinct_places(host.name, disks))
         for osd in host.osds_lvm:
-            if osd.fsid == fsid and osd.uuid not in seen:
+            if osd.fsid == fsid and osd.uuid not in disks_by_uuid:
                 place = Place(host=host.name, osd=osd.id, path=osd.path)
-                found.setdefault(osd.uuid, []).append(place)
-    return found
+                places.setdefault(osd.uuid, []).append(place)
+    return places
 
 
 def _distinct_places(host: HostName, disks: Sequence[Device]) -> Iterator[Place]:

@@ -69,23 +69,23 @@ class OsdSettings:
 
 
 def parse_osd_settings(
-    config: Mapping[str, str], own: Mapping[str, str] | None = None
+    config: Mapping[str, str], device_config: Mapping[str, str] | None = None
 ) -> OsdSettings:
     """Return the OSD settings for one device.
 
     The device's `config` map overrides the host's.
     """
-    mine = {key: value for key, value in (own or {}).items() if value}
-    merged = {**config, **mine}
+    overrides = {key: value for key, value in (device_config or {}).items() if value}
+    merged = {**config, **overrides}
     return OsdSettings(
         device_class=merged.get("deviceClass", ""),
         osds_per_device=_number(merged, "osdsPerDevice") or 1,
         encrypted=merged.get("encryptedDevice") == "true",
         metadata_device=merged.get("metadataDevice", ""),
-        shared_metadata="metadataDevice" not in mine,
+        shared_metadata="metadataDevice" not in overrides,
         database_size_mb=_number(merged, "databaseSizeMB"),
         wal_device=merged.get("walDevice", ""),
-        shared_wal="walDevice" not in mine,
+        shared_wal="walDevice" not in overrides,
         wal_size_mb=_number(merged, "walSizeMB"),
         initial_weight=merged.get("initialWeight", ""),
         primary_affinity=merged.get("primaryAffinity", ""),
@@ -145,7 +145,7 @@ class Narrowing:
 
 
 def parse_device_filters(config: Mapping[str, str], use: str = "") -> Narrowing:
-    """`use` is "metadata" or "wal" for the filters of those devices."""
+    """Return the filters for data devices, or those for `use`: "metadata" or "wal" devices."""
     given = {name: config.get(filter_key(use, name), "") for name in FILTERS}
     return Narrowing(
         size=given["size"],

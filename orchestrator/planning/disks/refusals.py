@@ -54,12 +54,12 @@ class Tree:
         The keys are the paths of logical volumes and of their physical disks. This mapping
         is needed because the physical disks have no OSD label.
         """
-        found: dict[str, list[OsdLabel]] = {}
+        labels_by_path: dict[str, list[OsdLabel]] = {}
         for osd in self.host.osds_lvm:
             label = OsdLabel(id=osd.id, uuid=osd.uuid, fsid=osd.fsid)
             for path in (osd.path, *osd.devices):
-                found.setdefault(path, []).append(label)
-        return found
+                labels_by_path.setdefault(path, []).append(label)
+        return labels_by_path
 
     def parent(self, disk: Disk) -> Disk | None:
         return self.by_name.get(disk.parent)
@@ -74,14 +74,14 @@ class Tree:
         """
         if disk.osd is None and not disk.children and not self.host.osds_lvm:
             return ()
-        found = {disk.osd.uuid: disk.osd} if disk.osd else {}
+        by_uuid = {disk.osd.uuid: disk.osd} if disk.osd else {}
         if self._lvm_devices:
             known = (self._lvm_devices.get(name, ()) for name in device_names(disk))
-            found |= {label.uuid: label for labels in known for label in labels}
+            by_uuid |= {label.uuid: label for labels in known for label in labels}
         for child in self.children(disk) if levels else ():
             if child.type in {"lvm", "crypt", "mpath"}:
-                found |= {label.uuid: label for label in self.labels(child, levels - 1)}
-        return tuple(found.values())
+                by_uuid |= {label.uuid: label for label in self.labels(child, levels - 1)}
+        return tuple(by_uuid.values())
 
     def served(self, disk: Disk) -> tuple[LvmOsd, ...]:
         """Return the OSDs that have their database or WAL on this device.
@@ -99,8 +99,8 @@ class Tree:
 
     def ours(self, disk: Disk, fsid: Fsid | None) -> tuple[OsdId, ...]:
         """Return the ids of this cluster's OSDs on the device."""
-        found = {one.id for one in self.labels(disk) if one.fsid == fsid and one.id >= 0}
-        return tuple(sorted(found))
+        ids = {label.id for label in self.labels(disk) if label.fsid == fsid and label.id >= 0}
+        return tuple(sorted(ids))
 
 
 def refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Finding]:
@@ -140,8 +140,8 @@ def _osd_data_refusals(disk: Disk, tree: Tree, fsid: Fsid | None) -> Iterator[Fi
 
 
 def _database_refusal(osds: Sequence[LvmOsd], fsid: Fsid | None) -> Finding:
-    foreign = [one for one in osds if one.fsid != fsid]
-    text = f"holds the database of {', '.join(f'osd.{one.id}' for one in foreign or osds)}"
+    foreign = [osd for osd in osds if osd.fsid != fsid]
+    text = f"holds the database of {', '.join(f'osd.{osd.id}' for osd in foreign or osds)}"
     if foreign:
         return "ForeignOsd", f"{text} of cluster {foreign[0].fsid or 'unknown'}"
     return "OsdDatabase", text
@@ -172,10 +172,10 @@ def _parent_disk_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
     if whole.multipath_member or whole.filesystem == "mpath_member":
         text = "is one path to a multipath device, which is looked at instead"
         yield "MultipathMember", f"{whole.stable_path}, the disk around it, {text}"
-    held = [name for name in (whole.filesystem, *whole.signatures) if name]
-    held = [name for name in held if name != whole.partition_table]
-    if held:
-        text = ", ".join(dict.fromkeys(held))
+    contents = [name for name in (whole.filesystem, *whole.signatures) if name]
+    contents = [name for name in contents if name != whole.partition_table]
+    if contents:
+        text = ", ".join(dict.fromkeys(contents))
         yield "Filesystem", f"{whole.stable_path}, the disk around it, holds {text}"
     if any(whole.mountpoints):
         text = ", ".join(whole.mountpoints)
@@ -190,14 +190,14 @@ def _content_refusals(disk: Disk, tree: Tree) -> Iterator[Finding]:
         yield "Mounted", f"is mounted on {', '.join(disk.mountpoints)}"
     if disk.multipath_member or disk.filesystem == "mpath_member":
         yield "MultipathMember", "is one path to a multipath device, which is looked at instead"
-    held = [name for name in (disk.filesystem, *disk.signatures) if name]
+    contents = [name for name in (disk.filesystem, *disk.signatures) if name]
     if disk.unfinished:
-        held = [name for name in held if name not in HALF_MADE]
+        contents = [name for name in contents if name not in HALF_MADE]
     partitions = [child for child in disk.children if _is_partition(tree, child)]
     if partitions:
         yield "HasChildren", f"has {', '.join(partitions)}; those are looked at instead"
-    if held:
-        yield "Filesystem", f"holds {', '.join(dict.fromkeys(held))}"
+    if contents:
+        yield "Filesystem", f"holds {', '.join(dict.fromkeys(contents))}"
     if disk.partition_table and disk.type != "part":
         yield "PartitionTable", f"has a {disk.partition_table} partition table"
     if disk.unfinished:
@@ -228,9 +228,9 @@ def request_refusals(disk: Disk, host: Host, request: Request) -> Iterator[Findi
     if disk.type == "lvm" and "/" not in request.name:
         text = "logical volumes are used only when a devices entry gives their path"
         yield "NotExplicit", text
-    each = disk.size // request.settings.osds_per_device
-    if each < MINIMUM_BYTES:
-        text = f"{each} bytes are less than the 5 GiB that an OSD needs"
+    bytes_per_osd = disk.size // request.settings.osds_per_device
+    if bytes_per_osd < MINIMUM_BYTES:
+        text = f"{bytes_per_osd} bytes are less than the 5 GiB that an OSD needs"
         yield "TooSmall", text
     yield from _settings_refusals(disk, request)
 

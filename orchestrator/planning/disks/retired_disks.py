@@ -36,13 +36,22 @@ def apply_requests(
         return hold_blank_disks(decisions)
     alive = {osd.uuid for osd in cluster.osds} - {DESTROYED}
     tree = Tree(host=host)
-    gone = {one.uuid: one for one in requests if one.destroys and one.uuid not in alive}
-    found = [_hold_if_removed(_name_old_osd(one, tree, gone), requests) for one in decisions]
-    waiting = [one for one in requests if _awaits_disk(one, cluster, host)]
-    paths = {one.disk.stable_path for one in found if one.wanted}
-    for request in sorted(waiting, key=lambda one: paths.isdisjoint(one.disks)):
-        found = _assign(request, found, ready=request.uuid in gone and not request.needs_wipe)
-    return tuple(_with_old_database_size(one, found, waiting) for one in found)
+    destroyed = {
+        request.uuid: request
+        for request in requests
+        if request.destroys and request.uuid not in alive
+    }
+    adjusted = [
+        _skip_if_removed(_name_old_osd(decision, tree, destroyed), requests)
+        for decision in decisions
+    ]
+    waiting = [request for request in requests if _awaits_disk(request, cluster, host)]
+    paths = {decision.disk.stable_path for decision in adjusted if decision.wanted}
+    for request in sorted(waiting, key=lambda request: paths.isdisjoint(request.disks)):
+        adjusted = _assign(
+            request, adjusted, ready=request.uuid in destroyed and not request.needs_wipe
+        )
+    return tuple(_with_old_database_size(decision, adjusted, waiting) for decision in adjusted)
 
 
 def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
@@ -51,7 +60,9 @@ def hold_blank_disks(decisions: Sequence[Decision]) -> tuple[Decision, ...]:
     Use this while the list of removed OSDs is unknown. Any blank disk might come from a
     removed OSD, and those disks must stay unused.
     """
-    return tuple(mark_skipped(one, UNKNOWN) if one.wanted else one for one in decisions)
+    return tuple(
+        mark_skipped(decision, UNKNOWN) if decision.wanted else decision for decision in decisions
+    )
 
 
 def data_devices(host: Host, uuid: str) -> list[Device]:
@@ -63,7 +74,7 @@ def data_devices(host: Host, uuid: str) -> list[Device]:
     return [
         disk
         for disk in host.devices
-        if any(one.id >= 0 and one.uuid == uuid for one in tree.labels(disk))
+        if any(label.id >= 0 and label.uuid == uuid for label in tree.labels(disk))
     ]
 
 
@@ -112,7 +123,7 @@ def identities(devices: Sequence[Device]) -> dict[str, str]:
     Two types of device are left out, because they are deleted together with their OSD:
     dm-crypt devices, and the logical volumes that ceph-volume creates for OSD data.
     """
-    lasting = (one for one in devices if one.type != "crypt" and "osd--block--" not in one.path)
+    lasting = (disk for disk in devices if disk.type != "crypt" and "osd--block--" not in disk.path)
     return {_path_after_wipe(disk): serial(disk) for disk in lasting}
 
 
@@ -124,22 +135,22 @@ def serial(disk: Device) -> str:
     return disk.wwn or disk.serial
 
 
-def _name_old_osd(decision: Decision, tree: Tree, gone: dict[str, OsdRequest]) -> Decision:
+def _name_old_osd(decision: Decision, tree: Tree, destroyed: dict[str, OsdRequest]) -> Decision:
     """Return `decision`, marked as skipped if all OSDs on its device were removed.
 
-    `gone` maps the uuid of each removed OSD to the request that removed it.
+    `destroyed` maps the uuid of each removed OSD to the request that removed it.
     """
     uuids = [label.uuid for label in tree.labels(decision.disk) if label.id >= 0]
-    if not uuids or not all(uuid in gone for uuid in uuids):
+    if not uuids or not all(uuid in destroyed for uuid in uuids):
         return decision
-    request = gone[uuids[0]]
+    request = destroyed[uuids[0]]
     text = f"holds the old data of {request.name}, which `orchestrator osd {request.goal}` took out"
     return replace(
         mark_skipped(decision, ("RemovedOsd", f"{text}; the disk can be pulled")), osds=()
     )
 
 
-def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
+def _skip_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Decision:
     """Return `decision`, marked as skipped if an OSD was removed from its device.
 
     The manifest still selects this device. Without this rule, the blank device would get a
@@ -151,8 +162,8 @@ def _hold_if_removed(decision: Decision, requests: Sequence[OsdRequest]) -> Deci
                 f"{request.name} was removed from it; "
                 f"`orchestrator osd forget {request.id}` lets it be used again"
             )
-            held = mark_skipped(decision, ("RemovedOsd", text))
-            return replace(held, state=State.OSD) if held.osds else held
+            skipped = mark_skipped(decision, ("RemovedOsd", text))
+            return replace(skipped, state=State.OSD) if skipped.osds else skipped
     return decision
 
 
@@ -175,7 +186,7 @@ def _awaits_disk(request: OsdRequest, cluster: Cluster, host: Host) -> bool:
     """
     if request.goal is not OsdGoal.REPLACE or request.done or request.host != host.name:
         return False
-    osd = next((one for one in cluster.osds if one.id == request.id), None)
+    osd = next((osd for osd in cluster.osds if osd.id == request.id), None)
     if osd is None or osd.uuid in {request.uuid, DESTROYED}:
         return True
     return not osd.up and bool(host.unfinished)
@@ -190,9 +201,10 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
     disk gets an OSD with the old id. Until then, the new disk is only reserved.
     """
     free = [
-        (one, one.wanted)
-        for one in decisions
-        if one.wanted and len(one.osds) + len(one.wanted.osd_ids) < one.wanted.osds_per_device
+        (decision, decision.wanted)
+        for decision in decisions
+        if decision.wanted
+        and len(decision.osds) + len(decision.wanted.osd_ids) < decision.wanted.osds_per_device
     ]
     if not free:
         return decisions
@@ -203,7 +215,7 @@ def _assign(request: OsdRequest, decisions: list[Decision], *, ready: bool) -> l
     else:
         text = f"it becomes {request.name} when the old {request.name} is destroyed"
         chosen = mark_skipped(best, ("ReservedForReplacement", text))
-    return [chosen if one is best else one for one in decisions]
+    return [chosen if decision is best else decision for decision in decisions]
 
 
 def _with_old_database_size(
@@ -219,10 +231,12 @@ def _with_old_database_size(
     wanted = decision.wanted
     if wanted is None or wanted.database_size_mb or not wanted.metadata_device:
         return decision
-    others = (one.wanted for one in decisions if one.wanted)
-    sharing = (one for one in others if one.metadata_device == wanted.metadata_device)
-    ids = {osd for one in sharing for osd in one.osd_ids}
-    sizes = (one.database_mb for one in waiting if one.id in ids and one.database_mb)
+    others = (other.wanted for other in decisions if other.wanted)
+    sharing = (device for device in others if device.metadata_device == wanted.metadata_device)
+    ids = {osd for device in sharing for osd in device.osd_ids}
+    sizes = (
+        request.database_mb for request in waiting if request.id in ids and request.database_mb
+    )
     return replace(decision, wanted=replace(wanted, database_size_mb=min(sizes, default=0)))
 
 

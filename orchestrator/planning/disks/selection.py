@@ -1,6 +1,6 @@
 """Decides which disks of a host become OSDs, and gives the reason for each other disk.
 
-Every device gets exactly one verdict. This module has the rules that compare several devices of a
+Every device gets exactly one decision. This module has the rules that compare several devices of a
 host: two paths to one disk, metadata devices, and the limit for a host.
 """
 
@@ -31,23 +31,23 @@ def decide(
     - `exclusion_reason`: why the host gets no new OSDs
     - `cloned`: the uuids of OSDs that were found on more than one device
     """
-    judge = replace(_build_judge(host, selector, fsid, cloned), unasked=exclusion_reason)
-    verdicts = [judge.verdict(disk) for disk in host.devices]
-    if selector is None or not any(one.state is State.SELECTED for one in verdicts):
-        return tuple(verdicts)
-    verdicts = list(_apply_host_limit(selector.narrowing, _without_second_paths(verdicts)))
-    return tuple(_with_metadata(judge, selector, verdicts))
+    evaluator = replace(_build_evaluator(host, selector, fsid, cloned), unasked=exclusion_reason)
+    decisions = [evaluator.verdict(disk) for disk in host.devices]
+    if selector is None or not any(decision.state is State.SELECTED for decision in decisions):
+        return tuple(decisions)
+    decisions = list(_apply_host_limit(selector.narrowing, _without_second_paths(decisions)))
+    return tuple(_with_metadata(evaluator, selector, decisions))
 
 
-def _build_judge(
+def _build_evaluator(
     host: Host, selector: Selector | None, fsid: Fsid | None, duplicate_uuids: Collection[str]
 ) -> DeviceJudge:
     tree = Tree(host=host)
-    found = ((disk.name, selector.request(disk)) for disk in host.devices) if selector else ()
+    requests = ((disk.name, selector.request(disk)) for disk in host.devices) if selector else ()
     return DeviceJudge(
         tree=tree,
         selector=selector,
-        requests={name: request for name, request in found if request},
+        requests={name: request for name, request in requests if request},
         metadata=metadata.resolve(selector.metadata_names, tree) if selector else metadata.NONE,
         fsid=fsid,
         cloned=duplicate_uuids,
@@ -59,14 +59,15 @@ def mark_skipped(decision: Decision, finding: Finding) -> Decision:
     return replace(decision, state=State.SKIPPED, code=code, reason=reason, wanted=None)
 
 
-def _without_second_paths(verdicts: Sequence[Decision]) -> list[Decision]:
+def _without_second_paths(decisions: Sequence[Decision]) -> list[Decision]:
     """Make sure that a multipath disk is selected only once, not once for each path."""
     first: dict[tuple[str, int], str] = {}
-    for one in verdicts:
-        if one.state is not State.SKIPPED and _is_whole_disk_with_wwn(one.disk):
-            first.setdefault((one.disk.wwn, one.disk.size), one.disk.name)
+    for decision in decisions:
+        if decision.state is not State.SKIPPED and _is_whole_disk_with_wwn(decision.disk):
+            first.setdefault((decision.disk.wwn, decision.disk.size), decision.disk.name)
     return [
-        _skip_if_second_path(one, first.get((one.disk.wwn, one.disk.size), "")) for one in verdicts
+        _skip_if_second_path(decision, first.get((decision.disk.wwn, decision.disk.size), ""))
+        for decision in decisions
     ]
 
 
@@ -84,38 +85,57 @@ def _skip_if_second_path(decision: Decision, first: str) -> Decision:
 
 
 def _with_metadata(
-    judge: DeviceJudge, selector: Selector, verdicts: Sequence[Decision]
+    evaluator: DeviceJudge, selector: Selector, decisions: Sequence[Decision]
 ) -> list[Decision]:
-    tree, selected = judge.tree, (x.disk.name for x in verdicts if x.state is State.SELECTED)
-    asked = {name: judge.requests[name].settings for name in selected}
-    verdicts, settings = metadata_spread.spread(selector.filters, tree, judge.fsid, verdicts, asked)
-    devices = metadata.resolve(
-        {x for one in settings.values() for x in one.other_devices.values()}, tree
+    tree, selected = (
+        evaluator.tree,
+        (decision.disk.name for decision in decisions if decision.state is State.SELECTED),
     )
-    chosen = [(one, settings[one.disk.name]) for one in verdicts if one.disk.name in settings]
-    checked = metadata.check_metadata_devices(devices, tree, judge.fsid, chosen)
-    settled = {one.disk.name: one for one in checked}
-    return [settled.get(one.disk.name, one) for one in verdicts]
+    asked = {name: evaluator.requests[name].settings for name in selected}
+    decisions, settings = metadata_spread.spread(
+        selector.filters, tree, evaluator.fsid, decisions, asked
+    )
+    devices = metadata.resolve(
+        {
+            name
+            for osd_settings in settings.values()
+            for name in osd_settings.other_devices.values()
+        },
+        tree,
+    )
+    chosen = [
+        (decision, settings[decision.disk.name])
+        for decision in decisions
+        if decision.disk.name in settings
+    ]
+    checked = metadata.check_metadata_devices(devices, tree, evaluator.fsid, chosen)
+    settled = {decision.disk.name: decision for decision in checked}
+    return [settled.get(decision.disk.name, decision) for decision in decisions]
 
 
-def _apply_host_limit(narrowing: Narrowing, verdicts: Sequence[Decision]) -> Iterator[Decision]:
+def _apply_host_limit(narrowing: Narrowing, decisions: Sequence[Decision]) -> Iterator[Decision]:
     """Skip selected devices that exceed the manifest's per-host limit.
 
     Disks that already have OSDs count towards the limit. The other devices are sorted by path, and
     the first ones are kept.
     """
     present = {
-        one.osds
-        for one in verdicts
-        if one.osds and one.asked_by and not narrowing.mismatch(one.disk)
+        decision.osds
+        for decision in decisions
+        if decision.osds and decision.asked_by and not narrowing.mismatch(decision.disk)
     }
-    fresh = [one for one in verdicts if one.state is State.SELECTED and not one.osds]
-    names = [one.disk.name for one in sorted(fresh, key=lambda one: one.disk.stable_path)]
+    fresh = [
+        decision for decision in decisions if decision.state is State.SELECTED and not decision.osds
+    ]
+    names = [
+        decision.disk.name
+        for decision in sorted(fresh, key=lambda decision: decision.disk.stable_path)
+    ]
     beyond = set(names[max(0, narrowing.limit - len(present)) :]) if narrowing.limit else set()
-    for one in verdicts:
-        if one.disk.name in beyond:
+    for decision in decisions:
+        if decision.disk.name in beyond:
             yield mark_skipped(
-                one, ("LimitReached", f"limit {narrowing.limit} of a host is reached")
+                decision, ("LimitReached", f"limit {narrowing.limit} of a host is reached")
             )
         else:
-            yield one
+            yield decision

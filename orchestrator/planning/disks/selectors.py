@@ -80,10 +80,10 @@ class Selector:
         Return None if the device is not listed. As in Rook, the first entry that matches the
         device is used.
         """
-        found = [self.entries[name] for name in device_names(disk) if name in self.entries]
-        if not found:
+        matching = [self.entries[name] for name in device_names(disk) if name in self.entries]
+        if not matching:
             return None
-        entry = min(found, key=lambda one: one.order)
+        entry = min(matching, key=lambda entry: entry.order)
         asked_by = f"devices entry {entry.name}"
         return Request(asked_by=asked_by, settings=entry.settings, name=entry.name)
 
@@ -94,11 +94,11 @@ class Selector:
         are set, only the first in this order is checked.
         """
         if self.device_filter:
-            found = patterns.search(self.device_filter, disk.name)
-            return f"deviceFilter {self.device_filter}" if found else ""
+            matches = patterns.search(self.device_filter, disk.name)
+            return f"deviceFilter {self.device_filter}" if matches else ""
         if self.device_path_filter:
-            found = any(patterns.search(self.device_path_filter, path) for path in paths(disk))
-            return f"devicePathFilter {self.device_path_filter}" if found else ""
+            matches = any(patterns.search(self.device_path_filter, path) for path in paths(disk))
+            return f"devicePathFilter {self.device_path_filter}" if matches else ""
         return EVERY if self.use_all_devices else ""
 
     def filtered_link(self, disk: Disk) -> str:
@@ -109,7 +109,7 @@ class Selector:
         """
         if self.entries or not self.device_filter:
             return ""
-        return next((one for one in disk.links if self._filter_matches_link(one)), "")
+        return next((link for link in disk.links if self._filter_matches_link(link)), "")
 
     def _filter_matches_link(self, link: str) -> bool:
         names = (link.removeprefix("/dev/"), link.rpartition("/")[2])
@@ -118,8 +118,12 @@ class Selector:
     @property
     def metadata_names(self) -> tuple[str, ...]:
         """The names of all metadata and WAL devices that the manifest has for this host."""
-        every = (self.settings, *(entry.settings for entry in self.entries.values()))
-        return tuple(dict.fromkeys(name for one in every for name in one.other_devices.values()))
+        all_settings = (self.settings, *(entry.settings for entry in self.entries.values()))
+        return tuple(
+            dict.fromkeys(
+                name for settings in all_settings for name in settings.other_devices.values()
+            )
+        )
 
 
 def paths(disk: Disk) -> tuple[str, ...]:
@@ -155,14 +159,14 @@ def selector(spec: CephClusterSpec, node: Node | None) -> Selector:
         use_all_devices=bool(chosen),
         settings=parse_osd_settings(config),
         narrowing=parse_device_filters(config),
-        filters={use: one for use, one in filters.items() if one != Narrowing()},
+        filters={use: narrowing for use, narrowing in filters.items() if narrowing != Narrowing()},
     )
 
 
 def _entries(devices: Sequence[Device], config: Mapping[str, str]) -> dict[str, Entry]:
-    found: dict[str, Entry] = {}
+    entries: dict[str, Entry] = {}
     for order, device in enumerate(devices):
         name = device.fullpath or device.name
         entry = Entry(name=name, order=order, settings=parse_osd_settings(config, device.config))
-        found.setdefault(name, entry)
-    return found
+        entries.setdefault(name, entry)
+    return entries

@@ -27,21 +27,27 @@ Identity = tuple[str, str, str, int]
 def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
     """Mark a disk as skipped if it is selected on several hosts. Return all disk decisions."""
     refused = {
-        (one.host, one.disk.name): _skip_shared_disk(one, reached)
+        (decision.host, decision.disk.name): _skip_shared_disk(decision, reached)
         for reached in _group_by_identity(facts, decisions_by_host).values()
-        if len({one.host for one in reached}) > 1
-        for one in reached
+        if len({decision.host for decision in reached}) > 1
+        for decision in reached
     }
     if not refused:
         return decisions_by_host
-    for_databases = {(one.host, one.disk.stable_path): one for one in refused.values()}
-    for one in (one for decisions in decisions_by_host.values() for one in decisions):
-        for path in _other_devices(one):
-            if shared := for_databases.get((one.host, path)):
-                skipped = mark_skipped(one, ("SharedDisk", f"it needs {path}: {shared.reason}"))
-                refused[one.host, one.disk.name] = replace(skipped, missed=True)
+    for_databases = {
+        (decision.host, decision.disk.stable_path): decision for decision in refused.values()
+    }
+    for decision in (
+        decision for decisions in decisions_by_host.values() for decision in decisions
+    ):
+        for path in _other_devices(decision):
+            if shared := for_databases.get((decision.host, path)):
+                skipped = mark_skipped(
+                    decision, ("SharedDisk", f"it needs {path}: {shared.reason}")
+                )
+                refused[decision.host, decision.disk.name] = replace(skipped, missed=True)
     return {
-        host: tuple(refused.get((host, one.disk.name), one) for one in decisions)
+        host: tuple(refused.get((host, decision.disk.name), decision) for decision in decisions)
         for host, decisions in decisions_by_host.items()
     }
 
@@ -49,16 +55,16 @@ def skip_shared_disks(facts: Facts, decisions_by_host: Decided) -> Decided:
 def _group_by_identity(
     facts: Facts, decisions_by_host: Decided
 ) -> Mapping[Identity, Sequence[Decision]]:
-    found: dict[Identity, list[Decision]] = {}
+    by_identity: dict[Identity, list[Decision]] = {}
     for host, decisions in decisions_by_host.items():
         tree = Tree(host=facts.hosts[host])
-        needed = {path for one in decisions for path in _other_devices(one)}
-        for one in decisions:
-            is_written = _is_fresh(one) or one.disk.stable_path in needed
-            identity = _identity(one.disk, tree) if is_written else None
+        needed = {path for decision in decisions for path in _other_devices(decision)}
+        for decision in decisions:
+            is_written = _is_fresh(decision) or decision.disk.stable_path in needed
+            identity = _identity(decision.disk, tree) if is_written else None
             if identity:
-                found.setdefault(identity, []).append(one)
-    return found
+                by_identity.setdefault(identity, []).append(decision)
+    return by_identity
 
 
 def _other_devices(decision: Decision) -> tuple[str, ...]:
@@ -86,7 +92,7 @@ def _identity(disk: Disk, tree: Tree) -> Identity | None:
 
 
 def _skip_shared_disk(decision: Decision, same_disk_decisions: Sequence[Decision]) -> Decision:
-    others = sorted({one.host for one in same_disk_decisions} - {decision.host})
+    others = sorted({other.host for other in same_disk_decisions} - {decision.host})
     text = (
         f"{', '.join(others)} would use the same disk, as its WWN shows; name it only for "
         "the host that should use it"

@@ -43,16 +43,18 @@ def assign(
         common = selector(spec, None)
         return Assignment(selectors={host.name: common for host in hosts})
     nodes = spec.storage.nodes
-    found = tuple(zip(nodes, matching_hosts([node.name for node in nodes], hosts), strict=True))
-    ambiguous = tuple(_ambiguous_entries(found))
-    doubted = {name for _, names in ambiguous for name in names}
-    chosen = {names[0]: node for node, names in found if names and names[0] not in doubted}
+    matches = tuple(zip(nodes, matching_hosts([node.name for node in nodes], hosts), strict=True))
+    ambiguous = tuple(_ambiguous_entries(matches))
+    ambiguous_hosts = {name for _, names in ambiguous for name in names}
+    chosen = {
+        names[0]: node for node, names in matches if names and names[0] not in ambiguous_hosts
+    }
     return Assignment(
         selectors={name: selector(spec, node) for name, node in chosen.items()},
         nodes=chosen,
         refused=tuple(reason for reason, _ in ambiguous),
         unknown=tuple(
-            _unknown_node_reason(node, hosts, drained) for node, names in found if not names
+            _unknown_node_reason(node, hosts, drained) for node, names in matches if not names
         ),
     )
 
@@ -89,15 +91,15 @@ def _ambiguous_entries(
     for node, names in matches:
         if len(names) > 1:
             text = f"storage.nodes names {node.name}, and the inventory has {', '.join(names)}; "
-            yield _refusal(f"{text}write the full name of the one that is meant"), names
+            yield _ambiguity_error(f"{text}write the full name of the one that is meant"), names
         elif names and names[0] in taken:
             text = f"storage.nodes names {names[0]} twice: {taken[names[0]]} and {node.name}; "
-            yield _refusal(f"{text}keep one of them"), names
+            yield _ambiguity_error(f"{text}keep one of them"), names
         elif names:
             taken[names[0]] = node.name
 
 
-def _refusal(message: str) -> Reason:
+def _ambiguity_error(message: str) -> Reason:
     return Reason(
         code="AmbiguousNode", message=f"{message}. No disk of such a host is used until then"
     )

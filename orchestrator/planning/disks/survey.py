@@ -48,13 +48,13 @@ class Survey:
     @cached_property
     def assignment(self) -> storage_nodes.Assignment:
         requests = retirement.host_requests(self.facts)
-        drained = [one.host for one in requests if one.goal is HostGoal.DRAIN]
+        drained = [request.host for request in requests if request.goal is HostGoal.DRAIN]
         return storage_nodes.assign(self.spec, self.hosts, drained)
 
     @cached_property
     def places(self) -> osd_places.Places:
-        found = osd_places.locate_osds(self.facts, self.fsid)
-        return {uuid: where for uuid, where in found.items() if uuid not in self.claimed}
+        places = osd_places.locate_osds(self.facts, self.fsid)
+        return {uuid: where for uuid, where in places.items() if uuid not in self.claimed}
 
     @cached_property
     def claimed(self) -> frozenset[str]:
@@ -71,18 +71,21 @@ class Survey:
     @cached_property
     def decisions(self) -> Mapping[HostName, tuple[Decision, ...]]:
         """The disk decisions of each reachable host. Each says whether a device becomes an OSD."""
-        alone = {
+        per_host = {
             host.name: self._decide_disks(host)
             for host in self.facts.hosts.values()
             if host.reachable
         }
-        found = shared_disks.skip_shared_disks(self.facts, alone)
+        checked = shared_disks.skip_shared_disks(self.facts, per_host)
         if retirement.are_requests_unknown(self.facts):
-            return {name: retired_disks.hold_blank_disks(one) for name, one in found.items()}
+            return {
+                name: retired_disks.hold_blank_disks(decisions)
+                for name, decisions in checked.items()
+            }
         cluster, hosts = self.facts.cluster, self.facts.hosts
         return {
             name: retired_disks.apply_requests(cluster, self.requests, hosts[name], decisions)
-            for name, decisions in found.items()
+            for name, decisions in checked.items()
         }
 
     @cached_property
@@ -92,7 +95,7 @@ class Survey:
 
     @property
     def devices(self) -> tuple[Decision, ...]:
-        return tuple(one for decisions in self.decisions.values() for one in decisions)
+        return tuple(decision for decisions in self.decisions.values() for decision in decisions)
 
     def _decide_disks(self, host: Host) -> tuple[Decision, ...]:
         why = self.exclusion(host)
@@ -106,13 +109,13 @@ class Survey:
         map.
         """
         members = {host.name for host in self.hosts}
-        found = {
-            host.name: self._refusal(host) if host.name in members else OUTSIDE
+        reasons = {
+            host.name: self._exclusion_reason(host) if host.name in members else OUTSIDE
             for host in self.facts.hosts.values()
         }
-        return {name: why for name, why in found.items() if why}
+        return {name: why for name, why in reasons.items() if why}
 
-    def _refusal(self, host: Host) -> str:
+    def _exclusion_reason(self, host: Host) -> str:
         return (
             inventory_groups.exclusion_message(host, self.alike)
             or retirement.host_refusal(self.facts, host.name)
@@ -129,8 +132,8 @@ class Survey:
         Empty unless `useAllNodes` is set, because otherwise the manifest lists the hosts itself.
         """
         groups = inventory_groups.group_names(self.facts.hosts.values())
-        every = self.spec.storage.use_all_nodes
-        return inventory_groups.similar_groups(DaemonType.OSD, groups) if every else ()
+        uses_all_nodes = self.spec.storage.use_all_nodes
+        return inventory_groups.similar_groups(DaemonType.OSD, groups) if uses_all_nodes else ()
 
     @cached_property
     def conflicts(self) -> Mapping[HostName, str]:
@@ -156,14 +159,20 @@ class Survey:
         Each value is a message that says which address is missing.
         """
         spec, facts = self.spec, self.facts
-        found = {one.name: osd_networks.missing_address(spec, facts, one) for one in self.hosts}
-        return {name: why for name, why in found.items() if why and self._would_get_osd(name, why)}
+        reasons = {
+            host.name: osd_networks.missing_address(spec, facts, host) for host in self.hosts
+        }
+        return {
+            name: why for name, why in reasons.items() if why and self._would_get_osd(name, why)
+        }
 
     def _would_get_osd(self, name: HostName, why: str) -> bool:
         host, selector = self.facts.hosts[name], self.assignment.selectors.get(name)
         if not host.reachable or selector is None or self.excluded.get(name) != why:
             return False
-        return any(one.wanted for one in selection.decide(host, selector, self.fsid, self.cloned))
+        return any(
+            decision.wanted for decision in selection.decide(host, selector, self.fsid, self.cloned)
+        )
 
     @cached_property
     def disks_of_few_hosts(self) -> frozenset[str]:
@@ -175,12 +184,12 @@ class Survey:
         A disk must be found on at least one host, or some host must be unreachable. In the second
         case, we assume that the unreachable host has the disk.
         """
-        listed = {one.fullpath or one.name for one in self.spec.storage.devices}
+        listed = {device.fullpath or device.name for device in self.spec.storage.devices}
         hosts = [host for host in self.hosts if self.selector(host)] if listed else []
         holders = Counter(
             name
             for host in hosts
-            for name in listed & {one for disk in host.devices for one in device_names(disk)}
+            for name in listed & {alias for disk in host.devices for alias in device_names(disk)}
         )
         fewest = 1 if all(host.reachable for host in hosts) else 0
         return frozenset(name for name in listed if fewest <= holders[name] <= len(hosts) / 2)

@@ -18,12 +18,12 @@ def impossible_setting_reasons(decisions: Sequence[Decision]) -> Iterator[Reason
 
     If several devices of a host have the same problem, it is reported once.
     """
-    said = set()
-    for one in decisions:
-        what = "" if one.code.startswith("Metadata") else f"{one.asked_by}: "
-        if one.mistaken and (one.code, one.reason) not in said:
-            said.add((one.code, one.reason))
-            yield Reason(code=one.code, host=one.host, message=f"{what}{one.reason}")
+    reported = set()
+    for decision in decisions:
+        what = "" if decision.code.startswith("Metadata") else f"{decision.asked_by}: "
+        if decision.mistaken and (decision.code, decision.reason) not in reported:
+            reported.add((decision.code, decision.reason))
+            yield Reason(code=decision.code, host=decision.host, message=f"{what}{decision.reason}")
 
 
 def unused_device_notices(
@@ -34,8 +34,8 @@ def unused_device_notices(
     A host without any usable device gets a special message. `optional` lists devices that may be
     missing without a warning.
     """
-    missed = [one for one in decisions if one.missed and not one.mistaken]
-    if decisions and all(one.state is State.SKIPPED for one in decisions):
+    missed = [decision for decision in decisions if decision.missed and not decision.mistaken]
+    if decisions and all(decision.state is State.SKIPPED for decision in decisions):
         yield _no_devices_reason(host, _reasons(decisions))
     elif missed:
         text = f"not used: {_reasons(missed)}"
@@ -59,7 +59,9 @@ def _no_devices_reason(host: Host, why: str) -> Reason:
 
 
 def _reasons(decisions: Sequence[Decision]) -> str:
-    why = "; ".join(f"{one.disk.stable_path}: {one.reason}" for one in decisions[:SHOWN])
+    why = "; ".join(
+        f"{decision.disk.stable_path}: {decision.reason}" for decision in decisions[:SHOWN]
+    )
     more = f"; and {len(decisions) - SHOWN} more" if len(decisions) > SHOWN else ""
     return f"{why}{more}"
 
@@ -84,8 +86,8 @@ def unlisted_osd_notices(
 
     If the host is excluded from new OSDs, pass the reason in `excluded`.
     """
-    asked = {osd for one in decisions if one.asked_by for osd in one.osds}
-    present = {osd for one in decisions for osd in one.osds}
+    asked = {osd for decision in decisions if decision.asked_by for osd in decision.osds}
+    present = {osd for decision in decisions for osd in decision.osds}
     names = [f"osd.{osd}" for osd in sorted(present - asked)]
     if not names:
         return

@@ -96,18 +96,18 @@ class DeviceJudge:
         request = self.requests.get(disk.name)
         osds = self.tree.ours(disk, self.fsid)
         if osds and not disk.unfinished and not disk.multipath_member:
-            return self._existing_osd_verdict(disk, osds, request)
-        found = self._refusal(disk)
+            return self._existing_osd_decision(disk, osds, request)
+        why_not = self._unusable_reason(disk)
         if request is None or self.selector is None:
-            return self._verdict(disk, found or self._not_selected_reason(disk))
+            return self._skipped(disk, why_not or self._not_selected_reason(disk))
         mismatch = self.selector.narrowing.mismatch(disk)
-        found = found or (("NotMatched", mismatch) if mismatch else None)
-        found = found or next(request_refusals(disk, self.tree.host, request), None)
-        if found is None:
-            return self._selected_verdict(disk, request)
-        return self._refused_verdict(disk, request, found, meant=not mismatch)
+        why_not = why_not or (("NotMatched", mismatch) if mismatch else None)
+        why_not = why_not or next(request_refusals(disk, self.tree.host, request), None)
+        if why_not is None:
+            return self._selected_decision(disk, request)
+        return self._refused_decision(disk, request, why_not, meant=not mismatch)
 
-    def _refusal(self, disk: Disk) -> Finding | None:
+    def _unusable_reason(self, disk: Disk) -> Finding | None:
         if self.metadata.disks and self.metadata.is_one(disk):
             return "MetadataDevice", "is the metadataDevice or walDevice of other disks"
         return next(refusals(disk, self.tree, self.fsid), None)
@@ -121,35 +121,35 @@ class DeviceJudge:
             return "NotSelected", f"{text}link {link}: use devicePathFilter"
         return "NotSelected", "the manifest's storage section does not ask for it"
 
-    def _verdict(self, disk: Disk, finding: Finding) -> Decision:
+    def _skipped(self, disk: Disk, finding: Finding) -> Decision:
         code, reason = finding
         return Decision(
             host=self.tree.host.name, disk=disk, state=State.SKIPPED, code=code, reason=reason
         )
 
-    def _selected_verdict(self, disk: Disk, request: Request) -> Decision:
+    def _selected_decision(self, disk: Disk, request: Request) -> Decision:
         before = "its preparation was interrupted; " if disk.unfinished else ""
         code = "Unfinished" if disk.unfinished else "Selected"
-        found = self._verdict(disk, (code, f"{before}matched by {request.asked_by}"))
-        return replace(found, state=State.SELECTED, asked_by=request.asked_by)
+        decision = self._skipped(disk, (code, f"{before}matched by {request.asked_by}"))
+        return replace(decision, state=State.SELECTED, asked_by=request.asked_by)
 
-    def _refused_verdict(
+    def _refused_decision(
         self, disk: Disk, request: Request, finding: Finding, *, meant: bool
     ) -> Decision:
         named = bool(request.name)
         code, _ = finding
         obvious = OBVIOUS if request.asked_by == EVERY else STRUCTURAL
         return replace(
-            self._verdict(disk, finding),
+            self._skipped(disk, finding),
             asked_by=request.asked_by,
             missed=named or (meant and code not in obvious),
             mistaken=named and code in IMPOSSIBLE,
         )
 
-    def _existing_osd_verdict(
+    def _existing_osd_decision(
         self, disk: Disk, osds: tuple[OsdId, ...], request: Request | None
     ) -> Decision:
-        """Return the verdict on a device that already has OSDs of this cluster.
+        """Return the decision for a device that already has OSDs of this cluster.
 
         If the manifest asks for more OSDs on the device, the missing ones may be created.
         """
@@ -157,7 +157,7 @@ class DeviceJudge:
         asked = request or self._parent_request(disk)
         code, reason = self._identity(labels)
         decision = replace(
-            self._verdict(disk, (code, reason)),
+            self._skipped(disk, (code, reason)),
             state=State.OSD,
             osds=osds,
             asked_by=asked.asked_by if asked else "",
@@ -191,7 +191,7 @@ class DeviceJudge:
 
 
 def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
-    """Return whether a disk that already has some OSDs has room for the missing ones.
+    """Return whether a disk that already has some OSDs has space for the missing ones.
 
     Every volume on the disk must hold an OSD, and there must be enough free space for each missing
     OSD.
@@ -201,8 +201,8 @@ def _has_room(disk: Disk, tree: Tree, present: int, wanted: int) -> bool:
     if disk.read_only or disk.is_removable_medium or disk.error or disk.mountpoints:
         return False
     volumes = tree.children(disk)
-    if len(volumes) != present or not all(one.type == "lvm" for one in volumes):
+    if len(volumes) != present or not all(volume.type == "lvm" for volume in volumes):
         return False
-    free = disk.size - sum(one.size for one in volumes)
+    free = disk.size - sum(volume.size for volume in volumes)
     share = disk.size / wanted
     return free >= ROOM * share * (wanted - present) and share >= MINIMUM_BYTES
