@@ -20,14 +20,14 @@ The input goes to the Ansible role `volume_claims`.
 def step(
     phase: Phase, work: Iterable[ClaimChanges], fsid: Fsid | None, admin_host: HostName
 ) -> Iterator[ClaimStep]:
-    if found := list(work):
+    if entries := list(work):
         yield ClaimStep(
             phase=phase,
-            changes=tuple(change for changes, _ in found for change in changes),
+            changes=tuple(change for changes, _ in entries for change in changes),
             fsid=fsid,
             mons=(),
             admin_host=admin_host,
-            roles={"volume_claims": {"volume_claims_orders": [order for _, order in found]}},
+            roles={"volume_claims": {"volume_claims_orders": [request for _, request in entries]}},
         )
 
 
@@ -45,10 +45,14 @@ def describe_unbound(claims: Sequence[VolumeClaim], namespace: str) -> str:
         size, source = wording.format_bytes(claim.requested), claim.storage_class or "(none)"
         names.setdefault(f"{size} from the storage class {source}", []).append(claim.name)
     asked = " and ".join(f"{', '.join(same)} ({request})" for request, same in names.items())
-    stay = " ".join(claim.name for claim in claims if claim.template is None)
-    anew = f" and run `kubectl -n {namespace} delete pvc {stay}`" if stay else ""
+    without_template = " ".join(claim.name for claim in claims if claim.template is None)
+    advice = (
+        f" and run `kubectl -n {namespace} delete pvc {without_template}`"
+        if without_template
+        else ""
+    )
     return (
         f"no volume is bound to the PVC {asked}. Check that the class exists and has such a "
         "volume; one that is Released stays reserved until you remove its spec.claimRef. "
-        f"Or correct the count or the template{anew}"
+        f"Or correct the count or the template{advice}"
     )

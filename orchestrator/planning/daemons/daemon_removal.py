@@ -8,10 +8,10 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, Action, Change, PlacedMon, Remains, RemovedDaemon
 
 Removal = tuple[Host, Daemon, str]
-"""A daemon, the host that reports it, and why it goes."""
+"""A daemon, the host that reports it, and why it is removed."""
 
-_OF_NO_USE = (DaemonType.MON, DaemonType.OSD)
-"""A mon has left the monmap before, and an OSD is down."""
+_NOT_SERVING_WHEN_REMOVED = (DaemonType.MON, DaemonType.OSD)
+"""These serve nobody when they are removed: a mon has left the monmap, and an OSD is down."""
 
 
 def step(  # noqa: PLR0913, PLR0917 - three of them name the cluster
@@ -34,5 +34,5 @@ def step(  # noqa: PLR0913, PLR0917 - three of them name the cluster
 
 def _change(host: Host, daemon: Daemon, why: str) -> Change:
     place = None if daemon in host.stranded else host.name
-    ends = "" if daemon.type in _OF_NO_USE else daemon.name
+    ends = "" if daemon.type in _NOT_SERVING_WHEN_REMOVED else daemon.name
     return Change(action=Action.REMOVE, subject=daemon.subject, host=place, reason=why, ends=ends)

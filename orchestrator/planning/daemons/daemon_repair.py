@@ -58,24 +58,28 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
     if daemon.store:
         return None  # its store is unusable, so every repair would fail to start it
     if turn.held:
-        return None  # the repair might start it with the new version before its turn
+        return None  # the repair might start the new version before the upgrade reaches it
     if turn.rest:
         return None  # even for ceph.conf, its role would start or restart it
-    own = _unit_fault(daemon) or _file_fault(daemon, record, turn)
+    daemon_fault = _unit_fault(daemon) or _file_fault(daemon, record, turn)
     if turn.upgrade_to:
-        own = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
-    found = (
-        own or _ceph_conf_fault(host, daemon, fsid, mons) or _crush_location_fault(host, location)
+        daemon_fault = Action.UPGRADE, f"from Ceph {daemon.version} to {turn.upgrade_to}"
+    fault = (
+        daemon_fault
+        or _ceph_conf_fault(host, daemon, fsid, mons)
+        or _crush_location_fault(host, location)
     )
-    if found is None:
+    if fault is None:
         return None
-    action, reason = found
+    action, reason = fault
     subject = (
-        daemon.subject if own else (CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET)
+        daemon.subject
+        if daemon_fault
+        else (CONF if supervisor.shares_ceph_conf(host) else CONF_SECRET)
     )
     # A daemon that is taken over only gets files, so all of them can get them in one step.
     takes_over = action is Action.UPDATE and not daemon.record
-    taken = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
+    is_adopted = takes_over and (host.adoption.recorded or host.conf.ours == "nothing")
     if takes_over and not supervisor.shares_ceph_conf(host):
         reason = "it is taken over; no restart, unless its pod differs from the manifest"
     change = Change(action=action, subject=subject, host=host.name, reason=reason)
@@ -83,12 +87,12 @@ def needed_repair(  # noqa: PLR0913 - all that a daemon is compared with
         _differences(daemon, record, turn)[1] if action is Action.UPDATE and daemon.record else ()
     )
     changed = bool(daemon.drifted or turn.upgrade_to or turn.renewal) or daemon.record != record
-    restarts = own is not None and not taken and daemon.running and changed
+    restarts = daemon_fault is not None and not is_adopted and daemon.running and changed
     stops = daemon.name if restarts else ""
     return Repair(
         change=replace(change, differs=differs, takes_over=takes_over, stops=stops),
         restarts=restarts,
-        conf_only=own is None,
+        conf_only=daemon_fault is None,
     )
 
 
@@ -105,11 +109,11 @@ def merge_ceph_conf_changes(changes: Sequence[Change]) -> Iterator[Change]:
     for change in changes:
         if change.subject not in {CONF, CONF_SECRET}:
             yield change
-        elif found := reasons.pop(change.host, None):
-            yield replace(change, reason="; ".join(found))
+        elif merged := reasons.pop(change.host, None):
+            yield replace(change, reason="; ".join(merged))
 
 
-def did_not_come_back(daemon: Daemon, record: str, turn: Turn) -> bool:
+def did_not_come_back(daemon: Daemon, record: str, directive: Turn) -> bool:
     """Return whether `daemon` is down after we tried to start it with a new configuration.
 
     In that case, restarts of other daemons must wait.
@@ -120,8 +124,8 @@ def did_not_come_back(daemon: Daemon, record: str, turn: Turn) -> bool:
     - The host has the new hash: the daemon started, but stopped later.
     - The host has an old hash, but the daemon's files have changed: the start failed.
     """
-    tried = (daemon.record == record and not turn.renewal) or bool(daemon.drifted)
-    return tried and bool(daemon.record) and not daemon.running and not turn.rest
+    tried = (daemon.record == record and not directive.renewal) or bool(daemon.drifted)
+    return tried and bool(daemon.record) and not daemon.running and not directive.rest
 
 
 def _unit_fault(daemon: Daemon) -> tuple[Action, str] | None:
@@ -137,26 +141,26 @@ def missing_keyring(lost_secrets: Sequence[str]) -> str:
     return "; ".join(f"Secret {name}: missing" for name in lost_secrets) or "its keyring is missing"
 
 
-def _file_fault(daemon: Daemon, record: str, turn: Turn) -> tuple[Action, str] | None:
+def _file_fault(daemon: Daemon, record: str, directive: Turn) -> tuple[Action, str] | None:
     if not daemon.keyring:
         return Action.REPAIR, missing_keyring(daemon.lost_secrets)
     if daemon.drifted:
         return Action.REPAIR, "; ".join(daemon.drifted)
     if not daemon.record:
         return Action.UPDATE, NOT_SET_UP
-    if daemon.record != record or turn.renewal:
-        return Action.UPDATE, _differences(daemon, record, turn)[0]
+    if daemon.record != record or directive.renewal:
+        return Action.UPDATE, _differences(daemon, record, directive)[0]
     return None
 
 
-def _differences(daemon: Daemon, record: str, turn: Turn) -> tuple[str, tuple[Delta, ...]]:
-    text, own = records.compare(record, daemon.described)
-    if turn.renewal:
-        return turn.renewal, own if daemon.described else ()
+def _differences(daemon: Daemon, record: str, directive: Turn) -> tuple[str, tuple[Delta, ...]]:
+    text, differences = records.compare(record, daemon.described)
+    if directive.renewal:
+        return directive.renewal, differences if daemon.described else ()
     if not daemon.stale:
-        return text, own
+        return text, differences
     of_pod = records.between(*map(records.as_texts, daemon.pod_settings or ({}, {})))
-    differs = (*(own if daemon.described else ()), *of_pod)
+    differs = (*(differences if daemon.described else ()), *of_pod)
     return deltas.text(differs) or daemon.stale, differs
 
 
@@ -178,10 +182,10 @@ def _crush_location_fault(host: Host, wanted: str) -> tuple[Action, str] | None:
 
     Only OSDs need this check. For other daemons, `wanted` is empty and the result is None.
     """
-    found = host.conf.crush_location
-    if not wanted or found is None or found == wanted:
+    current = host.conf.crush_location
+    if not wanted or current is None or current == wanted:
         return None
-    return Action.REPAIR, f"its crush_location is {found or 'missing'}, and should be {wanted}"
+    return Action.REPAIR, f"its crush_location is {current or 'missing'}, and should be {wanted}"
 
 
 def _conf_writer_type(host: Host) -> DaemonType:
@@ -189,7 +193,7 @@ def _conf_writer_type(host: Host) -> DaemonType:
 
     Only one step writes this file, even if the host has daemons of several types.
     """
-    present = {one.type for one in host.daemons if one.data and not one.store}
+    present = {daemon.type for daemon in host.daemons if daemon.data and not daemon.store}
     return next((kind for kind in DaemonType if kind in present), DaemonType.OSD)
 
 
@@ -214,17 +218,17 @@ def parse_mon_host(mon_host: str) -> set[Listed]:
 
     If an address has no port, it counts for both messengers (v1 and v2), because Ceph tries both.
     """
-    found: set[Listed] = set()
+    listed: set[Listed] = set()
     for word in re.split(r"[,\s]+", mon_host):
         read = endpoints.parse_address_vector(word)
         bare = word.strip("[]")
         if read and not addresses.family_of(bare):
-            found |= {(_messenger(kind, port), host, port) for kind, host, port in read}
+            listed |= {(_messenger(kind, port), host, port) for kind, host, port in read}
         elif word:
-            found |= set(
+            listed |= set(
                 endpoints.parse_address_vector(endpoints.address_vector(bare, endpoints.BOTH))
             )
-    return found
+    return listed
 
 
 def _messenger(kind: str, port: int) -> str:

@@ -1,6 +1,6 @@
 """Finds mons and OSDs whose PersistentVolumeClaim somebody has deleted.
 
-Kubernetes keeps such a claim until the pod ends. So far the daemon can be saved; then it is lost.
+Kubernetes keeps such a PVC until the pod ends. Until then the daemon can be saved; then it is lost.
 """
 
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from orchestrator.model.plan import Reason
 
 
 def _used_by(facts: Facts, daemon: Daemon) -> list[str]:
-    """Return the names of the daemon's claims. An OSD may have some for its database and log."""
+    """Return the names of the daemon's PVCs. An OSD may have some for its database and log."""
     if not daemon.claim or facts.claims is None:
         return []
     osd = next((claim.osd for claim in facts.claims if claim.name == daemon.claim), None)
@@ -18,7 +18,7 @@ def _used_by(facts: Facts, daemon: Daemon) -> list[str]:
 
 
 def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
-    """Return the names of the claims that are gone, so that the daemon's pod cannot start."""
+    """Return the names of the PVCs that are gone, so that the daemon's pod cannot start."""
     if not daemon.claim or daemon.running_seconds >= 0:
         return []
     present = {claim.name for claim in facts.claims or ()}
@@ -26,7 +26,7 @@ def lost_by(facts: Facts, daemon: Daemon) -> list[str]:
 
 
 def endangers(facts: Facts, daemon: Daemon) -> bool:
-    """Return whether a restart would cost the daemon one of its claims."""
+    """Return whether a restart would cost the daemon one of its PVCs."""
     used = _used_by(facts, daemon)
     return any(claim.deleting and claim.name in used for claim in facts.claims or ())
 

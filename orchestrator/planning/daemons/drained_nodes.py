@@ -6,12 +6,17 @@ from orchestrator.shared.wording import join_limited
 
 
 def waits(host: Host, daemon: Daemon) -> bool:
-    """Kubernetes starts the other types of daemons on another node."""
-    is_pinned = daemon.type in {DaemonType.MON, DaemonType.OSD} and not daemon.left_alone
+    """Return whether this mon or OSD was evicted, and waits until its node is uncordoned.
+
+    Kubernetes starts the other types of daemons on another node.
+    """
+    is_host_bound = daemon.type in {DaemonType.MON, DaemonType.OSD} and not daemon.left_alone
     is_evicted = daemon.running and supervisor.awaits_process(host, daemon)
-    return is_pinned and is_evicted and bool(host.cordon)
+    return is_host_bound and is_evicted and bool(host.cordon)
 
 
 def names(facts: Facts, kind: DaemonType) -> str:
     """Name the drained nodes for which daemons of this type wait."""
-    return join_limited([*dict.fromkeys(x.name for x, one in facts.daemons(kind) if waits(x, one))])
+    return join_limited(
+        [*dict.fromkeys(host.name for host, daemon in facts.daemons(kind) if waits(host, daemon))]
+    )

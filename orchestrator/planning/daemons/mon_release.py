@@ -28,14 +28,14 @@ def oldest_version(context: Context) -> Version | None:
             hosts[mon.host].ceph_version for mon in context.mons if mon.host and mon.host in hosts
         ]
     )
-    found = [parse_version(text) for text in texts]
-    known = [one for one in found if one]
-    return min(known) if known and len(known) == len(found) else None
+    versions = [parse_version(text) for text in texts]
+    known = [version for version in versions if version]
+    return min(known) if known and len(known) == len(versions) else None
 
 
 def unknown_options(context: Context) -> frozenset[str]:
-    found = oldest_version(context)
-    return frozenset(name for name, since in _SINCE.items() if found and found < since)
+    oldest = oldest_version(context)
+    return frozenset(name for name, since in _SINCE.items() if oldest and oldest < since)
 
 
 def notices(context: Context) -> Iterator[Reason]:

@@ -31,8 +31,8 @@ def starting_daemon_reasons(context: Context) -> Iterator[Reason]:
 
 def _messages(view: View, state: str, daemons: Iterator[tuple[Host, Daemon]]) -> Iterator[str]:
     def cause(host: Host, daemon: Daemon) -> str:
-        if rest := view.turn(host, daemon).rest:
-            return f"left alone, because {rest}"
+        if suspension := view.turn(host, daemon).rest:
+            return f"left alone, because {suspension}"
         if supervisor.awaits_process(host, daemon):
             return "these have no running pod yet, and `kubectl describe pod` says why"
         return f"running, but Ceph does not list them as {state} yet"

@@ -26,26 +26,26 @@ def mark_plain_restarts(steps: Sequence[Step], view: View) -> list[Step]:
 def _only_restarts(step: Step, view: View) -> bool:
     return (
         isinstance(step, MonStep | MgrStep | OsdStep)
-        and {one.action for one in step.changes} == {Action.UPGRADE}
-        and all(_is_otherwise_intact(step, one, view) for one in step.changes)
+        and {change.action for change in step.changes} == {Action.UPGRADE}
+        and all(_is_otherwise_intact(step, change, view) for change in step.changes)
     )
 
 
 def _is_otherwise_intact(step: Part, change: Change, view: View) -> bool:
     host = view.hosts[change.host or step.admin_host]
-    daemon = next(one for one in host.daemons if one.subject == change.subject)
-    record = dict(_wanted_records(step)).get(daemon.id, "")
-    besides = Turn(renewal=view.turn(host, daemon).renewal)
+    daemon = next(daemon for daemon in host.daemons if daemon.subject == change.subject)
+    record = dict(_wanted_config_hashes(step)).get(daemon.id, "")
+    without_upgrade = Turn(renewal=view.turn(host, daemon).renewal)
     other_repair = needed_repair(
-        host, daemon, besides, record=record, fsid=step.fsid, mons=step.mons
+        host, daemon, without_upgrade, record=record, fsid=step.fsid, mons=step.mons
     )
     return not supervisor.runs_image(host) and other_repair is None
 
 
-def _wanted_records(step: Part) -> Iterator[tuple[str, str]]:
+def _wanted_config_hashes(step: Part) -> Iterator[tuple[str, str]]:
     """Yield the id of each daemon, and the hash of the configuration that it should have."""
     if not isinstance(step, OsdStep):
-        yield from ((one.id, one.record) for one in step.targets)
+        yield from ((target.id, target.record) for target in step.targets)
         return
     for host in step.hosts:
         for osd in host.restarts:
