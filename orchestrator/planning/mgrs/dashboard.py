@@ -32,18 +32,20 @@ def plan_setup(context: Context) -> tuple[DashboardSetup | None, tuple[Change, .
     """
     if not modules.is_wanted(context, NAME):
         return None, ()
-    seen = _current_state(context.view.cluster)
-    if seen is None:
+    current = _current_state(context.view.cluster)
+    if current is None:
         return None, ()
-    given = secrets.digest(context, PASSWORD)
-    own_users = seen.users and not given and as_found.is_adopted(context.view)
+    password_digest = secrets.digest(context, PASSWORD)
+    own_users = current.users and not password_digest and as_found.is_adopted(context.view)
     is_unknown = unreadable_secrets.find(PASSWORD.name, context.view)
-    users = () if own_users or is_unknown else _admin_user_changes(seen, given)
-    changes = (*_certificate_changes(context, seen), *users)
-    if not changes or (ADMIN not in seen.users and is_unknown):  # the setup would invent a password
+    users = () if own_users or is_unknown else _admin_user_changes(current, password_digest)
+    changes = (*_certificate_changes(context, current), *users)
+    if not changes or (
+        ADMIN not in current.users and is_unknown
+    ):  # the setup would invent a password
         return None, ()
     setup = DashboardSetup(
-        certificate=_needs_certificate(context), password=PASSWORD if given else None
+        certificate=_needs_certificate(context), password=PASSWORD if password_digest else None
     )
     if _given_certificate(context):
         chain, key = _certificate_parts(context)
@@ -66,7 +68,9 @@ def _current_state(cluster: Cluster | None) -> Seen | None:
 
 def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
     cluster = context.view.cluster
-    files = cluster and any(one.name == "mgr/dashboard/crt_file" for one in cluster.config)
+    has_certificate_file = cluster and any(
+        option.name == "mgr/dashboard/crt_file" for option in cluster.config
+    )
     subject = Subject(Noun.PART, "dashboard certificate")
     if given := _given_certificate(context):
         if given != current.certificate_digest:
@@ -76,13 +80,16 @@ def _certificate_changes(context: Context, current: Seen) -> Iterator[Change]:
                 f"that of {name}{about and f', a {about}'}; mgrs with another one restart in turns"
             )
             yield Change(action=Action.SET, subject=subject, reason=reason)
-    elif _needs_certificate(context) and not current.certificate and not files:
+    elif _needs_certificate(context) and not current.certificate and not has_certificate_file:
         reason = "spec.dashboard.ssl is on and there is none: a self-signed one is made"
         yield Change(action=Action.CREATE, subject=subject, reason=reason)
 
 
 def _needs_certificate(context: Context) -> bool:
-    """No self-signed certificate stands in for one that only cannot be read."""
+    """Return whether the dashboard needs a certificate, self-signed if there is no other.
+
+    If its Secret only cannot be read, no self-signed certificate takes its place.
+    """
     name = certificates.of_dashboard(context.spec)
     return context.spec.dashboard.ssl and not unreadable_secrets.find(name, context.view)
 
@@ -92,7 +99,7 @@ def _certificate_parts(context: Context) -> tuple[SecretKey, SecretKey]:
 
 
 def _given_certificate(context: Context) -> str:
-    """Return its digest, if the dashboard is to use it."""
+    """Return the digest of the certificate in the Secret, or "" if the dashboard cannot use it."""
     is_usable = context.spec.dashboard.ssl and not any(certificate_refusals(context))
     return secrets.digest(context, _certificate_parts(context)[0]) if is_usable else ""
 
@@ -105,13 +112,15 @@ def refusals(context: Context) -> Iterator[Reason]:
 
 
 def certificate_refusals(context: Context) -> Iterator[Reason]:
-    asked, facts = context.spec.dashboard, context.view
-    if not (asked.enabled and asked.ssl):
+    dashboard, facts = context.spec.dashboard, context.view
+    if not (dashboard.enabled and dashboard.ssl):
         return
     name = certificates.of_dashboard(context.spec)
-    if refused := list(certificates.refusals(name, "the dashboard", facts)):
-        yield from refused
-    elif asked.ssl_certificate_ref and not secrets.digest(context, _certificate_parts(context)[0]):
+    if errors := list(certificates.refusals(name, "the dashboard", facts)):
+        yield from errors
+    elif dashboard.ssl_certificate_ref and not secrets.digest(
+        context, _certificate_parts(context)[0]
+    ):
         text = f"spec.dashboard.sslCertificateRef needs the Secret {name} with tls.crt and tls.key "
         text += (
             f"in {facts.platform.place_of_secrets(facts.namespace)}; add it, or remove the field"

@@ -22,18 +22,20 @@ def mgr_steps(context: Context) -> Iterator[AbsentStep]:
     if cluster is None or "mgr" in cluster.unanswered or mgrs.ids_on_unreachable_hosts(context):
         return
     count = context.spec.mgr.count
-    found = sorted(mgrs.existing(context), key=lambda one: _keep_priority(context, one[1]))
-    gone = [(host, mgr) for host, mgr in found[count:] if not host.skipped]
-    staying = {mgr.name for host, mgr in found if (host, mgr) not in gone}
-    if gone:
+    by_priority = sorted(
+        mgrs.existing(context), key=lambda placed: _keep_priority(context, placed[1])
+    )
+    surplus = [(host, mgr) for host, mgr in by_priority[count:] if not host.skipped]
+    staying = {mgr.name for host, mgr in by_priority if (host, mgr) not in surplus}
+    if surplus:
         evictions = {mgr_id: why for mgr_id, (_, why) in mgrs.evicted_mgrs(context).items()}
-        too_many = f"{len(found)} exist, {count} wanted"
-        removals = [(host, mgr, evictions.get(mgr.id) or too_many) for host, mgr in gone]
+        too_many = f"{len(by_priority)} exist, {count} wanted"
+        removals = [(host, mgr, evictions.get(mgr.id) or too_many) for host, mgr in surplus]
         data = Remains.DELETE  # it is only the mgr's key, which is deleted from Ceph too
         step = daemon_removal.step(
             Phase.MGRS, removals, data, context.fsid, context.mons, context.admin_host
         )
-        yield replace(step, users=tuple(mgr.name for _, mgr in gone if mgr.name not in staying))
+        yield replace(step, users=tuple(mgr.name for _, mgr in surplus if mgr.name not in staying))
 
 
 def _keep_priority(context: Context, mgr: Daemon) -> tuple[bool, bool, bool, int, str]:

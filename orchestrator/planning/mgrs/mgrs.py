@@ -56,9 +56,9 @@ def steps(context: Context) -> Iterator[MgrStep]:
     """
     work = [*_new_mgrs(context), *_repairs(context)]
     together = [item for item in work if not item.alone]
-    found = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
-    if together or found:
-        yield _step(context, together, found)
+    module_changes = () if _has_active_mgr(context) else tuple(modules.modules_to_change(context))
+    if together or module_changes:
+        yield _step(context, together, module_changes)
     if context.view.upgrade and context.view.cluster:  # so that the mgr fails over only once
         active = context.view.cluster.mgr.active
         work.sort(key=lambda item: item.target.id == active)
@@ -69,10 +69,10 @@ def steps(context: Context) -> Iterator[MgrStep]:
 
 def delayed_restarts(context: Context) -> Iterator[Reason]:
     """Report the mgrs whose restart must wait, because another mgr is down after its restart."""
-    lost = _failed_restarts(context)
+    failed = _failed_restarts(context)
     waiting = [item.change.subject for item in _repairs(context) if item.alone]
-    if lost and waiting:
-        host, mgr = lost[0]
+    if failed and waiting:
+        host, mgr = failed[0]
         text = (
             f"{mgr.name} does not run since it was started with its new description; "
             f"the same restart of {', '.join(waiting)} waits until it does"
@@ -96,10 +96,12 @@ def module_and_dashboard_steps(context: Context, restarted: Collection[str]) -> 
     This step comes last, so that it delays nothing else. `restarted` lists the modules that
     already get a restart earlier in the plan. They do not need a second one.
     """
-    found = tuple(modules.modules_to_change(context, restarted)) if _has_active_mgr(context) else ()
+    module_changes = (
+        tuple(modules.modules_to_change(context, restarted)) if _has_active_mgr(context) else ()
+    )
     setup, changes = dashboard.plan_setup(context)
-    if found or setup:
-        step = _step(context, [], found)
+    if module_changes or setup:
+        step = _step(context, [], module_changes)
         yield replace(
             step, phase=Phase.MGR_MODULES, dashboard=setup, changes=(*step.changes, *changes)
         )
@@ -117,7 +119,7 @@ def _step(
         phase=Phase.MGRS,
         changes=(
             *merge_ceph_conf_changes([item.change for item in work]),
-            *(modules.change(context, one) for one in module_settings),
+            *(modules.change(context, module) for module in module_settings),
         ),
         fsid=context.fsid,
         mons=context.mons,
@@ -232,8 +234,8 @@ def _has_unreachable_host(facts: Facts) -> bool:
 
 
 def _ids_in_mgr_map(facts: Facts) -> set[str]:
-    found = facts.cluster.mgr if facts.cluster else Mgr()
-    return {name for name in (found.active, *found.standbys) if name}
+    mgr_map = facts.cluster.mgr if facts.cluster else Mgr()
+    return {name for name in (mgr_map.active, *mgr_map.standbys) if name}
 
 
 def _live_unreachable_mgrs(facts: Facts) -> set[str]:
@@ -246,9 +248,9 @@ def _live_unreachable_mgrs(facts: Facts) -> set[str]:
     Kubernetes moves the pod to another node by itself. There, a mgr counts as running as long as
     its cephx key exists.
     """
-    moved = facts.platform.places_daemons
-    found = _ids_known_to_ceph(facts) if moved else _ids_in_mgr_map(facts)
-    return found - _existing_ids(facts) if _has_unreachable_host(facts) else set()
+    pods_move = facts.platform.places_daemons
+    ids = _ids_known_to_ceph(facts) if pods_move else _ids_in_mgr_map(facts)
+    return ids - _existing_ids(facts) if _has_unreachable_host(facts) else set()
 
 
 def _ids_known_to_ceph(facts: Facts) -> set[str]:
@@ -261,7 +263,7 @@ def _ids_known_to_ceph(facts: Facts) -> set[str]:
 
 def _ids_with_key(facts: Facts) -> set[str]:
     users = facts.cluster.auth if facts.cluster else ()
-    return {one.entity.removeprefix("mgr.") for one in users if one.entity.startswith("mgr.")}
+    return {user.entity.removeprefix("mgr.") for user in users if user.entity.startswith("mgr.")}
 
 
 def _ids_in_use(facts: Facts) -> set[str]:
@@ -277,8 +279,8 @@ def _ids_in_use(facts: Facts) -> set[str]:
         return _existing_ids(facts)  # no mgr has used any of the keys
     if facts.platform.places_daemons and not _has_unreachable_host(facts):
         return _existing_ids(facts)  # a mgr whose Deployment was deleted cannot come back itself
-    seen = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
-    remains = set() if _has_unreachable_host(facts) else seen - _existing_ids(facts)
+    on_hosts = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
+    remains = set() if _has_unreachable_host(facts) else on_hosts - _existing_ids(facts)
     return _existing_ids(facts) | (_ids_with_key(facts) or _ids_in_mgr_map(facts)) - remains
 
 
@@ -296,15 +298,15 @@ def candidates(context: Context) -> tuple[Host, ...]:
 
 def _repairs(context: Context) -> Iterator[MgrChange]:
     for host, mgr in _existing_mgrs(context.view):
-        turn = context.view.turn(host, mgr)
-        if host.skipped or turn.held:
+        directive = context.view.turn(host, mgr)
+        if host.skipped or directive.held:
             continue
         target = _target(context, mgr.id, host.name)
         # The removal of a mgr begins with its user, which must not come back then.
         too_many = len(_existing_mgrs(context.view)) > context.spec.mgr.count
-        seen = mgr if too_many else caps.with_lost_user(mgr, context.view.cluster)
+        effective = mgr if too_many else caps.with_lost_user(mgr, context.view.cluster)
         need = needed_repair(
-            host, seen, turn, record=target.record, fsid=context.fsid, mons=context.mons
+            host, effective, directive, record=target.record, fsid=context.fsid, mons=context.mons
         )
         if need:
             yield MgrChange(change=need.change, target=target, alone=need.restarts)
@@ -352,8 +354,8 @@ def _off_for_maintenance(context: Context) -> int:
 def _excluded_host_reasons(context: Context, places: Sequence[HostName]) -> Iterator[Reason]:
     staying = [
         host.name
-        for host, one in _existing_mgrs(context.view)
-        if one.id not in evicted_mgrs(context)
+        for host, mgr in _existing_mgrs(context.view)
+        if mgr.id not in evicted_mgrs(context)
     ]
     taken = {*places, *staying}
     hosts = context.view.hosts

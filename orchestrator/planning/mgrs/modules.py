@@ -99,10 +99,13 @@ def expected_endpoint(context: Context, cluster: Cluster, name: str) -> Service 
     is `mgr/dashboard/a/server_port`.
     """
     active, prefix = cluster.mgr.active, f"mgr/{name}/"
-    options = {(one.section, one.name): one.value for one in config.manifest_settings(context)}
-    for one in cluster.config:
-        single = one.name.startswith(f"{prefix}{active}/") or one.who == f"mgr.{active}"
-        if single and one.name.startswith(prefix) and (one.who, one.name) not in options:
+    options = {
+        (setting.section, setting.name): setting.value
+        for setting in config.manifest_settings(context)
+    }
+    for option in cluster.config:
+        single = option.name.startswith(f"{prefix}{active}/") or option.who == f"mgr.{active}"
+        if single and option.name.startswith(prefix) and (option.who, option.name) not in options:
             return None
     return module_options.web_endpoint(name, options, active)
 
