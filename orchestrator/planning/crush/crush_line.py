@@ -89,13 +89,13 @@ def _is_place_fixed(buckets: Buckets, host: Host) -> bool:
 
 def _admin_location_options(buckets: Buckets, host: Host) -> Iterator[tuple[str, str]]:
     """Yield (name, value) for each CRUSH location option that an admin set for the host's OSDs."""
-    own = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
+    osd_sections = {f"osd.{daemon.id}" for daemon in host.daemons_of(DaemonType.OSD)}
     for section, options in host.conf.sections.items():
-        if section in {"global", "osd", *own}:
+        if section in {"global", "osd", *osd_sections}:
             yield from _location_options(options, but=LOCATION if section == "osd" else "")
-    for one in buckets.options:
-        if one.section in {"global", "osd", *own}:
-            yield from _location_options({one.name: one.value})
+    for option in buckets.options:
+        if option.section in {"global", "osd", *osd_sections}:
+            yield from _location_options({option.name: option.value})
 
 
 def _location_options(options: Mapping[str, str], but: str = "") -> Iterator[tuple[str, str]]:
@@ -124,8 +124,8 @@ def notices(buckets: Buckets) -> Iterator[Reason]:
 def _osd_move_notices(buckets: Buckets, host: Host, target: str) -> Iterator[Reason]:
     leaving = dict[str, list[OsdId]]()
     for osd, bucket in buckets.osds(host).items():
-        own = host.conf.sections.get(f"osd.{osd}", {})
-        if bucket != target and LOCATION not in own:
+        osd_options = host.conf.sections.get(f"osd.{osd}", {})
+        if bucket != target and LOCATION not in osd_options:
             leaving.setdefault(bucket, []).append(osd)
     for bucket, osds in leaving.items():
         names = ", ".join(f"osd.{osd}" for osd in sorted(osds))

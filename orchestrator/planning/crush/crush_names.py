@@ -81,22 +81,22 @@ class Buckets:
         An OSD is ignored if its disk was moved here from another host and the OSD has not
         started yet. Such an OSD is still in the bucket of its old host.
         """
-        own = {name.lower() for name in _possible_bucket_names(host)}
+        own_names = {name.lower() for name in _possible_bucket_names(host)}
         idle = self._disk_bucket_counts[host.name] - self._running[host.name]
         settled = {
             name
             for name in idle
-            if self._owners.get(name, host.name) == host.name or name.lower() in own
+            if self._owners.get(name, host.name) == host.name or name.lower() in own_names
         }
         return frozenset(settled | self._running[host.name].keys())
 
     def osds(self, host: Host) -> Mapping[OsdId, str]:
         """Return the OSDs whose disks are in this host, each with its bucket."""
         labels: list[OsdLabel | LvmOsd] = [disk.osd for disk in host.devices if disk.osd]
-        found = {one.id: one.uuid for one in (*labels, *host.osds_lvm)}
+        uuids = {label.id: label.uuid for label in (*labels, *host.osds_lvm)}
         return {
             osd: self._bucket_by_osd_uuid[uuid]
-            for osd, uuid in found.items()
+            for osd, uuid in uuids.items()
             if uuid in self._bucket_by_osd_uuid
         }
 
@@ -109,7 +109,7 @@ class Buckets:
     def options(self) -> tuple[Setting, ...]:
         """The options in the mons that decide where OSDs are placed in the CRUSH map."""
         config = self.facts.cluster.config if self.facts.cluster else ()
-        return tuple(one for one in config if one.name in DECIDING)
+        return tuple(option for option in config if option.name in DECIDING)
 
     @cached_property
     def _owners(self) -> Mapping[str, HostName]:
@@ -124,21 +124,21 @@ class Buckets:
         """
         owners: dict[str, HostName] = {}
         free = {host.name: host for host in self.facts.hosts.values()}
-        for claims in (self._match_by_osds, self._match_by_disks, self._match_by_name):
-            for name, bucket in claims(free):
+        for match in (self._match_by_osds, self._match_by_disks, self._match_by_name):
+            for name, bucket in match(free):
                 if name in free and bucket not in owners:
                     owners[bucket] = name
                     del free[name]
         return {name: bucket for bucket, name in owners.items()}
 
     def _match_by_osds(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
-        claims = [
+        matches = [
             (bucket not in _possible_bucket_names(host), -count, name, bucket)
             for name, host in free.items()
             for bucket, count in self._running[name].items()
             if bucket != NO_HOST and host.platform.has_inventory
         ]
-        return [(name, bucket) for *_, name, bucket in sorted(claims, key=lambda one: one[:2])]
+        return [(name, bucket) for *_, name, bucket in sorted(matches, key=lambda match: match[:2])]
 
     def _match_by_disks(self, free: Mapping[HostName, Host]) -> list[tuple[HostName, str]]:
         """Find possible CRUSH buckets for the hosts in `free`, which have no bucket yet.
@@ -152,7 +152,7 @@ class Buckets:
             if host.platform.has_inventory
             for bucket, _ in sorted(
                 self._disk_bucket_counts[name].items(),
-                key=lambda one: (one[0] not in self._host_by_bucket_name, -one[1]),
+                key=lambda pair: (pair[0] not in self._host_by_bucket_name, -pair[1]),
             )
             if bucket != NO_HOST and self._host_by_bucket_name.get(bucket, name) == name
         ]
@@ -172,17 +172,19 @@ class Buckets:
         cluster = self.facts.cluster
         listed = (*cluster.crush_hosts, *self._bucket_by_osd_uuid.values()) if cluster else ()
         present = {name.lower(): name for name in listed if name}
-        meant: dict[str, list[tuple[int, HostName]]] = {}
+        candidates: dict[str, list[tuple[int, HostName]]] = {}
         for host in self.facts.hosts.values():
             for rank, name in enumerate(_possible_bucket_names(host)):
                 if name.lower() in present:
-                    meant.setdefault(present[name.lower()], []).append((min(rank, 1), host.name))
-        found: dict[str, HostName] = {}
-        for bucket, claims in meant.items():
-            best = {name for rank, name in claims if rank == min(claims)[0]}
+                    candidates.setdefault(present[name.lower()], []).append(
+                        (min(rank, 1), host.name)
+                    )
+        host_by_bucket: dict[str, HostName] = {}
+        for bucket, matches in candidates.items():
+            best = {name for rank, name in matches if rank == min(matches)[0]}
             if len(best) == 1:
-                found[bucket] = best.pop()
-        return found
+                host_by_bucket[bucket] = best.pop()
+        return host_by_bucket
 
     @cached_property
     def _bucket_by_osd_uuid(self) -> Mapping[str, str]:
@@ -190,8 +192,10 @@ class Buckets:
         cluster = self.facts.cluster
         if cluster is None or "osds" in cluster.unanswered:
             return {}
-        told = bool(cluster.crush_hosts)
-        return {osd.uuid: osd.host for osd in cluster.osds if osd.host or (told and osd.up)}
+        has_crush_map = bool(cluster.crush_hosts)
+        return {
+            osd.uuid: osd.host for osd in cluster.osds if osd.host or (has_crush_map and osd.up)
+        }
 
     @cached_property
     def _running(self) -> Mapping[HostName, Counter[str]]:
@@ -219,7 +223,7 @@ class Buckets:
         Each value is a message that explains the conflict and how to fix it.
         """
         owners = {bucket.lower(): name for bucket, name in self._owners.items()}
-        found: dict[HostName, str] = {}
+        conflicts: dict[HostName, str] = {}
         for host in self.facts.hosts.values():
             if host.name in self.known:
                 continue
@@ -229,8 +233,10 @@ class Buckets:
             owner = owners.setdefault(bucket.lower(), host.name)
             if owner != host.name:
                 why = f"its OSDs {'are' if place else 'would be'} in {bucket} of the CRUSH map"
-                found[host.name] = f"{why}, and that is the host {owner}; {_remedy(host, place)}"
-        return found
+                conflicts[host.name] = (
+                    f"{why}, and that is the host {owner}; {_remedy(host, place)}"
+                )
+        return conflicts
 
 
 def _remedy(host: Host, place: str) -> str:
@@ -260,7 +266,7 @@ def _short_name(host: Host) -> str:
 
 
 def _running(host: Host) -> Iterator[str]:
-    return (one.osd_uuid for one in host.daemons_of(DaemonType.OSD) if one.running and one.osd_uuid)
+    return (osd.osd_uuid for osd in host.daemons_of(DaemonType.OSD) if osd.running and osd.osd_uuid)
 
 
 def _osd_uuids_on_disks(host: Host) -> Iterator[str]:

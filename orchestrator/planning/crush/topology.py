@@ -73,9 +73,18 @@ def _wrong_location_notice(buckets: Buckets, host: Host, wanted: Mapping[str, st
     The host is not moved. The message has the command that moves the host, and the amount
     of data that would move.
     """
-    name, words = buckets.of(host), " ".join(f"{level}={one}" for level, one in wanted.items())
-    said = " ".join(f"{level}={one}" for level, one in location_from_labels(host).items())
-    who = f"its labels say {said}" if said else f"storage.config.crushRoot is {wanted['root']}"
+    name, words = (
+        buckets.of(host),
+        " ".join(f"{level}={bucket}" for level, bucket in wanted.items()),
+    )
+    from_labels = " ".join(
+        f"{level}={bucket}" for level, bucket in location_from_labels(host).items()
+    )
+    who = (
+        f"its labels say {from_labels}"
+        if from_labels
+        else f"storage.config.crushRoot is {wanted['root']}"
+    )
     text = (
         f"{who}, but its OSDs are elsewhere in the CRUSH map; they stay there. "
         f"`ceph osd crush move {name} {words}` moves them, "
@@ -93,17 +102,17 @@ def conflicts(spec: CephClusterSpec, buckets: Buckets) -> dict[HostName, str]:
     hosts = buckets.facts.hosts.values()
     types = {root(spec): "root", **{buckets.of(host): "host" for host in hosts}}
     above: dict[str, dict[str, str]] = {}
-    found: dict[HostName, str] = {}
+    reasons: dict[HostName, str] = {}
     for host, present in _hosts_with_locations(buckets):
         levels = location_from_labels(host) if present is None else present
         why = next(_conflicts(levels, types, above), "") if present is None else ""
         if why:
-            found[host.name] = why
+            reasons[host.name] = why
             continue
         for level, name in levels.items():
             types[name] = level
             above.setdefault(name, {}).update(_wider_levels(levels, level))
-    return found
+    return reasons
 
 
 def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] | None]]:
@@ -111,10 +120,13 @@ def _hosts_with_locations(buckets: Buckets) -> list[tuple[Host, dict[str, str] |
 
     Hosts that are not in the map have None instead, and come last.
     """
-    seen = [(host, buckets.above(host)) for host in buckets.facts.hosts.values()]
+    placed = [(host, buckets.above(host)) for host in buckets.facts.hosts.values()]
     levels = [
-        (host, None if place is None else {one: place[one] for one in LEVELS if one in place})
-        for host, place in seen
+        (
+            host,
+            None if place is None else {level: place[level] for level in LEVELS if level in place},
+        )
+        for host, place in placed
     ]
     return sorted(levels, key=lambda pair: pair[1] is None)
 
@@ -123,8 +135,11 @@ def _conflicts(
     buckets: Mapping[str, str], types: Mapping[str, str], above: Mapping[str, Mapping[str, str]]
 ) -> Iterator[str]:
     for level, name in buckets.items():
-        users = (types.get(name, level), *(one for one in buckets if buckets[one] == name))
-        if other := next((one for one in users if one != level), ""):
+        users = (
+            types.get(name, level),
+            *(other_level for other_level in buckets if buckets[other_level] == name),
+        )
+        if other := next((other_level for other_level in users if other_level != level), ""):
             yield f"its labels call a {level} {name}, and that is the name of a {other} already"
         for wider, parent in _wider_levels(buckets, level).items():
             known = above.get(name, {}).get(wider, parent)
@@ -135,4 +150,6 @@ def _conflicts(
 
 def _wider_levels(buckets: Mapping[str, str], level: str) -> dict[str, str]:
     order = list(LEVELS)
-    return {one: name for one, name in buckets.items() if order.index(one) < order.index(level)}
+    return {
+        wider: name for wider, name in buckets.items() if order.index(wider) < order.index(level)
+    }
