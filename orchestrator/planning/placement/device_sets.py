@@ -25,15 +25,15 @@ def for_osd(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[st
 
 
 def for_job(spec: CephClusterSpec, device_set: StorageClassDeviceSet) -> dict[str, Any]:
-    own = device_set.prepare_placement or device_set.placement
-    return _fields(spec, own, device_set.scheduler_name)
+    placement = device_set.prepare_placement or device_set.placement
+    return _fields(spec, placement, device_set.scheduler_name)
 
 
-def _fields(spec: CephClusterSpec, own: Placement, scheduler: str) -> dict[str, Any]:
-    found = as_written(placing.for_device_set(spec, own))
-    affinity = {name: found.pop(name) for name in list(found) if name.endswith("Affinity")}
+def _fields(spec: CephClusterSpec, placement: Placement, scheduler: str) -> dict[str, Any]:
+    fields = as_written(placing.for_device_set(spec, placement))
+    affinity = {name: fields.pop(name) for name in list(fields) if name.endswith("Affinity")}
     more = {"affinity": affinity, "schedulerName": scheduler}
-    return {**found, **{name: value for name, value in more.items() if value}}
+    return {**fields, **{name: value for name, value in more.items() if value}}
 
 
 def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
@@ -44,7 +44,7 @@ def portable(fields: dict[str, Any], label: str) -> dict[str, Any]:
     such labels.
     """
     given = fields.get("tolerations", [])
-    if all(one.get("key") != _UNREACHABLE for one in given):
+    if all(toleration.get("key") != _UNREACHABLE for toleration in given):
         soon = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}
         fields = {**fields, "tolerations": [*given, {"key": _UNREACHABLE, **soon}]}
     return {**fields, "affinity": _within(fields.get("affinity", {}), label)} if label else fields
@@ -55,7 +55,7 @@ def _within(affinity: dict[str, Any], label: str) -> dict[str, Any]:
     needed = {"key": key, "operator": "In", "values": [value]}
     nodes = affinity.get("nodeAffinity", {})
     terms = [
-        {**one, "matchExpressions": [*one.get("matchExpressions", ()), needed]}
-        for one in nodes.get(REQUIRED_AFFINITY, {}).get("nodeSelectorTerms") or [{}]
+        {**term, "matchExpressions": [*term.get("matchExpressions", ()), needed]}
+        for term in nodes.get(REQUIRED_AFFINITY, {}).get("nodeSelectorTerms") or [{}]
     ]
     return {**affinity, "nodeAffinity": {**nodes, REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}}}

@@ -104,7 +104,7 @@ class Rules:
         if zones is None or self.kind is DaemonType.MON:
             return 0
         site, there = zones.of(host.labels), (at for at, _ in self.facts.daemons(self.kind))
-        count = sum(zones.of(one.labels) == site for one in (*there, *added))
+        count = sum(zones.of(other.labels) == site for other in (*there, *added))
         return count if site in zones.with_data else math.inf
 
     @cached_property
@@ -165,8 +165,10 @@ class Rules:
     def _has_inter_pod_rules(self) -> bool:
         """Whether the manifest has pod affinity, pod anti-affinity or spread constraints."""
         return any(
-            one.pod_affinity or one.pod_anti_affinity or one.topology_spread_constraints
-            for one in self.spec.placement.values()
+            placement.pod_affinity
+            or placement.pod_anti_affinity
+            or placement.topology_spread_constraints
+            for placement in self.spec.placement.values()
         )
 
     def _neighbours(self, added: Sequence[Host]) -> Neighbours:
@@ -195,7 +197,7 @@ class Rules:
         ]
         nodes = [node_affinity.score(host, placement.node_affinity) for host in hosts]
         parts = [
-            (TAINTS, [BEST - one for one in _scale_to_max(taints)]),
+            (TAINTS, [BEST - score for score in _scale_to_max(taints)]),
             (NODES, _scale_to_max(nodes)),
         ]
         if self._has_inter_pod_rules:
@@ -208,7 +210,7 @@ class Rules:
 
 
 def _taint_refusal(taints: Collection[object]) -> str:
-    names = ", ".join(str(one) for one in taints)
+    names = ", ".join(str(taint) for taint in taints)
     return f"nothing tolerates its taint{'s' if len(taints) > 1 else ''} {names}" if names else ""
 
 
@@ -234,7 +236,7 @@ def osd_refusal(spec: CephClusterSpec, host: Host) -> str:
         sites = " or ".join(zones.with_data)
         return f"a stretch cluster has OSDs only where {zones.label} is {sites}"
     always = spec.storage.schedule_always
-    taints = [one for one in host.taints if not (always and one in host.cordon)]
+    taints = [taint for taint in host.taints if not (always and taint in host.cordon)]
     for name, placement in (
         ("osd", placing.for_daemon_type(spec, DaemonType.OSD)),
         ("prepareosd", placing.for_osd_preparation(spec)),
@@ -254,12 +256,12 @@ def excluded_host_reasons(
 
     Hosts that are excluded for the same reason share one message.
     """
-    found: dict[str, list[str]] = {}
+    hosts_by_reason: dict[str, list[str]] = {}
     for host in hosts:
         why = rules.refusal(host, added) if host.reachable else ""
         if why:
-            found.setdefault(why, []).append(str(host.name))
-    for why, names in found.items():
+            hosts_by_reason.setdefault(why, []).append(str(host.name))
+    for why, names in hosts_by_reason.items():
         text = f"no new {rules.kind} goes to {', '.join(names)}: {why}"
         yield Reason(code="HostExcluded", message=text)
 

@@ -86,7 +86,7 @@ def selects(selector: LabelSelector | None, labels: Labels) -> bool:
     if selector is None:
         return False
     equal = all(labels.get(key) == value for key, value in selector.match_labels.items())
-    return equal and all(matches(one, labels) for one in selector.match_expressions)
+    return equal and all(matches(requirement, labels) for requirement in selector.match_expressions)
 
 
 def format_requirement(requirement: Requirement) -> str:

@@ -26,10 +26,11 @@ def refusal(host: Host, affinity: NodeAffinity | None) -> str:
 
 def _describe_unmet_term(term: NodeSelectorTerm, host: Host) -> str:
     labels = node_labels(host)
-    found = label_selectors.unmet_requirements(term, labels, str(host.name)) or ()
+    unmet = label_selectors.unmet_requirements(term, labels, str(host.name)) or ()
     return " and ".join(
-        f"{label_selectors.format_requirement(one)} ({_describe_host_value(one, host)})"
-        for one in found
+        f"{label_selectors.format_requirement(requirement)} "
+        f"({_describe_host_value(requirement, host)})"
+        for requirement in unmet
     )
 
 
@@ -50,9 +51,9 @@ def score(host: Host, affinity: NodeAffinity | None) -> int:
         return 0
     labels = node_labels(host)
     return sum(
-        one.weight
-        for one in affinity.preferred_during_scheduling_ignored_during_execution
-        if label_selectors.matches_term(one.preference, labels, str(host.name))
+        term.weight
+        for term in affinity.preferred_during_scheduling_ignored_during_execution
+        if label_selectors.matches_term(term.preference, labels, str(host.name))
     )
 
 
@@ -71,8 +72,10 @@ def missing_labels_text(hosts: Sequence[Host], affinity: NodeAffinity | None) ->
 def _missing_labels(term: NodeSelectorTerm, hosts: Sequence[Host]) -> str:
     labels = [node_labels(host) for host in hosts]
     return " and ".join(
-        f"{one.key}={' or '.join(one.values)}" if one.values else one.key
-        for one in term.match_expressions
-        if one.operator in {"In", "Exists"} and one.key != HOSTNAME_LABEL
-        if not any(label_selectors.matches(one, each) for each in labels)
+        f"{requirement.key}={' or '.join(requirement.values)}"
+        if requirement.values
+        else requirement.key
+        for requirement in term.match_expressions
+        if requirement.operator in {"In", "Exists"} and requirement.key != HOSTNAME_LABEL
+        if not any(label_selectors.matches(requirement, host_labels) for host_labels in labels)
     )

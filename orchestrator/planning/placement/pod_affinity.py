@@ -53,20 +53,22 @@ class Neighbours:
         terms = required_affinity_terms(self.pod.placement)
         if not terms:
             return ""
-        lacking = next((one.topology_key for one in terms if one.topology_key not in labels), "")
+        lacking = next((term.topology_key for term in terms if term.topology_key not in labels), "")
         if lacking:
             return f"podAffinity uses the label {lacking}, which it does not have"
-        meant = [one for one in self.others if self._match_all(terms, one.pod)]
+        matching = [other for other in self.others if self._match_all(terms, other.pod)]
         apart = [
-            one for one in terms if not _shares_domain_with_any(one.topology_key, labels, meant)
+            term
+            for term in terms
+            if not _shares_domain_with_any(term.topology_key, labels, matching)
         ]
-        if not apart or (not meant and self._match_all(terms, self.pod)):
+        if not apart or (not matching and self._match_all(terms, self.pod)):
             return ""
         key = apart[0].topology_key
         return f"no daemon that podAffinity asks for is in its {key} ({labels[key]})"
 
     def _match_all(self, terms: Sequence[PodAffinityTerm], other: Pod) -> bool:
-        return all(term_selects(one, self.pod, other, self.namespace) for one in terms)
+        return all(term_selects(term, self.pod, other, self.namespace) for term in terms)
 
     def _unwanted_neighbour(self, labels: Labels) -> Iterator[str]:
         for term in required_anti_affinity_terms(self.pod.placement):
@@ -95,23 +97,23 @@ class Neighbours:
         )
 
     def weights(self) -> Counter[Domain]:
-        found: Counter[Domain] = Counter()
+        weights: Counter[Domain] = Counter()
         for other in self.others:
             for term, weight in self._weighted_terms(other.pod):
                 value = node_labels(other.host).get(term.topology_key)
                 if value is not None:
-                    found[term.topology_key, value] += weight
-        return found
+                    weights[term.topology_key, value] += weight
+        return weights
 
     def _weighted_terms(self, other: Pod) -> Iterator[tuple[PodAffinityTerm, int]]:
         """Yield the weighted affinity terms that apply between the new pod and an existing pod.
 
         The terms of both pods count. Anti-affinity terms have negative weights.
         """
-        for of, meant in ((self.pod, other), (other, self.pod)):
-            for preferred, sign in _preferred_terms(of.placement):
+        for declaring, selected in ((self.pod, other), (other, self.pod)):
+            for preferred, sign in _preferred_terms(declaring.placement):
                 term = preferred.pod_affinity_term
-                if term_selects(term, of, meant, self.namespace):
+                if term_selects(term, declaring, selected, self.namespace):
                     yield term, sign * preferred.weight
         for term in required_affinity_terms(other.placement):
             if term_selects(term, other, self.pod, self.namespace):
@@ -119,20 +121,22 @@ class Neighbours:
 
 
 def required_affinity_terms(placement: Placement) -> tuple[PodAffinityTerm, ...]:
-    found = placement.pod_affinity
-    return found.required_during_scheduling_ignored_during_execution if found else ()
+    affinity = placement.pod_affinity
+    return affinity.required_during_scheduling_ignored_during_execution if affinity else ()
 
 
 def required_anti_affinity_terms(placement: Placement) -> tuple[PodAffinityTerm, ...]:
-    found = placement.pod_anti_affinity
-    return found.required_during_scheduling_ignored_during_execution if found else ()
+    anti_affinity = placement.pod_anti_affinity
+    return (
+        anti_affinity.required_during_scheduling_ignored_during_execution if anti_affinity else ()
+    )
 
 
 def _preferred_terms(placement: Placement) -> Iterator[tuple[PreferredPod, int]]:
     for affinity, sign in ((placement.pod_affinity, 1), (placement.pod_anti_affinity, -1)):
         if affinity:
-            for one in affinity.preferred_during_scheduling_ignored_during_execution:
-                yield one, sign
+            for term in affinity.preferred_during_scheduling_ignored_during_execution:
+                yield term, sign
 
 
 def _same_domain(key: str, labels: Labels, other: Host) -> bool:
@@ -140,7 +144,7 @@ def _same_domain(key: str, labels: Labels, other: Host) -> bool:
 
 
 def _shares_domain_with_any(key: str, labels: Labels, matching_pods: Sequence[Placed]) -> bool:
-    return any(_same_domain(key, labels, one.host) for one in matching_pods)
+    return any(_same_domain(key, labels, placed.host) for placed in matching_pods)
 
 
 def _anti_affinity_message(

@@ -74,8 +74,8 @@ def _instance_labels(kind: DaemonType, daemon_id: str) -> dict[str, str]:
     extra = {DaemonType.MGR: "instance", DaemonType.OSD: "ceph-osd-id"}
     names = ("ceph_daemon_id", "app.kubernetes.io/instance", str(kind))
     served = {FILESYSTEM: daemon_id.rpartition("-")[0]} if kind is DaemonType.MDS else {}
-    own = dict.fromkeys((*names, *([extra[kind]] if kind in extra else [])), daemon_id)
-    return {**own, **served}
+    id_labels = dict.fromkeys((*names, *([extra[kind]] if kind in extra else [])), daemon_id)
+    return {**id_labels, **served}
 
 
 def existing_pods(
@@ -88,8 +88,8 @@ def existing_pods(
     for host in facts.hosts.values():
         for daemon in host.daemons:
             if daemon.name not in leaving and (daemon.data or daemon.running or daemon.record):
-                one = pod(spec, daemon.type, daemon.id, namespace)
-                yield Placed(pod=one, host=host)
+                daemon_pod = pod(spec, daemon.type, daemon.id, namespace)
+                yield Placed(pod=daemon_pod, host=host)
 
 
 def term_selects(term: PodAffinityTerm, declaring_pod: Pod, other: Pod, namespace: str) -> bool:

@@ -35,21 +35,23 @@ class Spread:
 
     def _refusals(self, host: Host) -> Iterator[str]:
         labels = node_labels(host)
-        for one in self._constraints_with_policy("DoNotSchedule"):
-            key = one.topology_key
+        for constraint in self._constraints_with_policy("DoNotSchedule"):
+            key = constraint.topology_key
             if key not in labels:
                 yield f"topologySpreadConstraints use the label {key}, which it does not have"
                 continue
-            counts = self._counts(one, "DoNotSchedule")
-            own = int(self._selects_pod(one, self.pod))
-            skew = counts.get(labels[key], 0) + own - _min_domain_count(one, counts)
-            if skew > one.max_skew:
+            counts = self._counts(constraint, "DoNotSchedule")
+            counts_itself = int(self._selects_pod(constraint, self.pod))
+            skew = (
+                counts.get(labels[key], 0) + counts_itself - _min_domain_count(constraint, counts)
+            )
+            if skew > constraint.max_skew:
                 text = f"{key} {labels[key]} would have {skew} more than another"
-                yield f"{text}, and maxSkew is {one.max_skew}"
+                yield f"{text}, and maxSkew is {constraint.max_skew}"
 
     def _constraints_with_policy(self, policy: str) -> list[TopologySpreadConstraint]:
-        every = self.pod.placement.topology_spread_constraints
-        return [one for one in every if one.when_unsatisfiable == policy]
+        constraints = self.pod.placement.topology_spread_constraints
+        return [constraint for constraint in constraints if constraint.when_unsatisfiable == policy]
 
     def _selects_pod(self, constraint: TopologySpreadConstraint, other: Pod) -> bool:
         selector = constraint.label_selector
@@ -63,15 +65,15 @@ class Spread:
         A domain without such daemons has the number 0.
         """
         key = constraint.topology_key
-        found: Counter[str] = Counter()
+        counts: Counter[str] = Counter()
         counted = list(self._eligible_hosts(constraint, policy))
         for host in counted:
-            found[node_labels(host)[key]] += 0
+            counts[node_labels(host)[key]] += 0
         names = {host.name for host in counted}
-        for one in self.others:
-            if one.host.name in names and self._selects_pod(constraint, one.pod):
-                found[node_labels(one.host)[key]] += 1
-        return found
+        for other in self.others:
+            if other.host.name in names and self._selects_pod(constraint, other.pod):
+                counts[node_labels(other.host)[key]] += 1
+        return counts
 
     def _eligible_hosts(self, constraint: TopologySpreadConstraint, policy: str) -> Iterable[Host]:
         """Yield the hosts that count for the topology spread constraint.
@@ -79,7 +81,7 @@ class Spread:
         A host must have a label for every topology key. The constraint's
         `nodeAffinityPolicy` and `nodeTaintsPolicy` may exclude more hosts.
         """
-        keys = {one.topology_key for one in self._constraints_with_policy(policy)}
+        keys = {other.topology_key for other in self._constraints_with_policy(policy)}
         placement = self.pod.placement
         for host in self.hosts:
             fit = constraint.node_affinity_policy == "Ignore" or not node_affinity.refusal(
@@ -99,14 +101,14 @@ class Spread:
         soft = self._constraints_with_policy("ScheduleAnyway")
         if not soft:
             return [0] * len(feasible)
-        keys = {one.topology_key for one in soft}
+        keys = {constraint.topology_key for constraint in soft}
         known = [host for host in feasible if keys <= set(node_labels(host))]
         raw = dict.fromkeys((host.name for host in known), 0.0)
-        for one in soft:
-            counts, weight = self._counts(one, "ScheduleAnyway"), _weight(one, known)
+        for constraint in soft:
+            counts, weight = self._counts(constraint, "ScheduleAnyway"), _weight(constraint, known)
             for host in known:
-                count = counts.get(node_labels(host)[one.topology_key], 0)
-                raw[host.name] += count * weight + (one.max_skew - 1)
+                count = counts.get(node_labels(host)[constraint.topology_key], 0)
+                raw[host.name] += count * weight + (constraint.max_skew - 1)
         rounded = {name: math.floor(value + 0.5) for name, value in raw.items()}
         low, high = min(rounded.values(), default=0), max(rounded.values(), default=0)
         return [

@@ -24,7 +24,7 @@ def tolerates(toleration: Toleration, taint: Taint) -> bool:
 
 
 def is_tolerated(taint: Taint, tolerations: Sequence[Toleration]) -> bool:
-    return any(tolerates(one, taint) for one in tolerations)
+    return any(tolerates(toleration, taint) for toleration in tolerations)
 
 
 def blocking_taints(
@@ -35,7 +35,9 @@ def blocking_taints(
     Tolerated taints are left out.
     """
     return tuple(
-        one for one in taints if one.effect in REFUSES and not is_tolerated(one, tolerations)
+        taint
+        for taint in taints
+        if taint.effect in REFUSES and not is_tolerated(taint, tolerations)
     )
 
 
@@ -48,7 +50,7 @@ def evicting_taints(
     `tolerationSeconds`, because the planner has no clock.
     """
     return tuple(
-        one for one in taints if one.effect in EVICTS and not is_tolerated(one, tolerations)
+        taint for taint in taints if taint.effect in EVICTS and not is_tolerated(taint, tolerations)
     )
 
 
@@ -57,4 +59,4 @@ def count_soft_taints(taints: Sequence[Taint], tolerations: Sequence[Toleration]
 
     These taints make the host less suitable, but do not exclude the host.
     """
-    return sum(one.effect == AVOIDS and not is_tolerated(one, tolerations) for one in taints)
+    return sum(taint.effect == AVOIDS and not is_tolerated(taint, tolerations) for taint in taints)
