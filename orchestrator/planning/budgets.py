@@ -1,7 +1,7 @@
 """Plans the disruption budgets of OSDs and mons, and the flag `noout` of a drained domain.
 
-They protect against what others do, so they must not wait for other work. The operator runs this
-step in a loop of its own. Any other run begins with it.
+They protect against evictions by others, so they must not wait for other work. The operator runs
+this step in a loop of its own. Any other run begins with it.
 """
 
 from collections.abc import Iterator
@@ -22,8 +22,8 @@ from orchestrator.shared.wording import join_limited
 
 
 def plan(spec: CephClusterSpec, facts: Facts) -> Proposal:
-    """Plan at most one step. While Ceph's state is unknown, the budgets stay as they are."""
-    host, service = next(_reported(facts), (None, None))
+    """Plan the step that updates the budgets. While Ceph's state is unknown, they stay as is."""
+    host, service = next(_reported_budgets(facts), (None, None))
     if host is None or service is None or facts.cluster is None:
         return NOTHING
     wanted, again = WantedService(name=BUDGETS, present=False), None
@@ -61,13 +61,18 @@ def propose(inputs: Inputs) -> Proposal:
     return plan(inputs.spec, inputs.views.inventory) if inputs.layout.admin_host else NOTHING
 
 
-def _reported(facts: Facts) -> Iterator[tuple[Host, Service]]:
-    """One node reports the budgets of the namespace. Hosts have none."""
-    return ((x, one) for x in facts.hosts.values() for one in x.services if one.name == BUDGETS)
+def _reported_budgets(facts: Facts) -> Iterator[tuple[Host, Service]]:
+    """Yield the budgets with the node that reports them for the namespace. Bare hosts have none."""
+    return (
+        (host, service)
+        for host in facts.hosts.values()
+        for service in host.services
+        if service.name == BUDGETS
+    )
 
 
 def _service(rules: drains.Wanted) -> WantedService:
-    """`released` is done once, so the hash leaves it out."""
+    """Return the desired state of the budgets. The hash omits `released`, a one-time action."""
     lasting = {name: value for name, value in rules.settings.items() if name != "released"}
     return WantedService(
         name=BUDGETS,
@@ -84,14 +89,14 @@ def drained_node_reasons(spec: CephClusterSpec, facts: Facts) -> Iterator[Reason
             verb = "wait" if len(waiting) > 1 else "waits"
             text = (
                 f"{host.name} is drained: {join_limited(waiting)} {verb} for "
-                f"`kubectl uncordon {host.name}`. {_allowance(spec, facts)}"
+                f"`kubectl uncordon {host.name}`. {_describe_budgets(spec, facts)}"
             )
             yield Reason(code="NodeDrained", message=text, transient=True)
 
 
-def _allowance(spec: CephClusterSpec, facts: Facts) -> str:
+def _describe_budgets(spec: CephClusterSpec, facts: Facts) -> str:
     if not spec.disruption_management.manage_pod_budgets:
         return "Nothing stops a second drain, because managePodBudgets is off"
-    notes = next((service.notes for _, service in _reported(facts)), {})
+    notes = next((service.notes for _, service in _reported_budgets(facts)), {})
     rules = drains.eviction_rules(spec, facts, notes)
     return f"Budgets: {rules.reason}" if rules else "The budgets stay until Ceph answers"

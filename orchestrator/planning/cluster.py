@@ -1,4 +1,4 @@
-"""The planners of the CephCluster's own daemons and settings. The rooms below have the rules."""
+"""The planners of the CephCluster's own daemons and settings. The subpackages have the rules."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -51,7 +51,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
     steps = (
         *mon_claims.steps(context),
         *mon_stores.steps(with_damage, fsid, places, context.admin_host),
-        *mons.steps(view, fsid, places, _beginning(context)),
+        *mons.steps(view, fsid, places, _initial_settings(context)),
     )
     proposal = Proposal(
         steps=autoscaler.with_hold(steps, view),
@@ -74,7 +74,7 @@ def propose_mons(inputs: Inputs) -> Proposal:
     return proposal if inputs.layout.admin_host else _without_quorum(proposal, view)
 
 
-def _beginning(context: Context) -> mons.Beginning:
+def _initial_settings(context: Context) -> mons.Beginning:
     spec, unknown = context.spec, mon_release.unknown_options(context)
     return mons.Beginning(
         settings=(
@@ -96,7 +96,7 @@ def _without_quorum(proposal: Proposal, facts: Facts) -> Proposal:
 
 
 def require_admin_host(inputs: Inputs, otherwise: Reason = FIRST_QUORUM) -> Proposal:
-    """Say why a command with one special task cannot change the cluster, if that is so."""
+    """Return a veto with its reasons if the cluster has no admin host to run `ceph` commands."""
     if inputs.layout.admin_host:
         return NOTHING
     blocked = (*inputs.location.findings.blocked, *propose_mons(inputs).blocked)
@@ -118,7 +118,7 @@ def propose_settings(_inputs: Inputs, context: Context) -> Proposal:
 
 @needs_admin_host
 def report_notices(inputs: Inputs, context: Context) -> Proposal:
-    """Give the notices about the cluster as it is, which need no step."""
+    """Report the notices about the cluster as it is, which need no step."""
     spec, view = context.spec, inputs.views.in_service
     return Proposal(
         notices=(
@@ -155,7 +155,7 @@ def propose_mgrs(inputs: Inputs, context: Context) -> Proposal:
 
 @needs_admin_host
 def report_daemons(inputs: Inputs, context: Context) -> Proposal:
-    """Name the daemons that do not serve yet, that are taken over, or whose class stays wrong."""
+    """Report daemons that do not serve yet, are taken over, or keep a wrong device class."""
     return Proposal(
         blocked=tuple(readiness.starting_daemon_reasons(context)),
         notices=(

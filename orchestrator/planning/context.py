@@ -24,7 +24,7 @@ class Context:
     - `mons`: all mons that the cluster should have
     - `admin_host`: the host on which `ceph` commands run
     - `mgrs`: the host of each mgr, by mgr id; omits pods with their own IP address
-    - `names_to_lose`: the names that the dashboard's next certificate need not have
+    - `names_to_lose`: the names that may be dropped from the dashboard's next certificate
     """
 
     spec: CephClusterSpec
@@ -57,5 +57,9 @@ class Context:
 
         For example, the OSDs of class `ssd` are included only if `spec.resources` has `osd-ssd`.
         """
-        own, known = resources.osd_classes(self.spec), self.known_osds or {}
-        return {osd: one.device_class for osd, one in known.items() if one.device_class in own}
+        with_resources, osds = resources.osd_classes(self.spec), self.known_osds or {}
+        return {
+            osd_id: osd.device_class
+            for osd_id, osd in osds.items()
+            if osd.device_class in with_resources
+        }

@@ -50,11 +50,11 @@ def _explain_daemon_type(rules: Rules, plan: Plan) -> Iterator[HostVerdict]:
 
 def _chosen_hosts(kind: DaemonType, plan: Plan) -> dict[HostName, list[str]]:
     """Return the hosts that get new daemons of this kind, with the names of these daemons."""
-    found: dict[HostName, list[str]] = {}
+    chosen: dict[HostName, list[str]] = {}
     for change in plan.changes:
         if change.action is Action.CREATE and change.host and change.subject.noun is kind:
-            found.setdefault(change.host, []).append(str(change.subject))
-    return found
+            chosen.setdefault(change.host, []).append(str(change.subject))
+    return chosen
 
 
 def _unreachable_finding(host: Host) -> Finding | None:
@@ -64,7 +64,9 @@ def _unreachable_finding(host: Host) -> Finding | None:
 def _finding(
     rules: Rules, host: Host, chosen: dict[HostName, list[str]], added: Sequence[Host]
 ) -> Finding:
-    existing = [str(one.name) for one in host.daemons_of(rules.kind) if one.data or one.running]
+    existing = [
+        str(daemon.name) for daemon in host.daemons_of(rules.kind) if daemon.data or daemon.running
+    ]
     if existing:
         why = rules.eviction(host)
         names = ", ".join(existing)
@@ -103,11 +105,11 @@ def _explain_osds(survey: Survey) -> Iterator[HostVerdict]:
 
 def _disk_finding(survey: Survey, host: Host) -> Finding:
     decisions = survey.decisions[host.name]
-    existing = sorted({osd for one in decisions for osd in one.osds})
-    fresh = sum(1 for one in decisions if one.wanted)
+    existing = sorted({osd for decision in decisions for osd in decision.osds})
+    new_count = sum(1 for decision in decisions if decision.wanted)
     why = survey.exclusion(host)
-    if fresh:
-        return Standing.CHOSEN, f"{fresh} device{'s' if fresh > 1 else ''} selected"
+    if new_count:
+        return Standing.CHOSEN, f"{new_count} device{'s' if new_count > 1 else ''} selected"
     if existing:
         names = ", ".join(f"osd.{osd}" for osd in existing)
         return Standing.HOLDS, f"{names}; no new ones: {why}" if why else names

@@ -9,7 +9,7 @@ from orchestrator.model.phases import Phase
 from orchestrator.model.plan import AbsentStep, MgrStep, MonStep, Step
 from orchestrator.planning.context import Context
 
-_FORESEEN = frozenset({Phase.MONS, Phase.MGRS})
+_PREDICTED_PHASES = frozenset({Phase.MONS, Phase.MGRS})
 
 
 def predict_context(context: Context, steps: Iterable[Step]) -> Context:
@@ -19,22 +19,24 @@ def predict_context(context: Context, steps: Iterable[Step]) -> Context:
     - If a step removes a daemon, the result omits that daemon. This matters because a host's
       remaining daemons decide which later step writes its ceph.conf.
     """
-    if not (foreseen := [step for step in steps if step.phase in _FORESEEN]):
+    if not (predicted := [step for step in steps if step.phase in _PREDICTED_PHASES]):
         return context
     hosts = dict(context.view.hosts)
-    for step in foreseen:
+    for step in predicted:
         if isinstance(step, AbsentStep):
-            gone = {(daemon.host, daemon.type, daemon.id) for daemon in step.daemons}
-            hosts = {name: _without_daemons(host, gone) for name, host in hosts.items()}
+            removed = {(daemon.host, daemon.type, daemon.id) for daemon in step.daemons}
+            hosts = {name: _without_daemons(host, removed) for name, host in hosts.items()}
         elif isinstance(step, MonStep | MgrStep):
             names = {target.host for target in step.targets} & hosts.keys()
             hosts |= {name: _with_new_ceph_conf(hosts[name], context) for name in names}
     return replace(context, view=context.view.with_hosts(hosts))
 
 
-def _without_daemons(host: Host, gone: Collection[tuple[HostName, DaemonType, str]]) -> Host:
-    left = tuple(one for one in host.daemons if (host.name, one.type, one.id) not in gone)
-    return host if left == host.daemons else replace(host, daemons=left)
+def _without_daemons(host: Host, removed: Collection[tuple[HostName, DaemonType, str]]) -> Host:
+    remaining = tuple(
+        daemon for daemon in host.daemons if (host.name, daemon.type, daemon.id) not in removed
+    )
+    return host if remaining == host.daemons else replace(host, daemons=remaining)
 
 
 def _with_new_ceph_conf(host: Host, context: Context) -> Host:

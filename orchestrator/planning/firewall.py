@@ -29,10 +29,10 @@ def blocked_ports(host: Host, ports: Iterable[str]) -> tuple[str, ...]:
 
     A port range counts as blocked if any port in it is blocked.
     """
-    ranges = [_range(one) for one in host.closed_ports]
+    ranges = [_range(port) for port in host.closed_ports]
     return tuple(
         port
-        for (first, last), port in sorted({(_range(one), one) for one in ports})
+        for (first, last), port in sorted({(_range(given), given) for given in ports})
         if any(low <= last and first <= high for low, high in ranges)
     )
 
@@ -50,9 +50,13 @@ def blocked_mgr_ports(context: Context, mgr: str, host_name: HostName) -> tuple[
 
 def _web_ports(context: Context, mgr: str) -> Iterator[str]:
     wanted = config.settings_from_spec(context.spec, context.mons, context.mgrs)
-    options = {one.name: one.value for one in wanted if one.section == module_options.SECTION}
-    for module, (option, usual) in module_options.ports(context.spec).items():
-        common = options.get(f"mgr/{module}/{option}", str(usual))
+    options = {
+        setting.name: setting.value
+        for setting in wanted
+        if setting.section == module_options.SECTION
+    }
+    for module, (option, default) in module_options.ports(context.spec).items():
+        common = options.get(f"mgr/{module}/{option}", str(default))
         port = options.get(f"mgr/{module}/{mgr}/{option}", common)
         if is_whole(port):
             yield f"{int(port)}/tcp"
@@ -91,8 +95,8 @@ def creation_refusals(context: Context) -> Iterator[Reason]:
         vital += [port.partition("-")[0] for port in DaemonType.OSD.about.ports if port in needed]
         if blocked_ports(host, vital):
             why = closed_ports_notice(host, blocked_ports(host, needed), "Ceph's daemons listen")
-            own = "If your rules let the other hosts in already, set ceph_firewall: unmanaged"
-            yield replace(why, message=f"{why.message}. {own}")
+            advice = "If your rules let the other hosts in already, set ceph_firewall: unmanaged"
+            yield replace(why, message=f"{why.message}. {advice}")
 
 
 @needs_admin_host
@@ -139,7 +143,7 @@ def _needed_ports(context: Context, host: Host) -> Iterator[str]:
         if place == host.name:
             yield from DaemonType.MGR.about.ports
             yield from _web_ports(context, mgr)
-    if any(one.wanted for one in context.survey.decisions.get(host.name, ())):
+    if any(decision.wanted for decision in context.survey.decisions.get(host.name, ())):
         yield from DaemonType.OSD.about.ports
 
 

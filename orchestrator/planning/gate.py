@@ -1,11 +1,11 @@
 """The gate: decides whether a daemon may stop now, whichever operation wants to stop it.
 
 Planners propose steps, and each step names the daemons that it stops. The gate is asked last. It
-counts what is down, and also what is promised: a host in maintenance may be switched off at any
-moment, and a cordoned node may be drained. Ceph knows nothing of these promises.
+counts the daemons that are down, and also those with a planned outage: a host in maintenance may be
+switched off at any moment, and a cordoned node may be drained. Ceph does not know of these outages.
 
-The copies of each placement group are too many for the facts. The look counts them
-(`stop_consent.py`), and the modules ask Ceph again right before they act.
+The replicas of each placement group are too many to keep in the facts. They are counted during fact
+gathering (`stop_consent.py`), and the modules run `ceph osd ok-to-stop` right before they act.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -35,19 +35,22 @@ from orchestrator.planning.inputs import Inputs
 from orchestrator.planning.placement import placing, tolerations
 from orchestrator.shared.wording import CANCEL_RESTART, join_limited
 
-_PINNED = (DaemonType.MON, DaemonType.OSD)
+_HOST_BOUND_TYPES = (DaemonType.MON, DaemonType.OSD)
 """Their data ties them to their host. Kubernetes starts other daemons on any node."""
 
-_SAFE_MONS = 3
+_MIN_REDUNDANT_MONS = 3
 
-_waits = partial(Reason, transient=True)
+_transient_reason = partial(Reason, transient=True)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Gate:
-    """The message of an objection follows the word "while".
+    """Finds the blockers that keep a daemon from restarting, or from being removed.
 
-    `own_hosts` are those whose maintenance belongs to the operation that asks, such as a reboot.
+    The message of a blocker completes the sentence "The change waits while ...".
+
+    `own_hosts` are the hosts that the caller itself has put into maintenance, as for a reboot.
+    Their maintenance does not count as a planned outage.
     """
 
     spec: CephClusterSpec
@@ -55,187 +58,256 @@ class Gate:
     own_hosts: Collection[HostName] = ()
 
     def objection(self, name: str) -> Reason | None:
-        """Say why this daemon must not restart now. One that does not serve may, if it can."""
-        return next(self._objections(name), None) or self._to_turn(name) or self._to_lone_mon(name)
+        """Return why this daemon must not restart now, or None if it may.
+
+        A daemon that does not serve may always restart, unless it could not start again.
+        """
+        return (
+            next(self._restart_blockers(name), None)
+            or self._upgrade_order_blocker(name)
+            or self._too_few_mons_blocker(name)
+        )
 
     def objection_to_rescue(self, name: str) -> Reason | None:
-        """Like `objection`, for the restart of a mon that lets another into the quorum."""
-        return next((why for why in self._objections(name) if why.code != "MonOutOfQuorum"), None)
+        """Return why this mon must not restart now to let another mon into the quorum.
+
+        That the other mon is out of quorum is no blocker here, because the restart repairs it.
+        """
+        return next(
+            (why for why in self._restart_blockers(name) if why.code != "MonOutOfQuorum"), None
+        )
 
     def objection_to_all(self, names: Sequence[str]) -> Reason | None:
-        """Say why none of these daemons can restart. One that is evicted has no process for it."""
-        found = [self.objection(name) or self._evicted.get(name) for name in names]
-        return found[0] if found and all(found) else None
+        """Return the first daemon's blocker if none of these daemons can restart, or else None.
+
+        An evicted daemon counts as blocked, because it has no process that could restart.
+        """
+        blockers = [self.objection(name) or self._evicted.get(name) for name in names]
+        return blockers[0] if blockers and all(blockers) else None
 
     def objection_to_removal(self, names: Collection[str]) -> Reason | None:
-        """Say why these must not stop for good: their clients would depend on a promised daemon."""
-        for name in (x for x in names if x in self._serving and x not in self._promised):
+        """Return why these daemons must not be removed now, or None if they may.
+
+        A removal waits if it would make clients depend on a daemon with a planned outage.
+        """
+        serving = (name for name in names if name in self._serving)
+        for name in (name for name in serving if name not in self._planned_outages):
             is_osd = name.startswith("osd.")
-            found = self._promised_osds if is_osd else self._to_last_of_its_service(name, names)
-            if why := next(iter(found), None):
+            blockers = (
+                self._osd_outage_blockers if is_osd else self._last_of_service_blockers(name, names)
+            )
+            if why := next(iter(blockers), None):
                 return why
         return None
 
     def doubtful_osd(self, name: str) -> OsdId | None:
-        """Return the id of an OSD that is up while copies are missing. A look must count them."""
+        """Return the daemon's OSD id if it needs an ok-to-stop check before it stops, or else None.
+
+        An OSD that is up needs the check while other OSDs are down or PGs lack replicas.
+        """
         cluster, (kind, _, number) = self.view.cluster, name.partition(".")
         if kind != DaemonType.OSD or cluster is None:
             return None
-        osd, down = OsdId(int(number)), {one.id for one in cluster.osds if not one.up}
-        is_asked = stop_consent.restart_policy(self.spec, len(cluster.osds)).asked
-        lacks_copies = down or not stop_consent.is_whole(cluster)
-        return osd if is_asked and osd not in down and lacks_copies else None
+        osd, down = OsdId(int(number)), {other.id for other in cluster.osds if not other.up}
+        checks_ok_to_stop = stop_consent.restart_policy(self.spec, len(cluster.osds)).asked
+        lacks_replicas = down or not stop_consent.is_whole(cluster)
+        return osd if checks_ok_to_stop and osd not in down and lacks_replicas else None
 
     def answer(self, osd: OsdId) -> StopAnswer | None:
         answers = self.view.cluster and self.view.cluster.ok_to_stop
         return next((answer for answer in answers or () if answer.osd == osd), None)
 
-    def _objections(self, name: str) -> Iterator[Reason]:
+    def _restart_blockers(self, name: str) -> Iterator[Reason]:
         kind, _, daemon_id = name.partition(".")
         if name in self._stuck_if_stopped:
-            yield self._promised[name]
+            yield self._planned_outages[name]
         if name not in self._serving:
             return
-        if kind in _PINNED and retirement.are_requests_unknown(self.view):
-            yield _waits(code="RequestUnreadable", message="the stored requests are not known")
-        if name in self._promised:
-            yield self._promised[name]
-        for daemon in self._on_claims.get(name, ()):
+        if kind in _HOST_BOUND_TYPES and retirement.are_requests_unknown(self.view):
+            yield _transient_reason(
+                code="RequestUnreadable", message="the stored requests are not known"
+            )
+        if name in self._planned_outages:
+            yield self._planned_outages[name]
+        for daemon in self._daemons_on_pvcs.get(name, ()):
             if deleted_claims.endangers(self.view, daemon):
-                yield _waits(code="RestartWaits", message="its PVC is deleted")
+                yield _transient_reason(code="RestartWaits", message="its PVC is deleted")
         if kind == DaemonType.MON:
-            yield from self._to_mon_restart(daemon_id)
+            yield from self._mon_restart_blockers(daemon_id)
         elif kind == DaemonType.OSD:
-            yield from self._promised_osds
-            if why := self._unhealthy_pgs:
-                yield _waits(code="PgsNotClean", message=why)
+            yield from self._osd_outage_blockers
+            if why := self._pg_wait_message:
+                yield _transient_reason(code="PgsNotClean", message=why)
         else:
-            yield from self._to_last_of_its_service(name, [name])
+            yield from self._last_of_service_blockers(name, [name])
 
-    def _to_turn(self, name: str) -> Reason | None:
-        if name not in self._held or name not in self._serving:
+    def _upgrade_order_blocker(self, name: str) -> Reason | None:
+        if name not in self._pinned_to_version or name not in self._serving:
             return None
         why = "a restart would give it another version of Ceph before its turn in the upgrade"
-        return _waits(code="RestartWaits", message=why)
+        return _transient_reason(code="RestartWaits", message=why)
 
     @cached_property
-    def _held(self) -> set[str]:
+    def _pinned_to_version(self) -> set[str]:
         return {name for (_, name), turn in self.view.turns.items() if turn.held}
 
     @cached_property
-    def _unhealthy_pgs(self) -> str:
+    def _pg_wait_message(self) -> str:
         return stop_consent.pg_wait_message(self.spec, stop_consent.pgmap(self.view.cluster))
 
     @cached_property
-    def _promised_osds(self) -> list[Reason]:
-        """Ceph's answer assumes that the other OSDs stay up. A drain takes them one by one."""
+    def _osd_outage_blockers(self) -> list[Reason]:
+        """The first planned outage of an OSD, if there is one. It blocks the stop of any OSD.
+
+        `ceph osd ok-to-stop` assumes that the other OSDs stay up, but a drain evicts them in turn.
+        """
         names = (name for name in (*self._serving, *self._evicted) if name.startswith("osd."))
-        return list(self._promises_of(names))[:1]
+        return list(self._planned_outages_of(names))[:1]
 
-    def _to_mon_restart(self, mon: str) -> Iterator[Reason]:
-        """Of one or two mons, none could ever restart if the quorum had to last."""
+    def _mon_restart_blockers(self, mon: str) -> Iterator[Reason]:
+        """Yield the blockers of this mon's restart, if the other mons are no reliable majority.
+
+        The blockers are planned outages, and mons that are out of quorum. If there are neither, the
+        mon may restart even if that interrupts the quorum. Otherwise no mon of a cluster with one
+        or two mons could ever restart.
+        """
         quorum = {name for name, is_in in self._mons.items() if is_in}
-        promises = list(self._promises_of(f"mon.{name}" for name in sorted(quorum)))
-        away = [f"mon.{name}" for name in self._mons if name not in quorum]
+        outages = list(self._planned_outages_of(f"mon.{name}" for name in sorted(quorum)))
+        out_of_quorum = [f"mon.{name}" for name in self._mons if name not in quorum]
         if not self._has_majority(quorum - {mon}, len(self._mons)):
-            yield from promises
-            if away:
-                why = f"{join_limited(away)} is out of quorum: bring it back, or let it be replaced"
-                yield _waits(code="MonOutOfQuorum", message=why)
+            yield from outages
+            if out_of_quorum:
+                why = (
+                    f"{join_limited(out_of_quorum)} is out of quorum: "
+                    "bring it back, or let it be replaced"
+                )
+                yield _transient_reason(code="MonOutOfQuorum", message=why)
 
-    def _to_lone_mon(self, name: str) -> Reason | None:
-        """After a recovery, the restart costs nothing once the other mons are made."""
-        is_growing = len(self._mons) < _SAFE_MONS <= self.spec.mon.count
+    def _too_few_mons_blocker(self, name: str) -> Reason | None:
+        """Return a blocker for a mon's restart while there are under three mons and more will come.
+
+        That happens after a recovery. Once the other mons exist, the restart keeps the quorum.
+        """
+        is_growing = len(self._mons) < _MIN_REDUNDANT_MONS <= self.spec.mon.count
         if not (is_growing and name.startswith("mon.") and name in self._serving):
             return None
         why = f"the quorum needs it: {len(self._mons)} of {self.spec.mon.count} mons are there"
-        return _waits(
+        return _transient_reason(
             code="RestartWaits", message=f"{why}; add the others, or lower spec.mon.count"
         )
 
     def objection_to_monmap(
         self, added: Collection[str], removed: Collection[str]
     ) -> Reason | None:
-        """Say why the quorum of the new monmap would depend on a mon that is promised."""
+        """Return the planned outage that blocks this change of the monmap, or None.
+
+        The change is blocked if the quorum survives all planned outages now, but would not
+        survive them afterwards.
+        """
         mons = {**self._mons, **dict.fromkeys(added, True)}
         members = mons.keys() - set(removed)
         quorum = {name for name in members if mons[name]}
-        promises = self._promises_of(f"mon.{name}" for name in sorted(quorum))
-        was_safe = self._has_majority({x for x in self._mons if mons[x]}, len(self._mons))
+        outages = self._planned_outages_of(f"mon.{name}" for name in sorted(quorum))
+        was_safe = self._has_majority({name for name in self._mons if mons[name]}, len(self._mons))
         is_safe = self._has_majority(quorum, len(members))
-        return next(promises, None) if was_safe and not is_safe else None
+        return next(outages, None) if was_safe and not is_safe else None
 
     def _has_majority(self, quorum: Collection[str], members: int) -> bool:
-        return 2 * sum(f"mon.{name}" not in self._promised for name in quorum) > members
+        return 2 * sum(f"mon.{name}" not in self._planned_outages for name in quorum) > members
 
-    def _to_last_of_its_service(self, name: str, going: Collection[str]) -> Iterator[Reason]:
-        rows = self._rows if self._promised else ()
-        own = {row.set_name for row in rows if row.name == name}
-        peers = [x.name for x in rows if x.set_name in own and x.serves and x.name not in going]
-        if all(peer in self._promised for peer in peers):
-            yield from self._promises_of(peers)
+    def _last_of_service_blockers(self, name: str, stopping: Collection[str]) -> Iterator[Reason]:
+        rows = self._rows if self._planned_outages else ()
+        own_sets = {row.set_name for row in rows if row.name == name}
+        peers = [
+            row.name
+            for row in rows
+            if row.set_name in own_sets and row.serves and row.name not in stopping
+        ]
+        if all(peer in self._planned_outages for peer in peers):
+            yield from self._planned_outages_of(peers)
 
-    def _promises_of(self, names: Iterable[str]) -> Iterator[Reason]:
-        return (self._promised[name] for name in names if name in self._promised)
+    def _planned_outages_of(self, names: Iterable[str]) -> Iterator[Reason]:
+        return (self._planned_outages[name] for name in names if name in self._planned_outages)
 
     @cached_property
-    def _promised(self) -> dict[str, Reason]:
-        """The daemons that may stop at any moment, each with the cause."""
-        found: dict[str, Reason] = {}
+    def _planned_outages(self) -> dict[str, Reason]:
+        """The daemons that may stop at any moment because of a cordon or a maintenance, and why."""
+        outages: dict[str, Reason] = {}
         for host, daemon in self._cordoned:
             why = f"{host.name} is cordoned; end that with `kubectl uncordon {host.name}`"
-            found[daemon.name] = _waits(code="NodeCordoned", host=host.name, message=why)
+            outages[daemon.name] = _transient_reason(
+                code="NodeCordoned", host=host.name, message=why
+            )
         for request in retirement.maintenances(self.view):
             if request.host in self.own_hosts:
                 continue
             host = self.view.hosts.get(request.host, Host(name=request.host))
-            seen = () if host.platform.places_daemons else host.daemons
+            daemons = () if host.platform.places_daemons else host.daemons
             names = (
-                *(daemon.name for daemon in seen),
+                *(daemon.name for daemon in daemons),
                 *(f"mon.{name}" for name in request.mons),
                 *(f"osd.{number}" for number in request.osds),
             )
             why = f"{host.name} is in maintenance, and may be switched off at any moment"
-            found |= dict.fromkeys(
-                names, _waits(code="HostInMaintenance", host=host.name, message=why)
+            outages |= dict.fromkeys(
+                names, _transient_reason(code="HostInMaintenance", host=host.name, message=why)
             )
-        return found
+        return outages
 
     @cached_property
     def _stuck_if_stopped(self) -> set[str]:
-        """A mon without a quorum serves nobody, but the next quorum may need its process."""
+        """The running daemons on cordoned nodes whose next pod could not start.
+
+        This includes a mon without a quorum: it serves nobody, but the next quorum may need it.
+        """
         running = ((host, daemon) for host, daemon in self._cordoned if daemon.running)
-        return {one.name for host, one in running if not supervisor.awaits_process(host, one)}
+        return {
+            daemon.name for host, daemon in running if not supervisor.awaits_process(host, daemon)
+        }
 
     @cached_property
     def _evicted(self) -> dict[str, Reason]:
-        names = (one.name for host, one in self._cordoned if drained_nodes.waits(host, one))
-        return {name: self._promised[name] for name in names}
+        names = (
+            daemon.name for host, daemon in self._cordoned if drained_nodes.waits(host, daemon)
+        )
+        return {name: self._planned_outages[name] for name in names}
 
     @cached_property
     def _cordoned(self) -> list[tuple[Host, Daemon]]:
-        placed = ((x, one) for x in self.view.hosts.values() if x.cordon for one in x.daemons)
+        placed = (
+            (host, daemon)
+            for host in self.view.hosts.values()
+            if host.cordon
+            for daemon in host.daemons
+        )
         return [(host, daemon) for host, daemon in placed if self._is_cordoned(host, daemon)]
 
     def _is_cordoned(self, host: Host, daemon: Daemon) -> bool:
         """Return whether a new pod of the daemon would stay Pending."""
-        if daemon.type not in _PINNED:
+        if daemon.type not in _HOST_BOUND_TYPES:
             return False
         placement = placing.for_daemon_type(self.spec, daemon.type)
         return bool(tolerations.blocking_taints(host.cordon, placement.tolerations))
 
     @cached_property
     def _mons(self) -> overview.Roll:
+        """Whether each mon of the monmap is in quorum, by name."""
         return overview.in_maps(self.view.cluster)[DaemonType.MON] if self.view.cluster else {}
 
     @cached_property
     def _serving(self) -> dict[str, None]:
-        """If Ceph did not list the daemons of a type, each that runs may serve."""
-        rolls = overview.serving(self.view)
-        for kind in set(DaemonType) - rolls.keys() if rolls else ():
-            rolls[kind] = {daemon.id: daemon.running for _, daemon in self.view.daemons(kind)}
+        """The names of the daemons that serve clients, as an ordered set.
+
+        If Ceph did not list the daemons of a type, each that runs is assumed to serve.
+        """
+        by_type = overview.serving(self.view)
+        for kind in set(DaemonType) - by_type.keys() if by_type else ():
+            by_type[kind] = {daemon.id: daemon.running for _, daemon in self.view.daemons(kind)}
         return {
-            f"{kind}.{x}": None for kind in rolls for x, serves in rolls[kind].items() if serves
+            f"{kind}.{daemon_id}": None
+            for kind in by_type
+            for daemon_id, serves in by_type[kind].items()
+            if serves
         }
 
     @cached_property
@@ -243,9 +315,11 @@ class Gate:
         return roster.rows(self.view)
 
     @cached_property
-    def _on_claims(self) -> Mapping[str, Sequence[Daemon]]:
+    def _daemons_on_pvcs(self) -> Mapping[str, Sequence[Daemon]]:
         daemons = (daemon for host in self.view.hosts.values() for daemon in host.daemons)
-        return grouped((one for one in daemons if one.claim), lambda one: str(one.name))
+        return grouped(
+            (daemon for daemon in daemons if daemon.claim), lambda daemon: str(daemon.name)
+        )
 
 
 def admit(plan: Plan, inputs: Inputs) -> Plan:
@@ -258,27 +332,29 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     admitted: list[Step] = []
     delayed: list[Step] = []
     waiting: dict[Reason, list[str]] = {}
-    doubted: OsdId | None = None
-    is_counted = False
+    osd_to_check: OsdId | None = None
+    is_an_osd_cleared = False
     for step in plan.steps:
-        objections = _objections_to(step, gate)
+        blockers = _blockers_of_step(step, gate)
         if mons := _mons_changed_by(step):
             (removed if isinstance(step, AbsentStep) else added).update(mons)
             if why := gate.objection_to_monmap(added, removed):
-                objections |= dict.fromkeys((f"mon.{name}" for name in mons), why)
-        follows = any(_follows(step, earlier) for earlier in delayed)
+                blockers |= dict.fromkeys((f"mon.{name}" for name in mons), why)
+        follows_delayed = any(_must_follow(step, earlier) for earlier in delayed)
         # Only one step runs before the facts are read again, so one OSD that may stop is enough.
-        if not (is_counted or objections or follows):
-            uncounted = _uncounted_osd(step, gate)
-            objections = _objection_of_copies(uncounted, gate)
-            is_counted = uncounted is not None and not objections
-            doubted = uncounted if doubted is None else doubted
-        for name, why in objections.items():
-            waiting.setdefault(_with_way_out(why, step), []).append(name)
-        (delayed if objections or follows else admitted).append(step)
-    is_roll_asking = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
-    if doubted is not None and not is_roll_asking:
-        plan = replace(plan, restarts=Restarts(waiting=(doubted,)), asks=not gate.answer(doubted))
+        if not (is_an_osd_cleared or blockers or follows_delayed):
+            unchecked_osd = _osd_needing_ok_to_stop(step, gate)
+            blockers = _ok_to_stop_blockers(unchecked_osd, gate)
+            is_an_osd_cleared = unchecked_osd is not None and not blockers
+            osd_to_check = unchecked_osd if osd_to_check is None else osd_to_check
+        for name, why in blockers.items():
+            waiting.setdefault(_with_cancel_advice(why, step), []).append(name)
+        (delayed if blockers or follows_delayed else admitted).append(step)
+    rolling_restart_checks = plan.restarts and plan.restarts.waiting and (plan.asks or admitted)
+    if osd_to_check is not None and not rolling_restart_checks:
+        plan = replace(
+            plan, restarts=Restarts(waiting=(osd_to_check,)), asks=not gate.answer(osd_to_check)
+        )
     explained = {why.code for why in plan.blocked if why.code == "RequestUnreadable"}
     reasons = (delay(names, why) for why, names in waiting.items() if why.code not in explained)
     return replace(
@@ -289,36 +365,40 @@ def admit(plan: Plan, inputs: Inputs) -> Plan:
     )
 
 
-def delay(names: Sequence[str], objection: Reason) -> Reason:
-    text = f"the change of {join_limited(names)} waits while {objection.message}"
-    return replace(objection, message=text)
+def delay(names: Sequence[str], blocker: Reason) -> Reason:
+    """Return the message that the change of these daemons waits for `blocker`."""
+    text = f"the change of {join_limited(names)} waits while {blocker.message}"
+    return replace(blocker, message=text)
 
 
-def _with_way_out(why: Reason, step: Step) -> Reason:
+def _with_cancel_advice(why: Reason, step: Step) -> Reason:
     is_requested = isinstance(step, RestartStep)
     return replace(why, message=f"{why.message}. {CANCEL_RESTART}") if is_requested else why
 
 
-def _objections_to(step: Step, gate: Gate) -> dict[str, Reason]:
+def _blockers_of_step(step: Step, gate: Gate) -> dict[str, Reason]:
     is_rescue = isinstance(step, MonStep) and step.restarts
-    ask = gate.objection_to_rescue if is_rescue else gate.objection
-    found = {name: why for name in step.stops if (why := ask(name))}
+    find_blocker = gate.objection_to_rescue if is_rescue else gate.objection
+    blockers = {name: why for name in step.stops if (why := find_blocker(name))}
     ending = [change.ends for change in step.changes if change.ends]
     why = gate.objection_to_removal(ending)
-    return found | dict.fromkeys(ending, why) if why else found
+    return blockers | dict.fromkeys(ending, why) if why else blockers
 
 
-def _uncounted_osd(step: Step, gate: Gate) -> OsdId | None:
-    """A roll needs no count here, because the look has chosen its batch."""
+def _osd_needing_ok_to_stop(step: Step, gate: Gate) -> OsdId | None:
+    """Return the first OSD that the step stops and that needs an ok-to-stop check, or None.
+
+    Rolling restarts are left out, because their batches were checked during fact gathering.
+    """
     names = step.stops if isinstance(step, KeyStep | RestartStep) else ()
     return next((osd for osd in map(gate.doubtful_osd, names) if osd is not None), None)
 
 
-def _objection_of_copies(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
+def _ok_to_stop_blockers(osd: OsdId | None, gate: Gate) -> dict[str, Reason]:
     if osd is None or ((answer := gate.answer(osd)) and answer.ok):
         return {}
     why = answer.reason if answer else "Ceph has not said yet whether it may stop"
-    return {f"osd.{osd}": _waits(code="RestartWaits", message=why)}
+    return {f"osd.{osd}": _transient_reason(code="RestartWaits", message=why)}
 
 
 def _mons_changed_by(step: Step) -> Sequence[str]:
@@ -326,11 +406,15 @@ def _mons_changed_by(step: Step) -> Sequence[str]:
     if isinstance(step, AbsentStep):
         return step.unmapped
     is_joining = isinstance(step, MonStep) and not step.new_cluster
-    return [x.subject.name for x in step.changes if is_joining and x.action is Action.CREATE]
+    return [
+        change.subject.name
+        for change in step.changes
+        if is_joining and change.action is Action.CREATE
+    ]
 
 
-def _follows(step: Step, earlier: Step) -> bool:
-    """Keys, and members of the monmap, change only in their order."""
+def _must_follow(step: Step, earlier: Step) -> bool:
+    """Return whether `step` must wait for `earlier`: keys and the monmap change only in order."""
     if isinstance(earlier, KeyStep):
         return isinstance(step, KeyStep)
     return bool(_mons_changed_by(earlier) and _mons_changed_by(step))

@@ -1,4 +1,4 @@
-"""All that a planner gets. It has no steps: no planner sees those of another."""
+"""The inputs of a planner. They contain no steps, so no planner sees those of another."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Views:
-    """The same facts and decisions, each time with fewer hosts or daemons.
+    """Three views of the same facts and decisions, each with fewer hosts or daemons than the last.
 
     - `inventory`: all hosts, because the gate must count whatever is there
     - `usable`: the hosts of the cluster; those that hold another cluster count as unreachable
@@ -38,7 +38,7 @@ class Views:
 class Location:
     """The result of the search for the cluster.
 
-    - `findings`: what the user must know of it, such as why the cluster must not be changed
+    - `findings`: the blockers and notices of the search, such as why nothing may be changed
     - `is_refused`: the manifest cannot be applied at all
     - `context`, `mons`: None unless it is known where the mons are, or will be
     """
@@ -95,7 +95,7 @@ Planner = Callable[[Inputs], Proposal]
 
 
 def needs_admin_host(propose: Callable[[Inputs, Context], Proposal]) -> Planner:
-    """Make a planner that proposes nothing while the cluster must not be changed.
+    """Decorate a planner so that it proposes nothing while the cluster must not be changed.
 
     Without a quorum, Ceph does not answer. Existing pools, for example, would seem to be missing.
     """

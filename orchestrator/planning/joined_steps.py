@@ -31,12 +31,12 @@ def choose_playbooks(plan: Plan, inputs: Inputs) -> Plan:
 
 def _merge_host_services(steps: Sequence[Step]) -> Sequence[Step]:
     """Let a step that creates OSDs also set up the host services, if these come next."""
-    for place, (osds, services) in enumerate(pairwise(steps)):
+    for index, (osds, services) in enumerate(pairwise(steps)):
         creates_osds = isinstance(osds, OsdStep) and any(host.devices for host in osds.hosts)
         if creates_osds and services.phase is Phase.HOST_SERVICES:
             changes = (*osds.changes, *services.changes)
             both = replace(osds, changes=changes, services=services.services)
-            return (*steps[:place], both, *steps[place + 2 :])
+            return (*steps[:index], both, *steps[index + 2 :])
     return steps
 
 
@@ -91,7 +91,9 @@ def _can_share_run(step: MgrStep | OsdStep, previous: Part) -> bool:
 
 def _creation(parts: tuple[Part, ...]) -> CreationStep:
     return CreationStep(
-        changes=tuple(merge_ceph_conf_changes([one for part in parts for one in part.changes])),
+        changes=tuple(
+            merge_ceph_conf_changes([change for part in parts for change in part.changes])
+        ),
         fsid=parts[0].fsid,
         mons=parts[0].mons,
         admin_host=parts[0].admin_host,

@@ -41,11 +41,15 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
     """
     facts = views.inventory
     notices = tuple(deleted_claims.notices(facts))
-    if refused := tuple(_refusal_reasons(cluster.spec, facts, deleting=False)):
-        return Location(findings=Proposal(blocked=refused, notices=notices), is_refused=True)
-    doubled = cluster_hosts.duplicate_machine_reasons(facts)
-    if doubled and facts.cluster is None and not any(host.daemons for host in facts.hosts.values()):
-        return Location(findings=Proposal(blocked=doubled), is_refused=True)
+    if errors := tuple(_cluster_blockers(cluster.spec, facts, deleting=False)):
+        return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
+    duplicates = cluster_hosts.duplicate_machine_reasons(facts)
+    if (
+        duplicates
+        and facts.cluster is None
+        and not any(host.daemons for host in facts.hosts.values())
+    ):
+        return Location(findings=Proposal(blocked=duplicates), is_refused=True)
     others = {reason.host for reason in excluded}
     location = _locate_mons(cluster, views, others)
     findings = Proposal(
@@ -54,7 +58,7 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
         explains=frozenset((ANY_CODE, host) for host in others),
         notices=(
             *notices,
-            *doubled,
+            *duplicates,
             *cluster_hosts.notices(facts),
             *census.unfinished_notices(facts),
         ),
@@ -64,9 +68,9 @@ def locate(cluster: CephCluster, views: Views, excluded: Sequence[Reason]) -> Lo
 
 def locate_for_deletion(spec: CephClusterSpec, views: Views) -> Location:
     """Return the fsid of a cluster that is deleted. A deletion needs neither mons nor a quorum."""
-    if refused := tuple(_refusal_reasons(spec, views.inventory, deleting=True)):
+    if errors := tuple(_cluster_blockers(spec, views.inventory, deleting=True)):
         notices = tuple(deleted_claims.notices(views.inventory))
-        return Location(findings=Proposal(blocked=refused, notices=notices), is_refused=True)
+        return Location(findings=Proposal(blocked=errors, notices=notices), is_refused=True)
     if conflict := fsid_conflict(views.usable):
         return Location(findings=Proposal(blocked=(conflict,)), is_refused=True)
     return Location(layout=Layout(fsid=cluster_parts.fsid_of(views.usable)))
@@ -86,13 +90,13 @@ def _locate_mons(
     contacts = [host for host in candidates if host.name not in excluded]
     identity = identify(view, contacts, tolerated_fsids)
     if isinstance(identity, Unknown):
-        unread = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
-        is_all_seen = unread and all(host.reachable for host in contacts)
-        hopeless = is_all_seen and census.hopeless_reason(view)
+        is_state_unknown = {reason.code for reason in identity.reasons} == {"ClusterStateUnknown"}
+        has_asked_all = is_state_unknown and all(host.reachable for host in contacts)
+        hopeless = has_asked_all and census.hopeless_reason(view)
         return Location(findings=Proposal(blocked=(hopeless,) if hopeless else identity.reasons))
     repaired = mon_stores.without_damaged_mons(view)
     places = mon_places.locate(spec, repaired, identity)
-    if blocked := _mon_refusals(view, places, tolerated_fsids):
+    if blocked := _mon_blockers(view, places, tolerated_fsids):
         return _blocked(blocked, view, identity.fsid)
     context = Context(
         spec=spec,
@@ -111,17 +115,17 @@ def _locate_mons(
     return Location(layout=layout, context=context, mons=places)
 
 
-def _mon_refusals(
+def _mon_blockers(
     facts: Facts, places: mon_places.Mons, tolerated_fsids: Collection[Fsid]
 ) -> tuple[Reason, ...]:
-    """Say why no mon can be created or reached."""
-    begun = places.wanted if places.forming else ()
-    busy = (
-        *mon_folders.leftover_data_reasons(facts, begun, tolerated_fsids),
-        *other_clusters.port_conflict_reasons(facts, begun),
+    """Return why no mon can be created or reached. The result is empty if one can."""
+    new_mons = places.wanted if places.forming else ()
+    conflicts = (
+        *mon_folders.leftover_data_reasons(facts, new_mons, tolerated_fsids),
+        *other_clusters.port_conflict_reasons(facts, new_mons),
     )
-    if busy or (places.blocked and not places.contacts):
-        return busy or places.blocked
+    if conflicts or (places.blocked and not places.contacts):
+        return conflicts or places.blocked
     return () if mons.reachable_hosts(facts, places.contacts) else (NO_MON_HOST,)
 
 
@@ -130,10 +134,12 @@ def _blocked(reasons: Sequence[Reason], facts: Facts, fsid: Fsid | None) -> Loca
     return Location(layout=Layout(fsid=fsid), findings=findings)
 
 
-def _refusal_reasons(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
+def _cluster_blockers(spec: CephClusterSpec, facts: Facts, *, deleting: bool) -> Iterator[Reason]:
     if spec.cleanup_policy.confirmation and not deleting:
         state = "the cluster is waiting to be deleted"
-        if not facts.identity and all(x.reachable and not x.daemons for x in facts.hosts.values()):
+        if not facts.identity and all(
+            host.reachable and not host.daemons for host in facts.hosts.values()
+        ):
             state = "no cluster runs, and none is made until you remove that field"
         text = f"spec.cleanupPolicy.confirmation is set: {state}"
         yield Reason(code="CleanupConfirmed", message=text)
@@ -168,15 +174,17 @@ def survey(spec: CephClusterSpec, facts: Facts) -> tuple[Survey, tuple[Reason, .
     This works even if a problem prevents the planning of any steps.
     """
     usable, excluded = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
-    known = frozenset(reason.host for reason in excluded)
+    excluded_hosts = frozenset(reason.host for reason in excluded)
     candidates = host_choice.eligible_hosts(usable, DaemonType.MON)
-    identity = identify(usable, [host for host in candidates if host.name not in known])
+    identity = identify(usable, [host for host in candidates if host.name not in excluded_hosts])
     stored = facts.identity.fsid if facts.identity else None
     fsid = stored if isinstance(identity, Unknown) else identity.fsid
-    others = (reason for reason in unreachable_host_reasons(usable) if reason.host not in known)
+    others = (
+        reason for reason in unreachable_host_reasons(usable) if reason.host not in excluded_hosts
+    )
     excluded = (*excluded, *cluster_hosts.duplicate_machine_reasons(facts))
-    meant = host_names.resolve_in_spec(spec, usable)
-    return Survey(spec=meant, facts=usable, fsid=fsid), (*excluded, *others)
+    resolved_spec = host_names.resolve_in_spec(spec, usable)
+    return Survey(spec=resolved_spec, facts=usable, fsid=fsid), (*excluded, *others)
 
 
 def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
@@ -184,8 +192,8 @@ def first_mons(spec: CephClusterSpec, facts: Facts) -> tuple[HostName, ...]:
 
     The result is empty if the cluster cannot be created now.
     """
-    if any(_refusal_reasons(spec, facts, deleting=False)):
+    if any(_cluster_blockers(spec, facts, deleting=False)):
         return ()
     usable, _ = foreign_hosts.exclude(cluster_hosts.drop_unrelated_hosts(facts))
-    found = mon_places.locate(host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None))
-    return tuple(dict.fromkeys(mon.host for mon in found.missing if mon.host))
+    places = mon_places.locate(host_names.resolve_in_spec(spec, usable), usable, Fresh(fsid=None))
+    return tuple(dict.fromkeys(mon.host for mon in places.missing if mon.host))

@@ -21,8 +21,8 @@ def block_if_locked(plan: Plan, facts: Facts) -> Plan:
     If the cluster already matches the manifest, the plan is returned unchanged.
     """
     reasons = foreign_lock_reasons(facts)
-    held = replace(plan, steps=(), later=(), blocked=reasons)
-    return plan if plan.converged or not reasons else held
+    blocked_plan = replace(plan, steps=(), later=(), blocked=reasons)
+    return plan if plan.converged or not reasons else blocked_plan
 
 
 def foreign_lock_reasons(facts: Facts) -> tuple[Reason, ...]:

@@ -45,16 +45,16 @@ def with_ports(view: View, changes: Iterable[Change]) -> View:
     """Return the view in which the daemons that these changes create have their ports."""
     by_host = grouped((change for change in changes if change.ports), lambda change: change.host)
     hosts = {
-        name: replace(host, held_ports=(*host.held_ports, *_promised(by_host[name])))
+        name: replace(host, held_ports=(*host.held_ports, *_reserved_ports(by_host[name])))
         for name, host in view.hosts.items()
         if name in by_host and not host.platform.places_daemons
     }
     return view.expecting(hosts)
 
 
-def _promised(changes: Iterable[Change]) -> Iterator[HeldPort]:
+def _reserved_ports(changes: Iterable[Change]) -> Iterator[HeldPort]:
     for change in changes:
-        yield from (replace(held, daemon=change.subject, listens=False) for held in change.ports)
+        yield from (replace(port, daemon=change.subject, listens=False) for port in change.ports)
 
 
 def with_daemons(view: View, changes: Sequence[Change]) -> View:

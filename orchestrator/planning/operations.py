@@ -36,9 +36,9 @@ _OWNERS = {
 class Operation:
     """An operation that is open.
 
-    - `owner`: the command or the file that has asked for it
-    - `resume`, `cancel`: the commands that go on with it, and take it back; empty if there is none
-    - `holds_release`: whether it would be left half done if another tool took the cluster
+    - `owner`: the command or the file that requested it
+    - `resume`, `cancel`: the commands that resume and cancel it; empty if there is none
+    - `holds_release`: whether it blocks `orchestrator release`, which would leave it half done
     """
 
     kind: str
@@ -51,26 +51,28 @@ class Operation:
 
 
 @dataclass(frozen=True, slots=True)
-class _Seen:
+class _State:
     spec: CephClusterSpec
     view: View
     cluster: Cluster
 
 
-def _retirement(seen: _Seen) -> Iterator[Operation]:
-    yield from _hosts(seen)
-    yield from _osds(seen)
+def _decommissioning(state: _State) -> Iterator[Operation]:
+    yield from _hosts(state)
+    yield from _osds(state)
 
 
-def _hosts(seen: _Seen) -> Iterator[Operation]:
-    for request in retirement.host_requests(seen.view):
-        host, is_drain = seen.view.hosts.get(request.host), request.goal is HostGoal.DRAIN
+def _hosts(state: _State) -> Iterator[Operation]:
+    for request in retirement.host_requests(state.view):
+        host, is_drain = state.view.hosts.get(request.host), request.goal is HostGoal.DRAIN
         if request.done and host is None:
             continue
         progress = "it is empty" if request.done else "its daemons leave" if is_drain else ""
         if request.goal is HostGoal.MAINTENANCE:
             progress = (
-                _may_go_off(host.name, seen) if host and host.reachable else "it is unreachable"
+                _power_off_advice(host.name, state)
+                if host and host.reachable
+                else "it is unreachable"
             )
         yield Operation(
             kind=request.goal,
@@ -83,25 +85,28 @@ def _hosts(seen: _Seen) -> Iterator[Operation]:
         )
 
 
-def _may_go_off(host: str, seen: _Seen) -> str:
-    """Another host may have failed since the maintenance was granted."""
-    judge = Judge(seen.view, seen.cluster)
-    own = [part for part in judge.representatives("host") if host in part.hosts]
-    verdict = judge.by_rules(own)
-    if not verdict.has_quorum:
+def _power_off_advice(host: str, state: _State) -> str:
+    """Say whether a host in maintenance may still be switched off.
+
+    Another host may have failed since the maintenance was granted.
+    """
+    evaluator = Judge(state.view, state.cluster)
+    own_domains = [part for part in evaluator.representatives("host") if host in part.hosts]
+    outcome = evaluator.by_rules(own_domains)
+    if not outcome.has_quorum:
         return "keep it on for now: the quorum needs it"
-    if pools := join_limited(verdict.damage.may_stop):
+    if pools := join_limited(outcome.damage.may_stop):
         return f"keep it on for now: without it, these pools can stop: {pools}"
     return "it may be switched off"
 
 
-def _osds(seen: _Seen) -> Iterator[Operation]:
-    for osd in retiring_osd.find_all(seen.view):
+def _osds(state: _State) -> Iterator[Operation]:
+    for osd in retiring_osd.find_all(state.view):
         request, progress = osd.request, "it is destroyed"
         if request.done:
             continue
         is_leaving = osd.old is not None and request.goal is not OsdGoal.KEEP
-        waits = is_leaving and osd.is_moving and request.id in _resting_osds(seen.cluster)
+        waits = is_leaving and osd.is_moving and request.id in _osds_of_paused_move(state.cluster)
         if is_leaving:
             progress = "its data moves" if osd.is_moving else "it is empty"
             progress = "its data waits for the backfill" if waits else progress
@@ -109,19 +114,19 @@ def _osds(seen: _Seen) -> Iterator[Operation]:
             progress = "it comes in"
         elif osd.awaits_disk:
             progress = "it waits for a new disk"
-        rests = request.goal is OsdGoal.DRAIN and not osd.is_moving
+        is_drained = request.goal is OsdGoal.DRAIN and not osd.is_moving
         verb = "cancel" if request.goal is OsdGoal.KEEP else request.goal
         yield Operation(
             kind=verb,
             subject=f"{request.name} on {request.host}",
             progress=progress,
             owner=_OWNERS.get(request.source, f"osd {verb}"),
-            resume="" if rests else _RESUME if waits else _RUN,
+            resume="" if is_drained else _RESUME if waits else _RUN,
             cancel=f"orchestrator osd cancel {request.id}" if is_leaving else "",
         )
 
 
-def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
+def _osds_of_paused_move(cluster: Cluster) -> tuple[int, ...]:
     return (
         cluster.move.osds
         if cluster.move and pace.requested_state(cluster) in {"pause", "undo"}
@@ -129,12 +134,12 @@ def _resting_osds(cluster: Cluster) -> tuple[int, ...]:
     )
 
 
-def _restarts(seen: _Seen) -> Iterator[Operation]:
-    """The request for a daemon that was removed meanwhile does nothing, and expires."""
-    if not (requested := seen.cluster.requests.restarts):
+def _restarts(state: _State) -> Iterator[Operation]:
+    """Yield the requested restarts. A request for a removed daemon is ignored, and expires."""
+    if not (requested := state.cluster.requests.restarts):
         return
-    facts = in_service.without_leavers(seen.view)
-    if names := [x.name for x in roster.rows(facts) if x.name in requested]:
+    facts = in_service.without_leavers(state.view)
+    if names := [row.name for row in roster.rows(facts) if row.name in requested]:
         yield Operation(
             kind="restart",
             subject=join_limited(names),
@@ -144,8 +149,8 @@ def _restarts(seen: _Seen) -> Iterator[Operation]:
         )
 
 
-def _reboots(seen: _Seen) -> Iterator[Operation]:
-    if hosts := sorted(seen.cluster.requests.reboots):
+def _reboots(state: _State) -> Iterator[Operation]:
+    if hosts := sorted(state.cluster.requests.reboots):
         yield Operation(
             kind="reboot",
             subject=join_limited(hosts),
@@ -156,52 +161,58 @@ def _reboots(seen: _Seen) -> Iterator[Operation]:
         )
 
 
-def _upgrade(seen: _Seen) -> Iterator[Operation]:
-    """Only a plan knows the target. Without one, daemons of two versions show an upgrade."""
-    planned, is_held = seen.view.upgrade, autoscaler.is_held(seen.cluster)
-    running = releases.count_daemons_by_version(seen.cluster, "overall")
-    if planned or is_held or len(running) > 1:
-        counts = (f"{running[x]} of {releases.format_version(x)}" for x in sorted(running))
+def _upgrade(state: _State) -> Iterator[Operation]:
+    """Yield the upgrade, if one is under way.
+
+    Only a plan knows the target. Without a plan, daemons of two versions indicate an upgrade.
+    """
+    planned, is_paused = state.view.upgrade, autoscaler.is_held(state.cluster)
+    running = releases.count_daemons_by_version(state.cluster, "overall")
+    if planned or is_paused or len(running) > 1:
+        counts = (
+            f"{running[version]} of {releases.format_version(version)}"
+            for version in sorted(running)
+        )
         yield Operation(
             kind="upgrade",
             subject=f"Ceph {planned.target}" if planned else "Ceph",
-            progress=f"daemons: {', '.join(counts)}{'; it holds the autoscaler' * is_held}",
+            progress=f"daemons: {', '.join(counts)}{'; it holds the autoscaler' * is_paused}",
             owner=_MANIFEST,
             cancel="orchestrator upgrade pause",
-            holds_release=is_held or planned is not None,
+            holds_release=is_paused or planned is not None,
         )
 
 
-def _key_rotation(seen: _Seen) -> Iterator[Operation]:
-    facts, stored = seen.view, seen.cluster.requests.cephx_keys
-    wanted = key_generations.wanted_generation(seen.spec.security.cephx.daemon)
+def _key_rotation(state: _State) -> Iterator[Operation]:
+    facts, stored = state.view, state.cluster.requests.cephx_keys
+    wanted = key_generations.wanted_generation(state.spec.security.cephx.daemon)
 
     def is_new(record: KeyRecord) -> bool:
         return record.generation >= wanted and not record.is_unfinished
 
-    is_cut = any(record.is_unfinished for record in stored.values())
-    if not is_cut and is_new(key_generations.group_status(facts, members.GROUPS[-1])):
+    is_interrupted = any(record.is_unfinished for record in stored.values())
+    if not is_interrupted and is_new(key_generations.group_status(facts, members.GROUPS[-1])):
         return
-    every = members.in_rotation_order(facts, seen.cluster)
+    keys = members.in_rotation_order(facts, state.cluster)
     done = sum(
         is_new(
-            key_generations.record(facts, x.record_name)
-            or key_generations.group_status(facts, x.group)
+            key_generations.record(facts, key.record_name)
+            or key_generations.group_status(facts, key.group)
         )
-        for x in every
+        for key in keys
     )
-    if done or is_cut or wanted > 1:
+    if done or is_interrupted or wanted > 1:
         yield Operation(
             kind="key rotation",
             subject="cephx",
-            progress=f"{done} of {len(every)}",
+            progress=f"{done} of {len(keys)}",
             owner=_MANIFEST,
-            holds_release=bool(done or is_cut),
+            holds_release=bool(done or is_interrupted),
         )
 
 
-def _conversion(seen: _Seen) -> Iterator[Operation]:
-    if left := conversions.waiting_daemons(seen.view):
+def _conversion(state: _State) -> Iterator[Operation]:
+    if left := conversions.waiting_daemons(state.view):
         yield Operation(
             kind="conversion",
             subject="ceph_runtime",
@@ -211,21 +222,21 @@ def _conversion(seen: _Seen) -> Iterator[Operation]:
         )
 
 
-def _move(seen: _Seen) -> Iterator[Operation]:
-    if move := seen.cluster.move:
-        requested_state = pace.requested_state(seen.cluster)
+def _move(state: _State) -> Iterator[Operation]:
+    if move := state.cluster.move:
+        requested_state = pace.requested_state(state.cluster)
         yield Operation(
             kind="move",
             subject="",
-            progress=pace.progress_text(move, seen.cluster, seen.view.pace),
+            progress=pace.progress_text(move, state.cluster, state.view.pace),
             owner=_MANIFEST,
             resume=_RESUME if requested_state in {"pause", "undo"} else _RUN,
             cancel="" if requested_state == "undo" else "orchestrator move undo",
         )
 
 
-def _recovery(seen: _Seen) -> Iterator[Operation]:
-    if hosts := [host.name for host in seen.view.hosts.values() if host.recovering]:
+def _recovery(state: _State) -> Iterator[Operation]:
+    if hosts := [host.name for host in state.view.hosts.values() if host.recovering]:
         yield Operation(
             kind="recovery",
             subject=join_limited(hosts),
@@ -239,13 +250,13 @@ def _recovery(seen: _Seen) -> Iterator[Operation]:
 class Row:
     """One kind of operation. It has no planner if a command or a pass does its work."""
 
-    find: Callable[[_Seen], Iterator[Operation]]
+    find: Callable[[_State], Iterator[Operation]]
     planner: Planner | None = None
 
 
 TABLE = (
     Row(_recovery),  # `orchestrator recover`
-    Row(_retirement, retirement_plan.propose),
+    Row(_decommissioning, retirement_plan.propose),
     Row(_move),  # the pass `throttle_moves`
     Row(_reboots),  # `orchestrator host reboot`
     Row(_restarts, requested_restarts.propose),
@@ -257,17 +268,19 @@ PLANNERS = tuple(row.planner for row in TABLE if row.planner)
 
 
 def find_open(spec: CephClusterSpec, facts: Facts) -> list[Operation] | None:
-    """Return None if the mons did not tell what they store."""
+    """Return the open operations, or None if the requests in the mons' store could not be read."""
     if facts.cluster is None or not facts.cluster.requests.are_known:
         return None
-    seen = _Seen(spec, View.of(facts), facts.cluster)
-    return [operation for row in TABLE for operation in row.find(seen)]
+    state = _State(spec, View.of(facts), facts.cluster)
+    return [operation for row in TABLE for operation in row.find(state)]
 
 
 def unfinished(spec: CephClusterSpec, facts: Facts) -> list[str]:
-    """Name what must end before a release. A request that cannot be read may be anything."""
-    found = (one for one in find_open(spec, facts) or () if one.holds_release)
-    names = (" of ".join(filter(None, (one.kind, one.subject))) for one in found)
+    """Name the operations that block `orchestrator release`. An unreadable request blocks too."""
+    blocking = (operation for operation in find_open(spec, facts) or () if operation.holds_release)
+    names = (
+        " of ".join(filter(None, (operation.kind, operation.subject))) for operation in blocking
+    )
     return [*names, *(f"the request {key}" for key in facts.requests.unreadable_keys)]
 
 
@@ -275,9 +288,12 @@ def into_status(
     status: Mapping[str, Any], spec: CephClusterSpec, facts: Facts, *, by_operator: bool = False
 ) -> dict[str, Any]:
     """Write `status.overview.operations`. If they are unknown, the last list stays."""
-    if (found := find_open(spec, facts)) is None:
+    if (operations := find_open(spec, facts)) is None:
         return dict(status)
-    found = [replace(x, resume="") if by_operator and x.resume == _RUN else x for x in found]
+    operations = [
+        replace(operation, resume="") if by_operator and operation.resume == _RUN else operation
+        for operation in operations
+    ]
     fields = ("kind", "subject", "progress", "owner", "resume", "cancel")
-    listed = [{name: str(getattr(one, name)) for name in fields} for one in found]
+    listed = [{name: str(getattr(operation, name)) for name in fields} for operation in operations]
     return {**status, overview.FIELD: {**status.get(overview.FIELD, {}), "operations": listed}}

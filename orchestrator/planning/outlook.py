@@ -1,4 +1,4 @@
-"""What the steps of earlier planners will have done. No planner learns more of the others."""
+"""The effects of the steps that earlier planners proposed. This is all that a later one sees."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from orchestrator.planning.proposals import Proposal
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """A step sets up mons, mgrs or OSDs on a host. It opens `web_ports` for a mgr."""
+    """A planned setup of mons, mgrs or OSDs on a host. For a mgr, it opens `web_ports`."""
 
     host: HostName
     type: DaemonType
@@ -49,7 +49,8 @@ class Outlook:
             changed_hosts=self.changed_hosts | {change.host for change in changes},
             setups=(*self.setups, *_setups(steps)),
             new_daemons=(*self.new_daemons, *new_daemons.among((*changes, *proposal.later))),
-            taken_over=self.taken_over | {line.subject for line in changes if line.takes_over},
+            taken_over=self.taken_over
+            | {change.subject for change in changes if change.takes_over},
             restarted_modules=self.restarted_modules.union(modules),
             restarts_osds=self.restarts_osds or restarts_osds,
             devices=(*self.devices, *proposal.devices),

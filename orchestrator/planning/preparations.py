@@ -1,4 +1,4 @@
-"""Gives the steps that only prepare others their places in the plan."""
+"""Inserts the preparatory steps into the plan, before the steps that need them."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -11,7 +11,9 @@ def expand(steps: Iterable[Step]) -> tuple[Step, ...]:
     expanded: list[Step] = []
     done: list[tuple[Change, ...]] = []
     for step in steps:
-        due = [first for first in step.prepared_by if first.changes not in done]
-        done += (first.changes for first in due)
-        expanded += (*due, replace(step, prepared_by=()) if step.prepared_by else step)
+        pending = [
+            preparation for preparation in step.prepared_by if preparation.changes not in done
+        ]
+        done += (preparation.changes for preparation in pending)
+        expanded += (*pending, replace(step, prepared_by=()) if step.prepared_by else step)
     return tuple(expanded)

@@ -17,8 +17,8 @@ ANY_CODE = ""
 class Proposal:
     """One planner's part of the plan. `Plan` describes the fields that both have.
 
-    - `leads`: its reasons in `blocked` are the causes of others, so they stand first
-    - `explains`: a code and a host for each reason of other planners that would only mislead
+    - `leads`: its reasons in `blocked` are the causes of other reasons, so they are listed first
+    - `explains`: the code and host of other planners' reasons that would mislead, and are hidden
     - `vetoes`: no step of any planner may run
     """
 
@@ -64,7 +64,7 @@ def combine(proposals: Sequence[Proposal], layout: Layout) -> Plan:
         restarts=next((part.restarts for part in proposals if part.restarts), None),
         devices=tuple(device for part in proposals for device in part.devices),
         package_queries=dict(queries),  # a host answers one query, and the first planner's wins
-        resources={key: own for part in proposals for key, own in part.resources.items()},
+        resources={key: planned for part in proposals for key, planned in part.resources.items()},
     )
 
 

@@ -1,6 +1,6 @@
-"""Plans the restarts that somebody has asked for. Each is a request in the mons' store.
+"""Plans the restarts that a user has requested. Each request is kept in the mons' store.
 
-They come after all other work, one at a time, and each after the one before serves again.
+They come after all other work, one at a time. Each waits until the previous daemon serves again.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -37,8 +37,8 @@ def in_order(names: Collection[str], facts: Facts) -> list[tuple[Host, Daemon]]:
             place,
         )
 
-    every = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
-    return sorted((placed for placed in every if placed[1].name in names), key=rank)
+    daemons = ((host, daemon) for host in facts.hosts.values() for daemon in host.daemons)
+    return sorted((placed for placed in daemons if placed[1].name in names), key=rank)
 
 
 def propose(inputs: Inputs) -> Proposal:
@@ -59,60 +59,65 @@ def propose(inputs: Inputs) -> Proposal:
     if not queue:
         return NOTHING
     host, daemon = queue[0]
-    if why := next(_obstacles(host, daemon, facts), ""):
+    if why := next(_blockers(host, daemon, facts), ""):
         text = f"{daemon.name} does not restart while {why}. {CANCEL_RESTART}"
         waits = Reason(code=CODE, message=text, transient=True)
         return Proposal(blocked=(waits,), later=tuple(changes))
-    consent = stop_consent.restart_policy(spec, len(facts.cluster.osds))
+    policy = stop_consent.restart_policy(spec, len(facts.cluster.osds))
     step = RestartStep(
         changes=(changes[0],),
         fsid=layout.fsid,
         mons=layout.mons,
         admin_host=admin_host,
-        roles={"restart": {"restart_daemon": str(daemon.name), "restart_asks": consent.asked}},
+        roles={"restart": {"restart_daemon": str(daemon.name), "restart_asks": policy.asked}},
         hosts={host.name: {}},
     )
     return Proposal(steps=(step,), later=tuple(changes[1:]))
 
 
 def refusal(gate: Gate, queue: Sequence[tuple[Host, Daemon]]) -> str:
-    """Say why these daemons cannot restart in this order, for a command that asks beforehand.
+    """Return why these daemons cannot restart in this order, or "". A command checks this first.
 
-    The later ones may wait for a peer that the first one restarts. The gate must admit them all.
+    The gate must admit them all. But a later mon may wait for one that is out of quorum, because
+    the first restart may bring that one back.
     """
-    for place, (host, daemon) in enumerate(queue):
-        objection = gate.objection(daemon.name)
-        if objection and not (place and objection.code == "MonOutOfQuorum"):
-            return f"{daemon.name} does not restart while {objection.message}"
-        if why := not place and next(_obstacles(host, daemon, gate.view), ""):
+    for position, (host, daemon) in enumerate(queue):
+        blocker = gate.objection(daemon.name)
+        if blocker and not (position and blocker.code == "MonOutOfQuorum"):
+            return f"{daemon.name} does not restart while {blocker.message}"
+        if why := not position and next(_blockers(host, daemon, gate.view), ""):
             return f"{daemon.name} does not restart while {why}"
     return ""
 
 
-def _obstacles(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
-    """Say why it is not the turn of this request. Whether the daemon may stop, the gate says."""
+def _blockers(host: Host, daemon: Daemon, view: View) -> Iterator[str]:
+    """Yield why this request cannot be carried out yet, apart from the checks of the gate."""
     if not host.reachable:
         yield f"{host.name} cannot be used"
     is_failed_osd = daemon.failed and daemon.osd_uuid and not daemon.claim
     if is_failed_osd and not retired_disks.data_devices(host, daemon.osd_uuid):
         yield "its disk is missing"
-    turn = view.turn(host, daemon)
-    if turn.rest or not daemon.record:
-        yield turn.rest or "it is not taken over"
-    if turn.held or turn.upgrade_to:
+    directive = view.turn(host, daemon)
+    if directive.rest or not daemon.record:
+        yield directive.rest or "it is not taken over"
+    if directive.held or directive.upgrade_to:
         yield "it would get another version of Ceph; the upgrade restarts it in its turn"
     rows = roster.rows(view)
-    own = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
-    if own.serves is not False and own.type != DaemonType.OSD and (idle := _idle_peers(own, rows)):
+    own_row = next(row for row in rows if (row.name, row.host) == (daemon.name, host.name))
+    if (
+        own_row.serves is not False
+        and own_row.type != DaemonType.OSD
+        and (idle := _idle_peers(own_row, rows))
+    ):
         yield f"{join_limited(idle)} cannot stand in for it"
 
 
-def peers(own: Row, rows: Sequence[Row]) -> list[Row]:
-    return [row for row in rows if row.set_name == own.set_name and row != own]
+def peers(own_row: Row, rows: Sequence[Row]) -> list[Row]:
+    return [row for row in rows if row.set_name == own_row.set_name and row != own_row]
 
 
-def _idle_peers(own: Row, rows: Sequence[Row]) -> list[str]:
-    """A peer on a silent host counts only if no other one serves."""
-    others = peers(own, rows)
+def _idle_peers(own_row: Row, rows: Sequence[Row]) -> list[str]:
+    """Return the peers that do not serve. An unreachable one counts only if no peer serves."""
+    others = peers(own_row, rows)
     covered = any(row.serves for row in others)
     return [row.name for row in others if row.serves is False or not covered]

@@ -44,19 +44,20 @@ def drop_failed_steps(plan: Plan, given_up: Mapping[ChangeKey, str]) -> Plan:
     """
     if not given_up:
         return plan
-    every = preparations.expand(plan.steps)
-    left = tuple(step for step in every if given_up.keys() >= set(change_keys(step)))
-    mons = any(changes_mons(step) for step in left)
+    all_steps = preparations.expand(plan.steps)
+    failed = tuple(step for step in all_steps if given_up.keys() >= set(change_keys(step)))
+    has_mon_step_failed = any(changes_mons(step) for step in failed)
     steps = tuple(
-        replace(step, prepared_by=tuple(first for first in step.prepared_by if first not in left))
+        replace(step, prepared_by=tuple(first for first in step.prepared_by if first not in failed))
         for step in plan.steps
-        if replace(step, prepared_by=()) not in left and not (mons and changes_mons(step))
+        if replace(step, prepared_by=()) not in failed
+        and not (has_mon_step_failed and changes_mons(step))
     )
-    if any(isinstance(step, KeyStep) for step in left):
+    if any(isinstance(step, KeyStep) for step in failed):
         steps = tuple(step for step in steps if not isinstance(step, KeyStep))
-    if any(isinstance(step, MoveStep) for step in left):  # new OSDs would take their data at once
+    if any(isinstance(step, MoveStep) for step in failed):  # new OSDs would take their data at once
         steps = tuple(step for step in steps if not makes_osds(step))
-    return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(left, given_up)))
+    return replace(plan, steps=steps, blocked=(*plan.blocked, *_reasons(failed, given_up)))
 
 
 def changes_mons(step: Step) -> bool:
@@ -73,6 +74,6 @@ def _reasons(
     dropped_steps: tuple[Step, ...], failed_changes: Mapping[ChangeKey, str]
 ) -> Iterator[Reason]:
     for step in dropped_steps:
-        for change, one in zip(step.changes, change_keys(step), strict=True):
-            text = f"{change.action} {change.subject} was tried in this run: {failed_changes[one]}"
+        for change, key in zip(step.changes, change_keys(step), strict=True):
+            text = f"{change.action} {change.subject} was tried in this run: {failed_changes[key]}"
             yield Reason(code="StepFailed", host=change.host, message=text, subject=change.subject)

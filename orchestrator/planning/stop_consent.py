@@ -1,8 +1,8 @@
 """Decides when a running OSD may stop. Usually all its placement groups must stay active.
 
-The look checks that beside the mons, because the reports of placement groups are too large for
-facts (`stoppable.py`). It answers with a batch inside one failure domain. While that answer is
-missing, all OSDs keep running. The manifest can also require that all placement groups are healthy.
+That is checked during fact gathering, on a mon's host, because the reports of placement groups are
+too large for facts (`stoppable.py`). The answer is a batch of OSDs inside one failure domain. Until
+it is there, all OSDs keep running. The manifest can also require healthy placement groups.
 """
 
 from collections.abc import Mapping, Sequence
@@ -127,10 +127,10 @@ def restart_policy(spec: CephClusterSpec, osd_count: int | None) -> Consent:
     `osd_count` is the number of OSDs in the cluster, or None if it is unknown.
     """
     few = osd_count is not None and osd_count < FEW
-    going_on = spec.continue_upgrade_after_checks_even_if_not_healthy
+    continues_anyway = spec.continue_upgrade_after_checks_even_if_not_healthy
     return Consent(
         asked=not (spec.skip_upgrade_checks or few),
-        patience=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes if going_on else None,
+        patience=60.0 * spec.wait_timeout_for_healthy_osd_in_minutes if continues_anyway else None,
         most=spec.storage.osd_max_updates_in_parallel,
     )
 
@@ -169,19 +169,21 @@ def next_batch(
     """
     if not waiting or not policy.asked:
         return Batch(osds=tuple(waiting[:1]))
-    found = [one for one in answers or () if one.osd in waiting]
-    if not found:
+    relevant = [answer for answer in answers or () if answer.osd in waiting]
+    if not relevant:
         return Batch(asks=True)
-    refused = {one.osd: one.reason for one in found if one.answered and not one.ok}
-    allowed = next((one for one in found if one.ok), None)
+    refused = {
+        answer.osd: answer.reason for answer in relevant if answer.answered and not answer.ok
+    }
+    allowed = next((answer for answer in relevant if answer.ok), None)
     if allowed:
         osds = _restart_group(allowed, waiting, policy.most)
         return Batch(osds=osds, consented=True, refused=refused)
-    if errors := [answer.reason for answer in found if not answer.answered]:
+    if errors := [answer.reason for answer in relevant if not answer.answered]:
         return Batch(refused=refused, unanswered=errors[0])
-    over = policy.patience is not None and refused_seconds >= policy.patience
-    alone = (found[0].osd,) if over else ()
-    return Batch(osds=alone, refused=refused)
+    has_timed_out = policy.patience is not None and refused_seconds >= policy.patience
+    forced = (relevant[0].osd,) if has_timed_out else ()
+    return Batch(osds=forced, refused=refused)
 
 
 def _restart_group(
@@ -196,8 +198,8 @@ def sort_for_ok_to_stop(
 ) -> list[OsdId]:
     """Sort the waiting OSDs for the next check.
 
-    OSDs that failed the last check go to the end of the queue. So each OSD gets its turn, even if
-    one look has time for only a part of them.
+    OSDs that failed the last check go to the end of the queue. So each OSD is checked eventually,
+    even if one fact gathering has time for only some of them.
     """
     refused = {answer.osd for answer in answers or () if answer.answered and not answer.ok}
     places = {osd: place for place, osd in enumerate(last_order)}

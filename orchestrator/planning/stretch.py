@@ -75,10 +75,12 @@ def _missing_conditions(
     if cluster is None or cluster.pools is None:
         yield "the mons and OSDs run"
         return
-    seats = sorted(zone for zone, count in zones.seats.items() for _ in range(count))
+    wanted_zones = sorted(zone for zone, count in zones.seats.items() for _ in range(count))
     names = {mon.name for mon in layout.mons}
-    if sorted(mon.zone for mon in layout.mons) != seats or names != set(cluster.quorum_names):
-        yield f"the mons in quorum are in these zones: {', '.join(seats)}"
+    if sorted(mon.zone for mon in layout.mons) != wanted_zones or names != set(
+        cluster.quorum_names
+    ):
+        yield f"the mons in quorum are in these zones: {', '.join(wanted_zones)}"
     buckets = {above.get(zones.level, "") for above in cluster.crush_hosts.values()}
     if others := sorted(buckets - {crush_name(zone) for zone in zones.with_data}):
         where = f"{zones.level} {others[0]}" if others[0] else f"no {zones.level}"
@@ -118,7 +120,7 @@ def _weights_in(cluster: Cluster, level: str, zone: str) -> dict[int, int]:
 
 
 def _weight_tolerance(cluster: Cluster) -> float:
-    """Return by which part of the lighter site's weight the mons let the sites differ."""
+    """Return how much the mons let the sites' weights differ, as a fraction of the lower one."""
     mons = releases.count_daemons_by_version(cluster, "mon")
     if any(mon not in known_versions.UNEQUAL_SITES for mon in mons):
         return 0.0
@@ -141,7 +143,9 @@ def _places_for_copies(cluster: Cluster, level: str, zone: str, below: str) -> s
         for osd in cluster.osds
         if osd.up and osd.in_
     )
-    return {one[below] for one in places if one.get(level) == crush_name(zone) and below in one}
+    return {
+        place[below] for place in places if place.get(level) == crush_name(zone) and below in place
+    }
 
 
 def _step(spec: CephClusterSpec, zones: Zones, layout: Layout) -> ObjectStep:

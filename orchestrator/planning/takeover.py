@@ -28,22 +28,22 @@ def notices(context: Context, facts: Facts) -> Iterator[Reason]:
     """
     adopted = as_found.is_adopted(facts)
     for host in facts.hosts.values() if facts.cluster else ():
-        whole = adopted and as_found.is_untouched(host)
-        found = [one for one in host.daemons if whole or one.type.about.kept]
-        taken = [one for one in found if one.running and not one.record]
+        takes_all = adopted and as_found.is_untouched(host)
+        candidates = [daemon for daemon in host.daemons if takes_all or daemon.type.about.kept]
+        taken = [daemon for daemon in candidates if daemon.running and not daemon.record]
         if taken and not host.platform.owns_all_daemons and host.conf.ours != "all":
             written = "; ".join((*_files_to_write(context, host, taken), RECORDS))
             text = (
                 f"a run takes over {_format_daemons(taken)} without a restart. "
                 f"What is written there: {written}. "
-                f"{STAYING if whole else 'All else stays as it is'}"
+                f"{STAYING if takes_all else 'All else stays as it is'}"
             )
             yield Reason(code="TakenOver", host=host.name, message=text)
 
 
 def _format_daemons(daemons: Sequence[Daemon]) -> str:
-    osds = [one.name for one in daemons if one.type is DaemonType.OSD]
-    others = [one.name for one in daemons if one.type is not DaemonType.OSD]
+    osds = [daemon.name for daemon in daemons if daemon.type is DaemonType.OSD]
+    others = [daemon.name for daemon in daemons if daemon.type is not DaemonType.OSD]
     return ", ".join((*others, *(osds if len(osds) < 3 else [f"{len(osds)} OSDs"])))  # noqa: PLR2004
 
 
@@ -54,9 +54,9 @@ def _files_to_write(
     if lines:
         yield f"{', '.join(lines)} in /etc/ceph/ceph.conf"
     yield "a drop-in orchestrator.conf for the unit of each"
-    if any(one.unit for one in adopted_daemons):
+    if any(daemon.unit for daemon in adopted_daemons):
         yield "a file unit.more for each, which its unit.run reads"
-    kinds = {one.type for one in adopted_daemons}
+    kinds = {daemon.type for daemon in adopted_daemons}
     if DaemonType.MON in kinds:
         yield KEYRINGS
     if DaemonType.OSD in kinds:

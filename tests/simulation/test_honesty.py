@@ -83,7 +83,7 @@ FAULTS = [
     (f"{ORDER}._awaited", answer([]), CLIENTS, "edit_servers:0 run", "the CephFS client"),
     (f"{ORDER}._awaited", answer([]), CLIENTS, "break_gateways run run", "the S3 client"),
     (
-        *(f"{GATE}._to_last_of_its_service", answer(()), CLIENTS),
+        *(f"{GATE}._last_of_service_blockers", answer(()), CLIENTS),
         *("maintenance:1 restart_server:2 run", "NFS client, without the hosts in maintenance"),
     ),
     (
