@@ -40,16 +40,18 @@ def converge(key: ClusterKey, world: World, patience: Patience) -> Result:
     return result
 
 
-def _converge_despite_failures(key: ClusterKey, world: World, patience: Patience) -> Result:
+def _converge_despite_failures(key: ClusterKey, world: World, timeout: Patience) -> Result:
     world.memory.failed_hosts.clear()
     world.memory.given_up.clear()
     failures: tuple[Failure, ...] = ()
     while True:
-        result = _repeat_rounds(key, world, patience)
+        result = _repeat_rounds(key, world, timeout)
         if not (result.failed and result.outcome):
             break
-        known, failures = failures, (*failures, *result.outcome.failures)
-        if not _skip_failed_hosts(result, world) and not _skip_failed_changes(result, world, known):
+        earlier, failures = failures, (*failures, *result.outcome.failures)
+        if not _skip_failed_hosts(result, world) and not _skip_failed_changes(
+            result, world, earlier
+        ):
             break
         last = result.outcome
     if not failures:
@@ -69,11 +71,11 @@ def _skip_failed_hosts(result: Result, world: World) -> bool:
         return False
     if isinstance(result.step, ConfigStep | ObjectStep):
         return False  # the fault is in Ceph, not in the host
-    known = {change.host for change in result.step.changes}
+    changed_hosts = {change.host for change in result.step.changes}
     hosts = {failure.host: failure for failure in outcome.failures}
     if (
         not _only_tasks_failed(outcome)
-        or not hosts.keys() <= known
+        or not hosts.keys() <= changed_hosts
         or hosts.keys() <= world.memory.failed_hosts.keys()
     ):
         return False
@@ -103,20 +105,22 @@ def _skip_failed_changes(result: Result, world: World, earlier_failures: Sequenc
         return False
     tried = (result.plan.first if result.without_effect else None) or step
     again = "its run succeeded, and it is needed again"
-    found = {
+    causes = {
         key: again if result.without_effect else _error_of(change, outcome.failures)
         for key, change in zip(skipped_steps.change_keys(tried), tried.changes, strict=True)
     }
-    if found.keys() <= world.memory.given_up.keys():
+    if causes.keys() <= world.memory.given_up.keys():
         return False
-    world.memory.given_up.update(found)
+    world.memory.given_up.update(causes)
     return True
 
 
 def _error_of(change: Change, failures: Sequence[Failure]) -> str:
     """Return the errors of this change's object. If no error names it, any may be the cause."""
-    own = [cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage]
-    return "; ".join(dict.fromkeys(own or (failure.message for failure in failures)))
+    of_object = [
+        cause.message for cause in causes_of(failures) if cause.object in change.subject.lineage
+    ]
+    return "; ".join(dict.fromkeys(of_object or (failure.message for failure in failures)))
 
 
 def _only_tasks_failed(outcome: Outcome) -> bool:
@@ -124,15 +128,15 @@ def _only_tasks_failed(outcome: Outcome) -> bool:
     return all(failure.task for failure in outcome.failures)
 
 
-def _repeat_rounds(key: ClusterKey, world: World, patience: Patience) -> Result:
+def _repeat_rounds(key: ClusterKey, world: World, timeout: Patience) -> Result:
     """Repeat rounds until nothing is left to do.
 
     Stop early if a round fails, or if there is a problem that waiting does not solve.
     """
     waited = 0.0
-    looked_again = False
+    has_regathered = False
     while True:
-        began = patience.clock()
+        began = timeout.clock()
         result = reconcile(key, world)
         world.on_result(result)
         if result.failed:
@@ -140,21 +144,21 @@ def _repeat_rounds(key: ClusterKey, world: World, patience: Patience) -> Result:
         if result.step is None and not any(reason.transient for reason in result.plan.blocked):
             return result
         if result.step is None:
-            if waited >= patience.seconds:
+            if waited >= timeout.seconds:
                 return result
             world.on_wait(next(reason for reason in result.plan.blocked if reason.transient))
-            patience.sleep(PAUSE_SECONDS)
-            waited += max(PAUSE_SECONDS, patience.clock() - began)
+            timeout.sleep(PAUSE_SECONDS)
+            waited += max(PAUSE_SECONDS, timeout.clock() - began)
             world.cache.facts.pop(key, None)
         elif _is_same_work(result.plan.first, result.step):
-            if looked_again:
+            if has_regathered:
                 return _no_progress_failure(result)
-            looked_again = True
+            has_regathered = True
             world.cache.facts.pop(key, None)
         elif result.plan.converged:
             return result
         else:
-            looked_again = False
+            has_regathered = False
             upgrades = any(change.action is Action.UPGRADE for change in result.step.changes)
             if upgrades or isinstance(result.step, MoveStep):
                 waited = 0.0  # each daemon, and each batch of PGs, gets the whole time

@@ -1,4 +1,4 @@
-"""Adds Ceph's answer about the edits of a plan to the facts."""
+"""Adds Ceph's forecast for the edits of a plan to the facts."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -11,7 +11,10 @@ _NO_ANSWER = Forecast(error="the cluster did not answer", transient=True)
 
 
 def with_forecast(facts: Facts, asked: Sequence[Edit], later: Cluster | None) -> Facts:
-    """Take only the forecast from later facts, so that the plan and its edits stay the same."""
+    """Return `facts` with the forecast from `later`, a newer state of the cluster.
+
+    Nothing else is taken from it, so that the plan and its edits stay the same.
+    """
     answer = later.forecast if later else None
     answer = answer or (Forecast() if later and not later.errors else _NO_ANSWER)
     flags = pace.holding_flags(facts.cluster) if facts.cluster else ()

@@ -37,7 +37,7 @@ class Restarts:
 
 @dataclass(frozen=True, slots=True)
 class Resources:
-    """Plan only the resources and the removal of `deleted`, for the operator's lane of them."""
+    """Plan only the resources and the removal of `deleted`, for the operator's resource thread."""
 
     deleted: Children = ()
 

@@ -88,12 +88,12 @@ class World:
     - `at_work`: returns a context manager. While it is open, rounds reuse what
       Ansible has prepared, such as pods.
     - `review`: may hold back steps of each plan, for example until the user has confirmed them
-    - `thorough`: each look reads everything, also what is otherwise read in turns
+    - `thorough`: each fact gathering reads everything, also what is otherwise read only at times
     """
 
     specs: SpecSource
     children: Callable[[CephCluster], Children] = lambda _cluster: ()
-    has_all_children: bool = False  # the operator has a lane of their own for them
+    has_all_children: bool = False  # the operator reconciles them in a thread of their own
     statuses: StatusSink
     identities: IdentityStore
     ansible: Ansible
@@ -140,13 +140,13 @@ def reconcile(key: ClusterKey, world: World) -> Result:
     cluster = world.specs.get(key)
     if cluster is None:
         return GONE
-    facts, seen = get_or_gather_facts(key, world, cluster)
-    if seen and (seen.canceled or failed_before_any_result(seen)):
-        return _end_failed_round(cluster, world, seen)
+    facts, gathering = get_or_gather_facts(key, world, cluster)
+    if gathering and (gathering.canceled or failed_before_any_result(gathering)):
+        return _end_failed_round(cluster, world, gathering)
     facts, plan = compute_plan(cluster, world, facts)
     plan = planning.locks.block_if_locked(plan, facts)
     if plan.first is None:
-        if seen and plan.converged and (left := locking.left_behind(plan, facts, world.owner)):
+        if gathering and plan.converged and (left := locking.left_behind(plan, facts, world.owner)):
             world.cache.locks[key] = locking.merge_locked_hosts(left, world.cache.locks.get(key))
         return _finish_round(cluster, world, Result(plan=plan, facts=facts))
     return _run_first_step(cluster, world, plan, facts)
@@ -158,13 +158,13 @@ def refresh_status(key: ClusterKey, world: World) -> Outcome | None:
     Returns the outcome of the Ansible run, or None if the facts were cached.
     """
     cluster = world.specs.get(key)
-    facts, seen = get_or_gather_facts(key, world, cluster)
-    if cluster and not (seen and (seen.canceled or failed_before_any_result(seen))):
+    facts, gathering = get_or_gather_facts(key, world, cluster)
+    if cluster and not (gathering and (gathering.canceled or failed_before_any_result(gathering))):
         facts, plan = compute_plan(cluster, world, facts)
         plan = planning.locks.block_if_locked(plan, facts)
         condition = status.end_of_pass_condition(plan, None, deleting=cluster.deleting)
         _write_status(cluster, world, facts, condition, plan.devices)
-    return seen
+    return gathering
 
 
 def compute_plan(
@@ -177,20 +177,20 @@ def compute_plan(
     steps.
     """
     plan = _plan(cluster, world, facts)
-    if asked := plan.package_queries:
-        outcome = world.ansible.apply(variables.for_package_queries(asked), check=True)
-        facts = world.cache.facts[cluster.key] = answers.with_offers(facts, asked, outcome)
+    if queries := plan.package_queries:
+        outcome = world.ansible.apply(variables.for_package_queries(queries), check=True)
+        facts = world.cache.facts[cluster.key] = answers.with_offers(facts, queries, outcome)
         plan = _plan(cluster, world, facts)
     if plan.asks and (all_steps or not plan.first):
         facts, plan = _with_stop_answers(cluster, world, facts, plan)
     if consequences.is_question_due(plan, facts, all_steps=all_steps):
-        told = ask(world, consequences.question(plan))
-        facts = world.cache.facts[cluster.key] = with_forecast(facts, plan.edits, told)
+        with_answer = ask(world, consequences.question(plan))
+        facts = world.cache.facts[cluster.key] = with_forecast(facts, plan.edits, with_answer)
         plan = _plan(cluster, world, facts)
         if plan.asks and not plan.first:  # what stood before the restarts is blocked
             fresh, _ = _with_stop_answers(cluster, world, facts, plan)
             asked_edits = plan.forecast.asked if plan.forecast else ()
-            facts = with_forecast(fresh, asked_edits, told)
+            facts = with_forecast(fresh, asked_edits, with_answer)
             plan = _plan(cluster, world, facts)
     return facts, plan
 
@@ -206,7 +206,7 @@ def _with_stop_answers(
 
 
 def ask(world: World, question: Mapping[str, Any]) -> Cluster | None:
-    """Look at the cluster with a question about the places of data."""
+    """Gather the cluster's facts with a question about where data would be placed."""
     query = FactsQuery(placement_question=question)
     return answers.reported_cluster_state(world.ansible.observe(query))
 
@@ -265,8 +265,8 @@ def dry_run(key: ClusterKey, world: World) -> Iterator[tuple[Plan, Step, Outcome
     )
     for step in plan.steps:
         world.on_step(plan, step)
-        found = variables.for_step(step, facts, step.fsid or Fsid(""))
-        outcome = world.ansible.apply(found, check=True)
+        step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
+        outcome = world.ansible.apply(step_variables, check=True)
         yield plan, step, outcome
         if outcome.canceled:
             return
@@ -290,9 +290,9 @@ def get_or_gather_facts(
     During a mon election, Ceph cannot answer and the plan would be incomplete. The facts are then
     gathered again, up to a few times. OSD sizes are gathered only if the spec needs them.
     """
-    known = world.cache.facts.get(key)
-    if known is not None:
-        return known, None
+    cached = world.cache.facts.get(key)
+    if cached is not None:
+        return cached, None
     for _ in range(ELECTION_LOOKS):
         members, outcome = _gather_facts(world.ansible, _facts_query(key, world, cluster))
         facts = answers.build_facts(members, outcome)
@@ -309,7 +309,10 @@ def _facts_query(key: ClusterKey, world: World, cluster: CephCluster | None) -> 
 
 
 def _gather_facts(ansible: Ansible, query: FactsQuery) -> tuple[tuple[Member, ...], Outcome]:
-    """Gather the facts of the inventory's hosts. The look also lists them, so it comes first."""
+    """Return the inventory's hosts, and the outcome of gathering their facts.
+
+    The gathering also lists the hosts, so it comes first.
+    """
     outcome = ansible.observe(query)
     return ansible.members(), outcome
 
@@ -346,13 +349,13 @@ def _run_first_step(cluster: CephCluster, world: World, plan: Plan, facts: Facts
     _write_status(cluster, world, facts, condition, plan.devices)
     if isinstance(step, CleanupStep) and step.destroy and step.fsid:
         world.memory.wiped = StoredIdentity(fsid=step.fsid, established=True)
-    found = _first_step_variables(cluster.key, world, plan, facts)
-    outcome = world.ansible.apply(found)
-    _record_lock_state(cluster.key, world, found, outcome)
+    step_variables = _first_step_variables(cluster.key, world, plan, facts)
+    outcome = world.ansible.apply(step_variables)
+    _record_lock_state(cluster.key, world, step_variables, outcome)
     if outcome.holder:
         if facts.identity is None and not outcome.canceled:
             world.identities.forget(cluster.key)  # this cluster was not created
-        return _end_round_locked_out(cluster, world, plan, found, outcome.holder)
+        return _end_round_locked_out(cluster, world, plan, step_variables, outcome.holder)
     if not outcome.ok:
         return _end_failed_round(cluster, world, outcome, step)
     if isinstance(step, OsdStep) and any(host.restarts for host in step.hosts):
@@ -367,15 +370,17 @@ def _first_step_variables(key: ClusterKey, world: World, plan: Plan, facts: Fact
     step = plan.steps[0]
     begins = isinstance(step, CreationStep) or (isinstance(step, MonStep) and step.new_cluster)
     fsid = world.identities.begin(key, step.fsid) if begins else step.fsid
-    found = variables.for_step(step, facts, fsid or Fsid(""))
-    if world.thorough:  # the playbook ends with a look
-        found = replace(found, extra={**found.extra, "facts_thorough": True})
+    step_variables = variables.for_step(step, facts, fsid or Fsid(""))
+    if world.thorough:  # the playbook ends by gathering facts
+        step_variables = replace(
+            step_variables, extra={**step_variables.extra, "facts_thorough": True}
+        )
     return locking.add_lock_variables(
-        found,
+        step_variables,
         facts,
         world.owner,
         last=len(plan.steps) == 1 and not step.only_restarts,  # an upgrade has further parts
-        kept=_is_lock_still_held(world, locking.hosts_to_lock(found, facts), facts),
+        kept=_is_lock_still_held(world, locking.hosts_to_lock(step_variables, facts), facts),
     )
 
 
@@ -408,9 +413,9 @@ def release_lock(key: ClusterKey, world: World) -> None:
 
     If the release fails, the lock expires by itself.
     """
-    found = world.cache.locks.pop(key, None)
-    if found is not None:
-        world.ansible.release(locking.unlock_variables(found))
+    lock_variables = world.cache.locks.pop(key, None)
+    if lock_variables is not None:
+        world.ansible.release(locking.unlock_variables(lock_variables))
 
 
 def _end_round_locked_out(
@@ -426,8 +431,8 @@ def _end_round_locked_out(
         world.ansible.release(locking.unlock_variables(run_variables))
     world.cache.facts.pop(cluster.key, None)
     blocked = (planning.locks.locked_reason(holder), *plan.blocked)
-    held = replace(plan, steps=(), later=(), blocked=blocked)
-    return _finish_round(cluster, world, Result(plan=held))
+    blocked_plan = replace(plan, steps=(), later=(), blocked=blocked)
+    return _finish_round(cluster, world, Result(plan=blocked_plan))
 
 
 def _end_failed_round(

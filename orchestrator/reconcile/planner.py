@@ -1,4 +1,4 @@
-"""The one entry to the plan: from objects, facts and a run's memory to the ordered steps.
+"""The entry point of planning: from objects, facts and a run's memory to the ordered steps.
 
 Each planner proposes its steps, and sees those of no other. `model/phases.py` has the order in
 which steps run. A few passes then need the whole plan. No argument is changed.
@@ -88,13 +88,13 @@ PLANNERS: tuple[Planner, ...] = (
     from_cephadm.propose,
     leaving.report_unlisted,
 )
-"""A planner's `Outlook` has the effects of those above it, and its reasons stand below theirs."""
+"""A planner's `Outlook` has the effects of those above it. Its reasons are listed after theirs."""
 
 
 def _planners_and_passes(
     objects: Objects, memory: Memory
 ) -> tuple[Sequence[Planner], Sequence[Pass]]:
-    """Return the tables for the task of this run. No pass after the gate changes a step."""
+    """Return the planners and passes for this run's task. No pass after the gate changes a step."""
 
     def drop_failed_steps(plan: Plan, _inputs: Inputs) -> Plan:
         return skipped_steps.drop_failed_steps(plan, memory.given_up)
@@ -127,8 +127,10 @@ def _planners_of_task(
             return (all_resources.propose_alone,)
         case Adoption():
             return (*CLUSTER, *operations.PLANNERS, first_step.propose)
-        case ObjectDeletion(objects=doomed):
-            return cluster.require_admin_host, partial(leaving.propose_deletion, to_delete=doomed)
+        case ObjectDeletion(objects=to_delete):
+            return cluster.require_admin_host, partial(
+                leaving.propose_deletion, to_delete=to_delete
+            )
         case Release():
             return partial(cluster.require_admin_host, otherwise=release.NO_ANSWER), _release
         case Restarts():
@@ -138,9 +140,9 @@ def _planners_of_task(
 
 
 def plan(objects: Objects, facts: Facts, memory: Memory) -> Plan:
-    """Plan all work. A resource that makes a planner raise is left out, and gets a reason.
+    """Return the plan for all work. A resource that makes a planner raise is left out and reported.
 
-    A special task such as a deletion must see all resources, so there the exception stays one.
+    A special task such as a deletion must see all resources, so there the exception is re-raised.
     """
     try:
         return _plan_all(objects, facts, memory)
@@ -168,18 +170,18 @@ def _plan_all(objects: Objects, facts: Facts, memory: Memory) -> Plan:
     if not isinstance(memory.mode, Adoption | Validation):
         objects = images.with_default_image(objects, facts)
     view = views.as_remembered(objects, facts, memory)
-    if refused := tuple(views.refusals(objects, view, memory)):
-        return Plan(blocked=refused)
+    if blockers := tuple(views.refusals(objects, view, memory)):
+        return Plan(blocked=blockers)
     inputs = views.build_inputs(objects, view, memory)
     planners, passes = _planners_and_passes(objects, memory)
     proposed = []
     for planner in planners:
         proposed.append(planner(inputs))
         inputs = inputs.after(proposed[-1])
-    whole = proposals.combine(proposed, inputs.layout)
+    full_plan = proposals.combine(proposed, inputs.layout)
     for run_pass in passes:
-        whole = run_pass(whole, inputs)
-    return whole
+        full_plan = run_pass(full_plan, inputs)
+    return full_plan
 
 
 def _must_resources_wait(objects: Objects, facts: Facts) -> bool:
@@ -210,7 +212,7 @@ def _explain_waiting(plan: Plan, inputs: Inputs) -> Plan:
 
 def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Plan | None:
     deleted = memory.mode.deleted if isinstance(memory.mode, Resources) else ()
-    every = (*objects.children, *deleted)
+    resources = (*objects.children, *deleted)
     of_tenants = {kind.name for kind in CHILDREN if kind.cluster_namespace}
 
     def plan_only(chosen: Sequence[Child[Any]]) -> Plan:
@@ -219,7 +221,7 @@ def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Pl
         mode = memory.mode and Resources(tuple(child for child in deleted if child.key in keys))
         return _plan_all(replace(objects, children=staying), facts, replace(memory, mode=mode))
 
-    admins_first = sorted(every, key=lambda child: child.key.kind in of_tenants)
+    admins_first = sorted(resources, key=lambda child: child.key.kind in of_tenants)
     reasons = {
         child.key: Reason(
             code="ObjectNotReady",
@@ -230,7 +232,7 @@ def _plan_without_culprits(objects: Objects, facts: Facts, memory: Memory) -> Pl
     }
     if not reasons:
         return None
-    rest = plan_only([child for child in every if child.key not in reasons])
+    remaining = plan_only([child for child in resources if child.key not in reasons])
     failed = {key: ObjectPlan(blocked=(reason,)) for key, reason in reasons.items()}
-    blocked = (*rest.blocked, *reasons.values())
-    return replace(rest, blocked=blocked, resources={**rest.resources, **failed})
+    blocked = (*remaining.blocked, *reasons.values())
+    return replace(remaining, blocked=blocked, resources={**remaining.resources, **failed})

@@ -40,12 +40,12 @@ def _failed(host: Host, failure: Failure) -> Host:
 
 
 def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
-    """Decide the upgrade, the packages and each daemon's turn, and then find the cluster."""
+    """Decide the upgrade, the packages and each daemon's directive, and then find the cluster."""
     is_trial = isinstance(memory.mode, Adoption | Validation)
     view = view if is_trial else upgrading.mark_daemons(objects, view)
     packages = _packages(objects, view, memory)
     view = packages.predict(view)
-    pulls = _images(objects, view, memory, held=packages.stops_upgrade)
+    pulls = _images(objects, view, memory, is_upgrade_paused=packages.stops_upgrade)
     view = view.expecting(pulls.afterwards)
     view = view if is_trial else view.with_turns(conversions.turns(view))
     view = view.with_turns(in_service.turns(view))
@@ -72,9 +72,9 @@ def build_inputs(objects: Objects, view: View, memory: Memory) -> Inputs:
 
 
 def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
-    """Give the resources an admin host in any case, if they are planned without the cluster.
+    """Return the location, always with an admin host if only the resources are planned.
 
-    What holds up the CephCluster's own work does not hold them up.
+    What blocks the CephCluster's own work does not block them.
     """
     if not isinstance(memory.mode, Resources | Validation):
         return place
@@ -85,13 +85,13 @@ def _for_mode(place: Location, views: Views, memory: Memory) -> Location:
 
 
 def with_turns(objects: Objects, facts: Facts) -> View:
-    """Return a view with what an upgrade or a maintenance asks of each daemon."""
+    """Return a view with each daemon's directive: what an upgrade or a maintenance asks of it."""
     view = upgrading.mark_daemons(objects, facts)
     return view.with_turns(in_service.turns(view))
 
 
 def refusals(objects: Objects, facts: Facts, memory: Memory) -> Iterator[Reason]:
-    """Say why nothing at all is planned."""
+    """Yield the blockers that prevent any planning."""
     if isinstance(memory.mode, Adoption | Resources | Validation):
         return
     cluster = objects.cluster
@@ -116,14 +116,16 @@ def _failures(memory: Memory, *kinds: type[Step]) -> tuple[Reason, ...]:
     return tuple(Reason(code="StepFailed", message=text) for text in texts)
 
 
-def _images(objects: Objects, facts: Facts, memory: Memory, *, held: bool) -> images.ImagePlan:
+def _images(
+    objects: Objects, facts: Facts, memory: Memory, *, is_upgrade_paused: bool
+) -> images.ImagePlan:
     if objects.cluster.deleting or memory.mode:
         return images.ImagePlan()
     if memory.unusable_image:
         return images.ImagePlan(blocked=(memory.unusable_image,))
     if failed := _failures(memory, ImageStep):
         return replace(images.without_packages(facts), blocked=failed)
-    return images.plan_images(objects, facts, paused=held)
+    return images.plan_images(objects, facts, paused=is_upgrade_paused)
 
 
 def _packages(objects: Objects, facts: Facts, memory: Memory) -> PackagePlan:
