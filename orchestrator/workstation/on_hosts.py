@@ -89,7 +89,7 @@ class Workstation:
 
     def run(self, *, patience_seconds: float, lock_seconds: float) -> one_round.Result:
         """Change the cluster to match the manifest. Only one run at a time may do this."""
-        patience = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
+        timeout = Patience(seconds=patience_seconds, sleep=self.interruption.sleep)
         with files.FileLock(self.home).hold(self.cluster.key), self.interruption.noticed():
             self._clear_deleting_status()
             files.store_generation(self.home, self.cluster)
@@ -97,7 +97,7 @@ class Workstation:
             self.world.owner = replace(owner, seconds=lock_seconds)
             self._tolerate_write_errors()
             self.recorder.begin(self.cluster)
-            result = self.recorder.end(converge(self.cluster.key, self.world, patience))
+            result = self.recorder.end(converge(self.cluster.key, self.world, timeout))
             return self._tell_orch_backend(result)
 
     def _tell_orch_backend(self, result: one_round.Result) -> one_round.Result:
@@ -139,12 +139,14 @@ class Workstation:
         Nothing is changed on the hosts.
         """
         with self.interruption.noticed():
-            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, gathering = one_round.get_or_gather_facts(
+                self.cluster.key, self.world, self.cluster
+            )
             _, wanted = one_round.compute_plan(self.cluster, self.world, facts, all_steps=True)
         if not wanted.steps:
-            return planning.locks.block_if_locked(wanted, facts), seen
+            return planning.locks.block_if_locked(wanted, facts), gathering
         notices = (*planning.locks.foreign_lock_reasons(facts), *wanted.notices)
-        return replace(wanted, notices=notices), seen
+        return replace(wanted, notices=notices), gathering
 
     def request(self, step: Step, *, check: bool = False) -> Outcome:
         """Run a step that stores a user's request, for example to drain an OSD.
@@ -156,12 +158,12 @@ class Workstation:
         This method takes no cluster lock, so it can store or cancel a request during another run.
         """
         facts = self.world.cache.facts.pop(self.cluster.key)
-        found = variables.for_step(step, facts, step.fsid or Fsid(""))
+        step_variables = variables.for_step(step, facts, step.fsid or Fsid(""))
         with self.interruption.noticed():
-            return self._apply_unlocked(found, check=check)
+            return self._apply_unlocked(step_variables, check=check)
 
     def store_requests(self, plan: Plan, stored: Sequence[str], removed: Sequence[str]) -> Outcome:
-        """Like `request`, for requests whose names say all."""
+        """Store and remove requests that consist only of a name. Otherwise like `request`."""
         self.world.cache.facts.clear()
         new: dict[str, object] = {name: {} for name in stored}
         with self.interruption.noticed():
@@ -172,26 +174,28 @@ class Workstation:
     def _run_on_admin_host(self, plan: Plan, playbook: str, **given: object) -> Outcome:
         host = plan.admin_host or HostName("")
         extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(host), **given}
-        found = variables.Variables(
+        run_variables = variables.Variables(
             playbook=playbook, targets=(host,), hosts={host: {}}, extra=extra
         )
-        return self._apply_unlocked(found, check=False)
+        return self._apply_unlocked(run_variables, check=False)
 
-    def _apply_unlocked(self, found: variables.Variables, *, check: bool) -> Outcome:
-        return self.world.ansible.apply(found, check=check)
+    def _apply_unlocked(self, run_variables: variables.Variables, *, check: bool) -> Outcome:
+        return self.world.ansible.apply(run_variables, check=check)
 
     def deletable(self) -> tuple[Children, Outcome | None]:
         """Return the deletable resources (such as pools), and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, gathering = one_round.get_or_gather_facts(
+                self.cluster.key, self.world, self.cluster
+            )
         objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
-        return leaving.deletable_resources(objects, facts), seen
+        return leaving.deletable_resources(objects, facts), gathering
 
     def rehearse(self) -> tuple[tuple[Step, Outcome], ...]:
         """Do a dry run: run all steps in Ansible's check mode to show their changes."""
         with self.interruption.noticed():
-            found = one_round.dry_run(self.cluster.key, self.world)
-            return tuple((step, outcome) for _, step, outcome in found)
+            steps = one_round.dry_run(self.cluster.key, self.world)
+            return tuple((step, outcome) for _, step, outcome in steps)
 
     def placements(self, plan: Plan) -> tuple[HostVerdict, ...]:
         """Explain for each host why it gets daemons, or why it gets none.
@@ -213,11 +217,13 @@ class Workstation:
     def devices(self) -> tuple[Listing, Outcome | None]:
         """Return the data for `orchestrator devices`, and the outcome of gathering facts."""
         with self.interruption.noticed():
-            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, gathering = one_round.get_or_gather_facts(
+                self.cluster.key, self.world, self.cluster
+            )
         survey, aside = planning.survey(self.cluster.spec, facts)
         unmatched = tuple(planning.unmatched(survey))
         devices = device_report.drop_redundant_volumes(survey.devices)
-        return Listing(devices=devices, aside=aside, unmatched=unmatched), seen
+        return Listing(devices=devices, aside=aside, unmatched=unmatched), gathering
 
     def credentials(
         self, child: Child[Any], describe_access: Granting
@@ -227,28 +233,30 @@ class Workstation:
         Returns the credentials and the outcome of the last Ansible run.
         """
         with self.interruption.noticed():
-            facts, seen = one_round.get_or_gather_facts(self.cluster.key, self.world, self.cluster)
+            facts, outcome = one_round.get_or_gather_facts(
+                self.cluster.key, self.world, self.cluster
+            )
             _, wanted = one_round.compute_plan(self.cluster, self.world, facts)
             host = wanted.admin_host
             if facts.cluster is None or host is None or self.secrets is None:
                 reasons = "; ".join(reason.message for reason in wanted.blocked)
                 problem = f"the cluster does not answer{reasons and ': '}{reasons}"
-                return Credentials(access=Access(problem=problem)), seen
+                return Credentials(access=Access(problem=problem)), outcome
             objects = Objects(cluster=self.cluster, children=self.world.children(self.cluster))
             access = check_user_exists(describe_access(child, objects, facts), facts.cluster)
             if access.problem or not access.user:
-                return Credentials(access=access), seen
-            seen, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
-        found = Credentials(
+                return Credentials(access=access), outcome
+            outcome, secrets = self.secrets(host, {"ceph_fsid": facts.cluster.fsid, **access.asked})
+        credentials = Credentials(
             access=with_key_needs(access, facts.cluster),
             fsid=facts.cluster.fsid,
             mon_host=",".join(
-                endpoints.address_vector(*endpoints.parse_ip_and_ports(one.addrs))
-                for one in facts.cluster.mons
+                endpoints.address_vector(*endpoints.parse_ip_and_ports(mon.addrs))
+                for mon in facts.cluster.mons
             ),
             secrets=secrets.get(access.user, {}),
         )
-        return found, seen
+        return credentials, outcome
 
     def refresh(self, *, wait_seconds: float) -> Outcome | None:
         """Gather facts and update the status until Ceph is HEALTH_OK or the timeout expires.
@@ -259,15 +267,15 @@ class Workstation:
         with self.interruption.noticed():
             while True:
                 self.world.cache.facts.pop(self.cluster.key, None)
-                seen = one_round.refresh_status(self.cluster.key, self.world)
+                outcome = one_round.refresh_status(self.cluster.key, self.world)
                 late = time.monotonic() >= deadline or self.interruption.event.is_set()
                 if late or self.health() == "HEALTH_OK":
-                    return seen
+                    return outcome
                 self.interruption.sleep(1.0)
 
     def health(self) -> str:
-        found = self.world.statuses.get(self.cluster.key)
-        return str((found.get("ceph") or {}).get("health", ""))
+        stored = self.world.statuses.get(self.cluster.key)
+        return str((stored.get("ceph") or {}).get("health", ""))
 
     def health_checks(self) -> dict[str, str]:
         """Return Ceph's active health checks as {code: message}. Muted checks are left out."""
@@ -282,10 +290,10 @@ def last_status(home: files.Home, key: ClusterKey) -> dict[str, Any]:
     A killed run leaves an outdated message behind, such as "Configuring Ceph OSDs". In that
     case, the status is corrected to say that no run is active.
     """
-    found = files.StatusFile(home).get(key)
-    if not found or files.FileLock(home).held(key):
-        return found
-    return status.mark_no_active_run(found, datetime.now(UTC))
+    stored = files.StatusFile(home).get(key)
+    if not stored or files.FileLock(home).held(key):
+        return stored
+    return status.mark_no_active_run(stored, datetime.now(UTC))
 
 
 def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
@@ -319,7 +327,7 @@ def build_workstation(  # noqa: PLR0913 - the last three are for Ansible
     )
 
     def on_step(plan: Plan, step: Step) -> None:
-        if isinstance(step, MoveStep) or plan.upgrade:  # their brakes then need no look
+        if isinstance(step, MoveStep) or plan.upgrade:  # a pause then needs no fact gathering
             files.add_hints(home, cluster.key, mon_host=step.admin_host)
         recorder.on_step(plan, step)
 

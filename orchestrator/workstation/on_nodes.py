@@ -105,14 +105,14 @@ def _find_cluster(connection: Connection, key: ClusterKey | None, namespace: str
     if the search finds none or several.
     """
     if key is not None:
-        found = connection.get(CEPH_CLUSTER, key.namespace, key.name)
-        if found is None:
+        cluster = connection.get(CEPH_CLUSTER, key.namespace, key.name)
+        if cluster is None:
             raise StoreError(f"there is no CephCluster {key} in Kubernetes; kubectl apply it first")
-        return found
+        return cluster
     known = connection.list(CEPH_CLUSTER, namespace)
     if len(known) == 1:
         return known[0]
-    names = ", ".join(sorted(str(key_of(one)) for one in known)) or "none"
+    names = ", ".join(sorted(str(key_of(cluster)) for cluster in known)) or "none"
     where = f"namespace {namespace}" if namespace else "Kubernetes"
     raise StoreError(f"CephClusters in {where}: {names}; name one with --namespace and --name")
 
@@ -145,16 +145,16 @@ class Station(Workstation):
         with self.interruption.noticed(), _hold_lease(self.lease, token):
             self.recorder.begin(self.cluster)
             try:
-                found = passes.run(self.managed, token)
+                of_pass = passes.run(self.managed, token)
                 unready = (
                     self._reconcile_children(patience_seconds)
-                    if found.ending is Ending.CONVERGED
+                    if of_pass.ending is Ending.CONVERGED
                     else ()
                 )
             except CanceledError:
                 outcome = Outcome(ok=False, run="", playbook="", canceled=True)
                 return Result(plan=Plan(), outcome=outcome)
-            result = _verdict_to_result(found, self.cluster.key)
+            result = _to_round_result(of_pass, self.cluster.key)
             blocked = (*result.plan.blocked, *unready)
             return self.recorder.end(replace(result, plan=replace(result.plan, blocked=blocked)))
 
@@ -167,26 +167,26 @@ class Station(Workstation):
         until = time.monotonic() + patience_seconds
         while True:
             advanced = self.object_passes.run(self.managed) == NEXT_PART_SECONDS
-            found = self.object_passes.objects.found(self.cluster)
-            waits = any(resource.phase == Phase.PROGRESSING for resource in found)
+            resources = self.object_passes.objects.found(self.cluster)
+            waits = any(resource.phase == Phase.PROGRESSING for resource in resources)
             if self.interruption.event.is_set() or not (
                 advanced or (waits and time.monotonic() < until)
             ):
                 break
             self.interruption.sleep(PAUSE_SECONDS)
         return tuple(
-            Reason(code="ObjectNotReady", message=f"{one.child.key}: {one.message}")
-            for one in found
-            if not one.ready
+            Reason(code="ObjectNotReady", message=f"{resource.child.key}: {resource.message}")
+            for resource in resources
+            if not resource.ready
         )
 
-    def _apply_unlocked(self, found: Variables, *, check: bool) -> Outcome:
+    def _apply_unlocked(self, run_variables: Variables, *, check: bool) -> Outcome:
         """Run a playbook without taking the operator's Lease.
 
         If the playbook succeeds, update an annotation of the CephCluster. This makes the
         operator reconcile the cluster. In check mode, the annotation is not updated.
         """
-        outcome = self.managed.child_runner.inner.apply(found, check=check)
+        outcome = self.managed.child_runner.inner.apply(run_variables, check=check)
         if outcome.ok and not check:
             annotate(
                 self.passes.connection, self.cluster.key, REQUESTED, self.world.now().isoformat()
@@ -264,27 +264,27 @@ def _merged_children_lister(
     """
 
     def children(cluster: CephCluster) -> Children:
-        found = {child.key: child for child in list_stored(cluster)}
+        by_key = {child.key: child for child in list_stored(cluster)}
         for child in manifest_children:
-            stored = found.get(child.key, child)
+            stored = by_key.get(child.key, child)
             kept = {"context": stored.context, "uid": stored.uid} if stored.context else {}
-            found[child.key] = replace(child, cephx_status=stored.cephx_status, **kept)
-        return tuple(found.values())
+            by_key[child.key] = replace(child, cephx_status=stored.cephx_status, **kept)
+        return tuple(by_key.values())
 
     return children
 
 
-def _verdict_to_result(verdict: Verdict, key: ClusterKey) -> Result:
+def _to_round_result(of_pass: Verdict, key: ClusterKey) -> Result:
     """Convert the operator's result type (Verdict) to the command line's type (Result).
 
     A reconcile pass can stop before its real work begins. The Result then has the reason in
     `plan.blocked`.
     """
-    if verdict.result is not None:
-        return verdict.result
-    if verdict.ending is Ending.GONE:
+    if of_pass.result is not None:
+        return of_pass.result
+    if of_pass.ending is Ending.GONE:
         return Result(plan=Plan())
-    text = verdict.text or f"{key} is {verdict.ending}"
+    text = of_pass.text or f"{key} is {of_pass.ending}"
     return Result(plan=Plan(blocked=(Reason(code="NotReconciled", message=text),)))
 
 

@@ -1,4 +1,4 @@
-"""Looks at the hosts of an inventory without a manifest. Nothing is saved in the state folder."""
+"""Gathers the facts of an inventory's hosts without a manifest. It saves no state."""
 
 import tempfile
 from pathlib import Path
@@ -18,7 +18,7 @@ from orchestrator.workstation.procedures import FailedError
 
 
 class Hosts:
-    """`scratch` is a folder for Ansible's files."""
+    """Gathers facts from the hosts of an inventory. `scratch` is a folder for Ansible's files."""
 
     def __init__(
         self, inventories: tuple[Path, ...], view: ProgressView, given: Passwords, scratch: Path
@@ -34,17 +34,17 @@ class Hosts:
 
     def observe(self, query: FactsQuery = USUAL_QUERY) -> Outcome:
         with self._interruption.noticed():
-            seen = self.runner.observe(query)
-        if seen.canceled:
-            raise FailedError(seen, self._interruption.number)
-        return seen
+            outcome = self.runner.observe(query)
+        if outcome.canceled:
+            raise FailedError(outcome, self._interruption.number)
+        return outcome
 
     def facts(self) -> Facts:
-        seen = self.observe()
+        outcome = self.observe()
         members = self.runner.members()
-        if one_round.failed_before_any_result(seen):
-            raise FailedError(seen, self._interruption.number)
-        return answers.build_facts(members, seen)
+        if one_round.failed_before_any_result(outcome):
+            raise FailedError(outcome, self._interruption.number)
+        return answers.build_facts(members, outcome)
 
 
 def find_all_hosts(
@@ -52,18 +52,18 @@ def find_all_hosts(
 ) -> tuple[Facts, set[str], str]:
     """Return the facts, the names of the inventory's variables, and a new inventory if needed.
 
-    The first look may find only containers, the next one cephadm's list of hosts, and the third
-    their engines.
+    It gathers facts up to three more times: the first gathering may find only containers, the next
+    one cephadm's list of hosts, and the third their container engines.
     """
     facts, variables = _gather_facts(inventories, view, given)
     first, text = inventories[0].absolute(), ""
     home = str(first if first.is_dir() else first.parent)
-    for _look in range(3 * inventory.is_needed(facts)):
+    for _attempt in range(3 * inventory.is_needed(facts)):
         if text != (text := inventory.text(facts, variables, home)):
             with tempfile.TemporaryDirectory() as scratch:
                 Path(scratch, INVENTORY).write_text(text, encoding="utf-8")
                 facts, _ = _gather_facts((*inventories, Path(scratch, INVENTORY)), view, given)
-    return facts, {name for own in variables.values() for name in own}, text
+    return facts, {name for of_host in variables.values() for name in of_host}, text
 
 
 def _gather_facts(

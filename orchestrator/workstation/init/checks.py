@@ -1,4 +1,4 @@
-"""Says whether hosts have what Ceph needs. The plan knows most of that; the rest is asked here."""
+"""Checks whether hosts have what Ceph needs. The plan shows most of it; the rest is probed here."""
 
 import re
 import subprocess
@@ -37,7 +37,7 @@ def short_name(host: Host) -> str:
 
 
 def hopeless(hosts: Sequence[Host]) -> Iterator[Check]:
-    """With these faults, the files would be wrong."""
+    """Yield the failed checks that make it impossible to write correct files."""
     for host in hosts:
         if not host.reachable:
             yield Check("FAILED", "hosts", f"{host.name}: {host.error}")
@@ -65,17 +65,21 @@ def shared_networks(hosts: Sequence[Host]) -> list[str]:
 
     An interface counts once, because its second family of addresses is no faster.
     """
-    own = [one for host in hosts for one in permanent_addresses(host)]
-    found: dict[str, str] = {}
-    for one in permanent_addresses(hosts[0]) if len(hosts) > 1 else ():
-        if len({other.ip for other in own if other.network == one.network}) >= len(hosts):
-            found.setdefault(hosts[0].interfaces.get(str(one), str(one)), str(one.network))
-    return list(found.values())
+    all_addresses = [address for host in hosts for address in permanent_addresses(host)]
+    network_by_interface: dict[str, str] = {}
+    for address in permanent_addresses(hosts[0]) if len(hosts) > 1 else ():
+        if len({other.ip for other in all_addresses if other.network == address.network}) >= len(
+            hosts
+        ):
+            network_by_interface.setdefault(
+                hosts[0].interfaces.get(str(address), str(address)), str(address.network)
+            )
+    return list(network_by_interface.values())
 
 
 def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
     networks, used = shared_networks(list(facts.hosts.values())), [mon.address for mon in plan.mons]
-    others = [one for one in networks if not is_allowed_ip(used[0], [one], None)]
+    others = [network for network in networks if not is_allowed_ip(used[0], [network], None)]
     if others:
         text = (
             f"Ceph will use the network of {used[0]}, and the hosts also share "
@@ -86,27 +90,30 @@ def _other_networks(plan: Plan, facts: Facts) -> Iterator[Check]:
 
 
 def of_plan(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
-    osds = Counter(one.host for one in plan.devices if one.state is State.SELECTED)
+    osds = Counter(decision.host for decision in plan.devices if decision.state is State.SELECTED)
     yield Check("ok", "names", join_limited(list(facts.hosts)))
     yield from _warnings("clocks", _clocks(facts, shell), "they agree, and are synchronized")
     yield from (
         Check("FAILED", "plan", plans.reason_text(why)) for why in plan.blocked if not why.transient
     )
-    # The first blames the manifest, and the second has a topic of its own.
+    # NoDevices blames the manifest, and MemoryTight has a topic of its own.
     notices = (note for note in plan.notices if note.code not in {"NoDevices", "MemoryTight"})
     yield from (Check("warning", "plan", plans.reason_text(note)) for note in notices)
     if not plan.steps:
         return
-    yield from _ways_to_mons(plan, facts, shell)
+    yield from _check_mon_reachability(plan, facts, shell)
     yield from _other_networks(plan, facts) if plan.mons else ()
     tight = (note.message for note in plan.notices if note.code == "MemoryTight")
     yield from _warnings("memory", tight, "4 GiB for each OSD, and 4 more")
-    orders = (
-        one for step in plan.steps if isinstance(step, PackageStep) for one in step.hosts.values()
+    package_requests = (
+        request
+        for step in plan.steps
+        if isinstance(step, PackageStep)
+        for request in step.hosts.values()
     )
     versions = {
-        *(one.version for one in orders),
-        *(one.ceph_version for one in facts.hosts.values()),
+        *(request.version for request in package_requests),
+        *(host.ceph_version for host in facts.hosts.values()),
     }
     if pulls := [step for step in plan.steps if isinstance(step, ImageStep)]:
         yield Check(
@@ -127,16 +134,16 @@ def _warnings(topic: str, texts: Iterable[str], otherwise: str) -> list[Check]:
     return [Check("warning", topic, text) for text in texts] or [Check("ok", topic, otherwise)]
 
 
-def _ways_to_mons(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
-    """A port that the run will open cannot be tried yet."""
+def _check_mon_reachability(plan: Plan, facts: Facts, shell: SshShell) -> Iterator[Check]:
+    """Check that all hosts reach the mons' addresses. Ports that the run will open are skipped."""
     hosts = facts.hosts.values()
     opened = [host.name for host in hosts if host.firewall_managed and host.closed_ports]
     addresses = [mon.address for mon in plan.mons if mon.host not in opened]
-    found = list(_reach(addresses, facts, shell)) if addresses else []
-    yield from found
-    if addresses and not found:
+    problems = list(_reach(addresses, facts, shell)) if addresses else []
+    yield from problems
+    if addresses and not problems:
         yield Check("ok", "networks", f"all hosts reach {join_limited(addresses)}")
-    if plan.mons and not found and not any(host.mon_ports for host in hosts):
+    if plan.mons and not problems and not any(host.mon_ports for host in hosts):
         how = f"the run opens the firewall of {join_limited(opened)}" if opened else "open"
         yield Check("ok", "ports", f"those of the mons are free, and {how}")
 
@@ -154,11 +161,11 @@ def _reach(addresses: Sequence[str], facts: Facts, shell: SshShell) -> Iterator[
 
 
 def _clocks(facts: Facts, shell: SshShell) -> Iterator[str]:
-    told, _ = shells.outputs(
+    answers, _ = shells.outputs(
         facts.hosts, lambda host: shell.on_host(host, _SYNCHRONIZED, as_root=False)
     )
-    if loose := [host for host in facts.hosts if told.get(host, "").strip() != "yes"]:
-        yield f"nothing is known to set the clock of {join_limited(loose)}; install chrony"
+    if unsynchronized := [host for host in facts.hosts if answers.get(host, "").strip() != "yes"]:
+        yield f"nothing is known to set the clock of {join_limited(unsynchronized)}; install chrony"
     ranges = {}
     for host in facts.hosts:
         with suppress(shells.NoWayError, OSError, ValueError):  # then it is named above
@@ -183,9 +190,9 @@ def offset(command: Sequence[str]) -> tuple[float, float]:
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0
     ) as clock:
         while clock.stdin and clock.stdout and len(most) < _QUESTIONS:
-            asked = time.time()
+            asked_at = time.time()
             clock.stdin.write(b"\n")
-            told = float(clock.stdout.readline())
-            least.append(told - time.time())
-            most.append(told - asked)
+            remote_time = float(clock.stdout.readline())
+            least.append(remote_time - time.time())
+            most.append(remote_time - asked_at)
     return max(least), min(most)

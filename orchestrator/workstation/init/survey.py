@@ -1,4 +1,4 @@
-"""Looks at the hosts, drafts the files, and plans with them. It keeps no state."""
+"""Gathers the hosts' facts, drafts the files, and plans with them. It keeps no state."""
 
 import json
 import tempfile
@@ -38,25 +38,26 @@ def examine(
 ) -> tuple[dict[str, str], list[Check]]:
     """Return the texts of the files by path, if there can be any, and what was checked."""
     by_word = {
-        str(one["ansible_host"]) + (f"-{one['ansible_port']}" if one["ansible_port"] else ""): one
-        for one in logins
+        str(login["ansible_host"])
+        + (f"-{login['ansible_port']}" if login["ansible_port"] else ""): login
+        for login in logins
     }
     with tempfile.TemporaryDirectory() as scratch:
-        first = _station(Path(scratch), _texts(name, by_word, shared, {}), view, given)
-        hosts = list(_look(first).hosts.values())
+        first = _build_workstation(Path(scratch), _texts(name, by_word, shared, {}), view, given)
+        hosts = list(_gather_facts(first).hosts.values())
         if hopeless := list(checks.hopeless(hosts)):
             return {}, hopeless
         by_name = {checks.short_name(host): by_word[host.name] for host in hosts}
         disks = {checks.short_name(host): _disks(host) for host in hosts}
         texts = _texts(name, by_name, shared, disks, checks.shared_networks(hosts))
-        station = _station(Path(scratch), texts, view, given)
-        facts = _look(station)
+        station = _build_workstation(Path(scratch), texts, view, given)
+        facts = _gather_facts(station)
         with ssh_shell.opened(station) as shell:
             shell.connect(facts.hosts)
             return texts, list(checks.of_plan(station.plan()[0], facts, shell))
 
 
-def _station(
+def _build_workstation(
     folder: Path, texts: Mapping[str, str], view: ProgressView, given: Passwords
 ) -> on_hosts.Workstation:
     (folder / INVENTORY).write_text(texts[INVENTORY], encoding="utf-8")
@@ -66,12 +67,12 @@ def _station(
     return on_hosts.build_workstation(manifest, (folder / INVENTORY,), home, view, given)
 
 
-def _look(station: on_hosts.Workstation) -> Facts:
+def _gather_facts(station: on_hosts.Workstation) -> Facts:
     with station.interruption.noticed():
-        facts, seen = one_round.get_or_gather_facts(station.cluster.key, station.world, None)
-    mon_playbooks.require_facts(station, seen)
+        facts, gathering = one_round.get_or_gather_facts(station.cluster.key, station.world, None)
+    mon_playbooks.require_facts(station, gathering)
     # A run refuses a machine that has another name than in the inventory. We ask for its name.
-    reports = seen.reports if seen else {}
+    reports = gathering.reports if gathering else {}
     hosts = {
         name: replace(
             parse_host(name, reports[name]["host"]), allow_loop_devices=host.allow_loop_devices
@@ -83,7 +84,10 @@ def _look(station: on_hosts.Workstation) -> Facts:
 
 
 def _disks(host: Host) -> list[tuple[Device, str]]:
-    """Only whole disks are taken. An empty partition or volume was made for some purpose."""
+    """Return the host's whole disks, each with the reason why it is not used, or "".
+
+    Partitions and volumes are left out: even an empty one was made for some purpose.
+    """
     tree, types = (
         refusals.Tree(host=host),
         {"disk", "mpath", "loop" if host.allow_loop_devices else "disk"},
@@ -108,7 +112,7 @@ def _texts(
 
     inventory = {
         "vars": filled(shared),
-        "hosts": {host: filled(own) for host, own in hosts.items()},
+        "hosts": {host: filled(variables) for host, variables in hosts.items()},
     }
     counts = [sum(not why for _, why in listed) for listed in disks.values()]
     values = {
@@ -131,7 +135,7 @@ def _render(file: str, values: Variables) -> str:
 
 
 def _about(disk: Device, why: str) -> str:
-    """It goes into a comment, which a line break would end."""
+    """Describe a disk for a YAML comment, without line breaks, which would end the comment."""
     parts = (
         wording.format_bytes(disk.size),
         "HDD" if disk.rotational else "flash",

@@ -1,4 +1,7 @@
-"""What a bundle has. Manifests, inventory, users and config-keys stay out: they may be secret."""
+"""Collects a support bundle.
+
+Manifests, inventory, users and config-keys stay out, because they may be secret.
+"""
 
 import io
 import platform
@@ -38,8 +41,10 @@ def gather(
     station: on_hosts.Workstation, shell: shells.Shell, facts: Facts, *, since: int, tail: int
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the texts by file name, and why others are missing."""
-    missing = {f"host {one.name}": one.error for one in facts.hosts.values() if not one.reachable}
-    own = _own_texts(station, shell, facts)
+    missing = {
+        f"host {host.name}": host.error for host in facts.hosts.values() if not host.reachable
+    }
+    own_texts = _own_texts(station, shell, facts)
     rows = {f"logs/{row.name}.log": row for row in roster.rows(facts)}
     shell.connect({row.host for row in rows.values() if row.host})
     texts, failed = shells.outputs(
@@ -54,14 +59,16 @@ def gather(
         }
         answers, unanswered = shells.outputs(commands, commands.__getitem__)
         options = (
-            f"{one.who} {one.name} {display_value(one.name, one.value)}"
-            for one in facts.cluster.config
+            f"{option.who} {option.name} {display_value(option.name, option.value)}"
+            for option in facts.cluster.config
         )
         texts |= answers | {"ceph/config.txt": "\n".join(options)}
         missing |= unanswered
     else:
         missing["ceph/"] = "the mons do not answer"
-    return own | {name: without_secrets(text) for name, text in texts.items()}, missing | failed
+    return own_texts | {
+        name: without_secrets(text) for name, text in texts.items()
+    }, missing | failed
 
 
 def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts) -> dict[str, str]:
@@ -87,7 +94,7 @@ def _own_texts(station: on_hosts.Workstation, shell: shells.Shell, facts: Facts)
 
 
 def without_secrets(text: str) -> str:
-    cut = _BEFORE_SECRET.sub(lambda found: b"%s %s" % (found[1], _HIDDEN), text.encode())
+    cut = _BEFORE_SECRET.sub(lambda match: b"%s %s" % (match[1], _HIDDEN), text.encode())
     return str(_OPAQUE.sub(_HIDDEN, cut), "utf-8")
 
 

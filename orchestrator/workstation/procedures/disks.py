@@ -14,21 +14,27 @@ from orchestrator.workstation import shells
 def health(
     shell: shells.Shell, listing: Listing, facts: Facts
 ) -> dict[tuple[HostName, str], smart.Smart]:
-    """Return it by host and path. A host that cannot tell it is no error."""
-    able = {one.name for one in facts.hosts.values() if one.smartctl or supervisor.runs_image(one)}
-    whole = (one for one in listing.devices if one.host in able and not one.disk.parent)
-    by_host = grouped(whole, lambda one: one.host)
+    """Return the SMART health by host and path. A host that cannot report it is left out."""
+    able = {
+        host.name for host in facts.hosts.values() if host.smartctl or supervisor.runs_image(host)
+    }
+    whole = (
+        decision
+        for decision in listing.devices
+        if decision.host in able and not decision.disk.parent
+    )
+    by_host = grouped(whole, lambda decision: decision.host)
 
     def command(host: HostName) -> list[str]:
-        paths = (one.disk.path for one in by_host[host])
+        paths = (decision.disk.path for decision in by_host[host])
         return shell.on_host(host, shells.program("disk", "smart", *paths))
 
     shell.connect(by_host)
     return {
-        (host, path): found
+        (host, path): disk_health
         for host, text in shells.outputs(by_host, command)[0].items()
         for path, report in json.loads(text).items()
-        if (found := smart.read(report))
+        if (disk_health := smart.read(report))
     }
 
 
@@ -42,16 +48,16 @@ def named(facts: Facts, name: str) -> list[tuple[HostName, Device]]:
 
 
 def set_lights(
-    shell: shells.Shell, found: list[tuple[HostName, Device]], state: str
+    shell: shells.Shell, disks: list[tuple[HostName, Device]], state: str
 ) -> list[dict[str, str]]:
-    shell.connect({host for host, _ in found})
-    for host, disk in found:
+    shell.connect({host for host, _ in disks})
+    for host, disk in disks:
         try:
             shells.output(shell.on_host(host, shells.program("disk", state, disk.path)))
         except shells.NoWayError as error:
             serial = f" (serial number {disk.serial})" if disk.serial else ""
             raise shells.NoWayError(f"{host}:{disk.stable_path}{serial}: {error}") from error
-    return [{"host": host, "device": disk.stable_path, "light": state} for host, disk in found]
+    return [{"host": host, "device": disk.stable_path, "light": state} for host, disk in disks]
 
 
 def _names(host: Host, disk: Device) -> set[str]:
@@ -60,4 +66,8 @@ def _names(host: Host, disk: Device) -> set[str]:
     osds = {osd.id for osd in on_volumes if osd.fsid == host.conf.fsid}
     if disk.osd and disk.osd.fsid == host.conf.fsid and disk.type not in {"lvm", "crypt"}:
         osds.add(disk.osd.id)
-    return {disk.serial, *(f"osd.{osd}" for osd in osds), *(f"{host.name}:{one}" for one in paths)}
+    return {
+        disk.serial,
+        *(f"osd.{osd}" for osd in osds),
+        *(f"{host.name}:{path}" for path in paths),
+    }

@@ -17,17 +17,17 @@ _NAMED_HOSTS = 3
 def look(station: Workstation) -> Facts:
     """Return the facts of the cluster's own hosts. They may come from the cache."""
     with station.interruption.noticed():
-        facts, seen = one_round.get_or_gather_facts(
+        facts, gathering = one_round.get_or_gather_facts(
             station.cluster.key, station.world, station.cluster
         )
-    require_facts(station, seen)
+    require_facts(station, gathering)
     return membership.members(facts)
 
 
-def require_facts(station: Workstation, look: Outcome | None) -> None:
-    """Raise FailedError if the look was cancelled, or if Ansible itself failed."""
-    if look and (look.canceled or one_round.failed_before_any_result(look)):
-        raise FailedError(look, station.interruption.number)
+def require_facts(station: Workstation, gathering: Outcome | None) -> None:
+    """Raise FailedError if the fact gathering was cancelled, or if Ansible itself failed."""
+    if gathering and (gathering.canceled or one_round.failed_before_any_result(gathering)):
+        raise FailedError(gathering, station.interruption.number)
 
 
 def require_ok(station: Workstation, outcome: Outcome, advice: str = "") -> None:
@@ -46,8 +46,8 @@ def run_after_look(
     with station.interruption.noticed():
         outcome = run(station, facts, playbook, extra)
     if outcome is None:
-        silent = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
-        raise BlockedError(". ".join([f"Error: {without_quorum}", *silent[:_NAMED_HOSTS]]))
+        unreachable = [f"{host.name}: {host.error}" for host in facts.hosts.values() if host.error]
+        raise BlockedError(". ".join([f"Error: {without_quorum}", *unreachable[:_NAMED_HOSTS]]))
     require_ok(station, outcome)
 
 
@@ -75,7 +75,10 @@ def run(
 def run_on_last_host(
     station: Workstation, playbook: str, extra: Mapping[str, object]
 ) -> Outcome | None:
-    """Try the host that answered last, without a look at all hosts. The modules check the fsid."""
+    """Run the playbook on the mon host that answered last. Return None if none is known.
+
+    No facts are gathered first. The modules check the fsid themselves.
+    """
     host = files.hints(station.home, station.cluster.key).get("mon_host")
     identity = station.world.identities.remembered(station.cluster.key)
     if not (host and identity):

@@ -56,7 +56,7 @@ class Reboot:
         patience: Patience,
         say: Callable[[str], None],
     ) -> None:
-        self._station, self._arguments, self._patience, self._say = (
+        self._workstation, self._arguments, self._timeout, self._say = (
             station,
             arguments,
             patience,
@@ -66,13 +66,13 @@ class Reboot:
 
     @property
     def _facts(self) -> Facts:
-        return mon_playbooks.look(self._station)
+        return mon_playbooks.look(self._workstation)
 
     def cancel(self) -> None:
         left = reboots.requests(self._facts)
         asked = (name for name in left if retirement.host_request(self._facts, name))
         ended = [name for name in asked if not reboots.foreign_request(self._facts, name)]
-        self._require_ok(self._order(reboots.return_to_service(self._facts, left)))
+        self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, left)))
         self._store({}, left)
         self._say(f"given up: {', '.join(left) or 'no reboot was under way'}")
         for name in ended:
@@ -84,27 +84,29 @@ class Reboot:
         only_asking = arguments.if_needed and not arguments.before
         names = reboots.choose(facts, arguments.names, only_asking=only_asking)
         for request in reboots.requests(facts).values():
-            for hook in {*request.hooks} - {*arguments.request.hooks}:
+            if missing_hooks := {*request.hooks} - {*arguments.request.hooks}:
                 raise RefusedError(
-                    f"this reboot began with --{hook}; give it again, or use --cancel"
+                    f"this reboot began with --{min(missing_hooks)}; give it again, or use --cancel"
                 )
-        if not (order := reboots.groups(facts, names)):
+        if not (rounds := reboots.groups(facts, names)):
             self._say("no host asks for a reboot")
-            return order
-        self._say(escaping.lines(reboots.lines(facts, order)))
-        refusals = () if reboots.has_begun(facts, order[0][0]) else self._refusals(order[0])
-        if why := next(filter(None, refusals), ""):
+            return rounds
+        self._say(escaping.lines(reboots.lines(facts, rounds)))
+        blockers = (
+            () if reboots.has_begun(facts, rounds[0][0]) else self._restart_blockers(rounds[0])
+        )
+        if why := next(filter(None, blockers), ""):
             self._say(f"the first round must wait: {why}")
-        return order
+        return rounds
 
-    def carry_out(self, order: Sequence[Group]) -> None:
+    def carry_out(self, rounds: Sequence[Group]) -> None:
         if not reboots.requests(self._facts):
-            self._store({name: self._arguments.request for group in order for name in group})
-        for group in order:
+            self._store({name: self._arguments.request for group in rounds for name in group})
+        for group in rounds:
             self._reboot_group(group)
 
     def _reboot_group(self, group: Group) -> None:
-        began, arguments, names = self._patience.clock(), self._arguments, ", ".join(group)
+        began, arguments, names = self._timeout.clock(), self._arguments, ", ".join(group)
         if is_resumed := reboots.has_begun(self._facts, group[0]):
             down = {name: reboots.requests(self._facts)[name] for name in group}
         else:
@@ -114,9 +116,9 @@ class Reboot:
             self._play(arguments.after, group)
             self._wait(f"{names} is not back", lambda: reboots.missing(self._facts, down))
         self._wait("the cluster has not settled", lambda: reboots.unsettled_reasons(self._facts))
-        self._require_ok(self._order(reboots.return_to_service(self._facts, group)))
+        self._require_ok(self._apply_changes(reboots.return_to_service(self._facts, group)))
         if down and not is_resumed:
-            last = LastReboot(seconds=round(self._patience.clock() - began))
+            last = LastReboot(seconds=round(self._timeout.clock() - began))
             self._write({StoredRequests.last_reboot.key: last.document}, _REMEMBERED_DAYS)
         self._store({}, group)
         self._say(f"{names}: {'back and serving' if down else 'needs no reboot'}")
@@ -127,7 +129,7 @@ class Reboot:
         served = {name: reboots.serving(self._facts, (name,)) for name in group}
         if active := reboots.active_daemons(self._facts, group):
             self._say(f"{', '.join(active)}: handing over to standbys on other hosts")
-            self._require_ok(self._order(reboots.hand_over(self._facts, group)))
+            self._require_ok(self._apply_changes(reboots.hand_over(self._facts, group)))
         if arguments.before:
             self._wait(why, lambda: reboots.unsettled_reasons(self._facts))
             self._play(arguments.before, group)
@@ -160,39 +162,43 @@ class Reboot:
         for host in (facts.hosts[name] for name in group):
             if not host.reachable:
                 yield f"{host.name} is unreachable"
-            for why in reboots.other_versions(host):
+            if why := next(iter(reboots.other_versions(host)), None):
                 raise BlockedError(f"stopped: {why}")
             yield reboots.foreign_request(facts, host.name)
-        yield from self._refusals(group)
-        outcome = self._order(reboots.maintenance(facts, group, force=force))
+        yield from self._restart_blockers(group)
+        outcome = self._apply_changes(reboots.maintenance(facts, group, force=force))
         if outcome and not outcome.ok:
             yield "; ".join(failure.message for failure in outcome.failures) or "no answer"
 
-    def _refusals(self, group: Group) -> Iterator[str]:
+    def _restart_blockers(self, group: Group) -> Iterator[str]:
         facts = self._facts
         if not self._arguments.force:
-            gate = Gate(spec=self._station.cluster.spec, view=View.of(facts), own_hosts=group)
-            placed = ((facts.hosts[x], daemon) for x in group for daemon in facts.hosts[x].daemons)
-            yield from (requested_restarts.refusal(gate, [one]) for one in placed)
+            gate = Gate(spec=self._workstation.cluster.spec, view=View.of(facts), own_hosts=group)
+            placed = (
+                (facts.hosts[name], daemon)
+                for name in group
+                for daemon in facts.hosts[name].daemons
+            )
+            yield from (requested_restarts.refusal(gate, [daemon]) for daemon in placed)
 
     def _wait(self, failure: str, reasons: Callable[[], Iterator[str]]) -> None:
-        clock = self._patience.clock
-        until, said = clock() + self._patience.seconds, ""
-        self._station.world.cache.facts.clear()
+        clock = self._timeout.clock
+        until, last_reason = clock() + self._timeout.seconds, ""
+        self._workstation.world.cache.facts.clear()
         while why := next(filter(None, reasons()), ""):
             if clock() >= until:
                 raise BlockedError(f"stopped, because {failure}: {why}\n{GO_ON}")
-            if why != said:
-                self._say(f"  waiting: {(said := why)}")
-            self._patience.sleep(_PAUSE_SECONDS)
-            self._station.world.cache.facts.clear()
+            if why != last_reason:
+                self._say(f"  waiting: {(last_reason := why)}")
+            self._timeout.sleep(_PAUSE_SECONDS)
+            self._workstation.world.cache.facts.clear()
 
-    def _order(self, works: Iterable[RetirementChange]) -> Outcome | None:
-        plan = self._station.plan()[0]
+    def _apply_changes(self, works: Iterable[RetirementChange]) -> Outcome | None:
+        plan = self._workstation.plan()[0]
         if plan.admin_host is None:
             raise BlockedError("the cluster cannot be changed now; `orchestrator plan` says why")
         step = next(work.steps(plan.layout, works), None)
-        return self._station.request(step) if step else None
+        return self._workstation.request(step) if step else None
 
     def _store(self, new: Mapping[HostName, RebootRequest], done: Collection[str] = ()) -> None:
         key = StoredRequests.reboots.key
@@ -204,22 +210,26 @@ class Reboot:
     ) -> None:
         given = {"requests_stored": stored, "requests_removed": [*removed], "requests_days": days}
         why = f"the mons have no quorum; {GO_ON}"
-        mon_playbooks.run_after_look(self._station, "request.yml", given, without_quorum=why)
+        mon_playbooks.run_after_look(self._workstation, "request.yml", given, without_quorum=why)
 
     def _play(self, playbook: Path, group: Group) -> None:
         self._say(f"{', '.join(group)}: running {playbook}")
         self._run(str(playbook.resolve()), group)
 
     def _run(self, playbook: str, group: Group) -> None:
-        found = Variables(playbook=playbook, targets=group, hosts={x: {} for x in group}, extra={})
-        with self._station.interruption.noticed():
-            outcome = self._station.world.ansible.apply(found)
-        for failure in (x for x in outcome.failures if x.host in group and not x.task):
+        variables = Variables(
+            playbook=playbook, targets=group, hosts={name: {} for name in group}, extra={}
+        )
+        with self._workstation.interruption.noticed():
+            outcome = self._workstation.world.ansible.apply(variables)
+        for failure in (
+            failure for failure in outcome.failures if failure.host in group and not failure.task
+        ):
             text = f"{playbook} has no task for {failure.host}; write `hosts: all`"
             unplayed = replace(failure, message=text)
-            mon_playbooks.require_ok(self._station, replace(outcome, failures=(unplayed,)))
+            mon_playbooks.require_ok(self._workstation, replace(outcome, failures=(unplayed,)))
         self._require_ok(outcome)
 
     def _require_ok(self, outcome: Outcome | None) -> None:
         if outcome:
-            mon_playbooks.require_ok(self._station, outcome, GO_ON)
+            mon_playbooks.require_ok(self._workstation, outcome, GO_ON)

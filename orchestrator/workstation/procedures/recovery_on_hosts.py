@@ -37,10 +37,10 @@ class Recover:
     say: Callable[[str], None]
     _runner: RecoveryRunner = field(init=False)
     _scans: Mapping[HostName, HostScan] = field(init=False)
-    _said: set[tuple[HostName, str]] = field(init=False, default_factory=set)
+    _printed_notes: set[tuple[HostName, str]] = field(init=False, default_factory=set)
 
     def propose(self) -> Recovery:
-        """Look at the hosts. Raises RefusedError if the cluster is not known."""
+        """Scan the hosts, and return the plan. Raises RefusedError if the cluster is not known."""
         station, backup, facts = self.station, self.backup, self._facts()
         fsid = membership.fsid(facts)
         if isinstance(fsid, Reason):
@@ -60,8 +60,8 @@ class Recover:
             scans, outcome = self._runner.look("begun" if census.has_quorum(facts) else "stores")
         self._scans = scans
         self._require_ok(outcome)
-        if any(one.begun for one in scans.values()) and not census.has_quorum(facts):
-            facts = self._facts()  # the look may have waited for a step of a killed command
+        if any(scan.begun for scan in scans.values()) and not census.has_quorum(facts):
+            facts = self._facts()  # the scan may have waited for a step of a killed command
         objects = Objects(cluster=station.cluster, children=station.world.children(station.cluster))
         recovery_inputs = inputs.gather(objects, backup, self.lost)
         return on_hosts.plan(station.cluster.spec, facts, scans, recovery_inputs)
@@ -84,10 +84,14 @@ class Recover:
         if run.failed or (run.outcome and run.outcome.canceled):
             return run
         blocked = (*run.plan.blocked, *self._inactive_pg_reasons(plan))
-        notices = tuple(one for one in run.plan.notices if one.code != "RecoveryUnfinished")
+        notices = tuple(
+            notice for notice in run.plan.notices if notice.code != "RecoveryUnfinished"
+        )
         first = plan.first and plan.first.host
-        begun = [host for host, one in self._scans.items() if one.begun or host == first]
-        self._require_ok(self._runner.run(plan, RecoveryStep(StepKind.END, {x: {} for x in begun})))
+        begun = [host for host, scan in self._scans.items() if scan.begun or host == first]
+        self._require_ok(
+            self._runner.run(plan, RecoveryStep(StepKind.END, {host: {} for host in begun}))
+        )
         return replace(run, plan=replace(run.plan, blocked=blocked, notices=notices))
 
     def _inactive_pg_reasons(self, plan: Recovery) -> Iterator[Reason]:
@@ -109,9 +113,9 @@ class Recover:
     def _require_ok(self, outcome: Outcome) -> None:
         for host, answer in outcome.recovery.items():
             for note in answer.get("notes", ()):
-                if (host, note) not in self._said:
+                if (host, note) not in self._printed_notes:
                     self.say(f"note: {host}: {note}")
-                self._said.add((host, note))
+                self._printed_notes.add((host, note))
         if outcome.holder:
             locked = locks.locked_reason(outcome.holder)
             remedy = "If that command has died, wait, or remove /var/lib/ceph-orchestrator/lock"

@@ -57,15 +57,15 @@ class Recover:
         ask: Callable[[str], None] | None,
         check: bool,
     ) -> Raw:
-        """Scan the nodes, ask for consent, recover, and return the CephCluster.
+        """Scan the nodes, ask the user to confirm, recover, and return the CephCluster.
 
         The admin may take long to answer, so a second scan must lead to the same plan.
         """
         confirmed = ""
         while True:
             runner = connect()
-            for refusal in _refusals(runner, self.backup):
-                raise RefusedError(refusal)
+            if blocker := next(_blockers(runner, self.backup), None):
+                raise RefusedError(blocker)
             first = "for the stores of its mons on the nodes"
             aim = "whether that still holds" if confirmed else first
             self.say(f"{key_of(runner.cluster)}: looking {aim}")
@@ -96,7 +96,9 @@ class Recover:
         """Return the plan's text, and the function that carries it out."""
         fsid = self.backup.fsid if self.backup else _fsid(runner)
         fsids = {fsid} if fsid else {store.fsid for store in runner.stores}
-        if len(fsids) == 1 and not any(one.answers and not one.is_blank for one in runner.stores):
+        if len(fsids) == 1 and not any(
+            store.answers and not store.is_blank for store in runner.stores
+        ):
             runner.look_at_osds(fsids.pop())
         self.say(escaping.lines(sorted(_findings(runner))))
         inputs = RecoveryInputs(
@@ -128,7 +130,7 @@ class Recover:
         _set_label(runner, None)
 
 
-def _refusals(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str]:
+def _blockers(runner: NodeRecoveryRunner, backup: Backup | None) -> Iterator[str]:
     spec, api = runner.cluster["spec"], runner.api
     if value_at(spec, "external", "enable"):
         yield "the cluster is external; recover it where its mons are"
@@ -172,10 +174,10 @@ def _seen(runner: NodeRecoveryRunner, fsid: str) -> on_nodes.Seen:
 
 def _objects(runner: NodeRecoveryRunner) -> Objects:
     raw = {"apiVersion": "ceph.rook.io/v1", "kind": "CephCluster"}
-    own = {key: runner.cluster[key] for key in ("metadata", "spec")}
-    cluster = parse_object(raw | own, source="the CephCluster").cluster
-    found = children.list_valid_resources(runner.api.connection, cluster, runner.settings)
-    return Objects(cluster=cluster, children=found)
+    fields = {key: runner.cluster[key] for key in ("metadata", "spec")}
+    cluster = parse_object(raw | fields, source="the CephCluster").cluster
+    resources = children.list_valid_resources(runner.api.connection, cluster, runner.settings)
+    return Objects(cluster=cluster, children=resources)
 
 
 def _findings(runner: NodeRecoveryRunner) -> Iterator[str]:

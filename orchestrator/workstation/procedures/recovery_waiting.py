@@ -23,8 +23,8 @@ def until_served(
     until = 0.0
     while True:
         station.world.cache.facts.clear()
-        plan, seen = station.plan()
-        mon_playbooks.require_facts(station, seen)
+        plan, gathering = station.plan()
+        mon_playbooks.require_facts(station, gathering)
         missing = dict(_missing(plan, station.world.cache.facts[station.cluster.key]))
         if missing and tuple(missing) not in known:
             known.add(tuple(missing))
@@ -36,7 +36,10 @@ def until_served(
 
 
 def _missing(plan: Plan, facts: Facts) -> Iterator[tuple[str, str]]:
-    """Yield a name and a text for each thing. Texts have times, so only names show progress."""
+    """Yield a name and a text for each missing thing.
+
+    The texts contain times, so only a change of the names shows progress.
+    """
     for change in (change for step in plan.steps for change in step.changes):
         yield str(change.subject), f"the operator has yet to {change.action} {change.subject}"
     for reason in plan.blocked:

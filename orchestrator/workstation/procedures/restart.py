@@ -43,7 +43,9 @@ def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
     cache.restarts[key] = Restarts(waiting=(osd,))
     cache.facts.pop(key, None)
     facts = mon_playbooks.look(station)
-    away = "".join(f"; {one.host} is in maintenance" for one in retirement.maintenances(facts))
+    away = "".join(
+        f"; {request.host} is in maintenance" for request in retirement.maintenances(facts)
+    )
     del cache.restarts[key]
     for answer in (facts.cluster and facts.cluster.ok_to_stop) or ():
         if not answer.ok:
@@ -53,7 +55,7 @@ def _check_placement_groups(station: Workstation, osd: OsdId) -> None:
 def follow(
     station: Workstation, names: Collection[str], patience: Patience, lock_seconds: float | None
 ) -> Result:
-    """See the stored requests carried out. Without `lock_seconds`, the operator does the work."""
+    """Run or await the requested restarts. Without `lock_seconds`, the operator does the work."""
     station.world.memory.mode = planner.Restarts()
     if lock_seconds is not None:
         with suppress(BusyError):  # then that run does it
@@ -63,18 +65,18 @@ def follow(
     return _await(station, names, patience)
 
 
-def _await(station: Workstation, names: Collection[str], patience: Patience) -> Result:
-    """Wait until each has restarted and serves. The time begins again with each one."""
+def _await(station: Workstation, names: Collection[str], timeout: Patience) -> Result:
+    """Wait until each daemon has restarted and serves. The timeout begins again with each one."""
     fewest, until = len(names) + 1, 0.0
     while left := _unfinished(mon_playbooks.look(station), names):
         text = f"still to restart, or to serve again: {', '.join(left)}"
         waits = Reason(code="RestartWaits", message=text)
         if len(left) < fewest:
-            fewest, until = len(left), patience.clock() + patience.seconds
+            fewest, until = len(left), timeout.clock() + timeout.seconds
             station.world.on_wait(waits)
-        if patience.clock() >= until:
+        if timeout.clock() >= until:
             return Result(plan=Plan(blocked=(waits, *station.plan()[0].blocked)))
-        patience.sleep(_PAUSE_SECONDS)
+        timeout.sleep(_PAUSE_SECONDS)
         station.world.cache.facts.clear()
     return Result(plan=Plan())
 

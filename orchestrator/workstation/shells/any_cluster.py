@@ -21,7 +21,10 @@ _SHOWN_LINES = 3
 
 
 def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords = NONE) -> str:
-    """`login` has Ansible's names, and `more` further arguments for ssh."""
+    """Query Ceph through a host, and return the output.
+
+    `login` has Ansible's connection variables, and `more` has further arguments for ssh.
+    """
     host, user, port = (login[f"ansible_{name}"] for name in ("host", "user", "port"))
     script = f"set -- {shlex.quote(_script('ask_ceph'))}\n{_script('find_ceph')}"
     options = [*more, *(["-l", user] if user else []), *(["-p", str(port)] if port else [])]
@@ -33,10 +36,10 @@ def from_host(login: dict[str, Any], more: Sequence[str], passwords: Passwords =
     else:
         done = _run(["sh", "-s"], script) if is_here else _over_ssh(host, options, script)
     if done.returncode == _SSH_FAILED:
-        silence = f"{host} is no file, and SSH does not reach it: {_last(done)}"
-        raise NoWayError(str(failures.explained(done.stderr) or silence))
+        unreachable = f"{host} is no file, and SSH does not reach it: {_last(done)}"
+        raise NoWayError(str(failures.explained(done.stderr) or unreachable))
     if done.returncode:
-        raise NoWayError(f"on {host}, {_why_silent(done)}")
+        raise NoWayError(f"on {host}, {_why_no_answer(done)}")
     return done.stdout
 
 
@@ -79,7 +82,7 @@ def _with_passwords(
         return _run(opened.command("host", ("sh", "-s"), as_root=as_root), script)
 
 
-def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
+def _why_no_answer(done: subprocess.CompletedProcess[str]) -> str:
     if "--ask-become-pass" in done.stderr:
         return _last(done).removeprefix("Error: ")
     if "RADOS permission denied" in done.stderr:
@@ -93,7 +96,7 @@ def _why_silent(done: subprocess.CompletedProcess[str]) -> str:
 
 
 def from_pod(kubeconfig: Path, operator_namespace: str, namespace: str) -> str:
-    """Use the toolbox, or else the operator's pod as `kubectl rook-ceph` does."""
+    """Query Ceph through the toolbox, or else the operator's pod, as `kubectl rook-ceph` does."""
     conf = f"--conf=/var/lib/rook/{namespace}/{namespace}.config"
     places = (
         (namespace, "rook-ceph-tools", ()),

@@ -91,5 +91,8 @@ def _keep(keeper: socket.socket, logins: dict[str, dict[str, Any]]) -> None:
 
 
 def _ssh(path: Path, flag: str) -> list[str]:
-    """If the connection has ended, ssh would make a new one. The proxy prevents that."""
+    """Return an ssh command that uses the open connection at `path`, and no other.
+
+    If that connection has ended, ssh would make a new one. The failing proxy prevents that.
+    """
     return ["ssh", "-F/dev/null", "-oProxyCommand=false", "-S", str(path), flag, "host"]

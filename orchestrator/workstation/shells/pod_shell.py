@@ -71,7 +71,7 @@ class PodShell:
         return [whole for row in rows for whole in list(self._rows_of_pods(row)) or [row]]
 
     def _rows_of_pods(self, row: Row) -> Iterator[Row]:
-        """The gateways of a store have one name, and a row for each pod."""
+        """Yield a row for each pod of the daemon. The gateways of a store share one name."""
         for pod in (pods := self._pods_of(row)):
             ready = jmespath.search("status.conditions[?type=='Ready' && status=='True']", pod)
             began = parse_time(
@@ -91,15 +91,15 @@ class PodShell:
 
     @cached_property
     def _memory(self) -> dict[str, int]:
-        """The kubelets tell it without a metrics server, but only to an admin."""
+        """The memory use of each pod, by uid. Kubelets report it to admins, without metrics."""
         nodes = {pod["spec"]["nodeName"] for pod in filter(is_running, self._listed)}
         path = "--raw=/api/v1/nodes/{}/proxy/stats/summary?only_cpu_and_memory=true"
-        told, _ = shells.outputs(
+        summaries, _ = shells.outputs(
             nodes, lambda node: self._kubectl("get", "--request-timeout=5s", path.format(node))
         )
         # The figure of a young pod is 0, while its containers have theirs.
         pairs = '[]."pods"[].[podRef.uid, sum(containers[].memory.workingSetBytes || `[]`)]'
-        return dict(jmespath.search(pairs, list(map(json.loads, told.values()))))
+        return dict(jmespath.search(pairs, list(map(json.loads, summaries.values()))))
 
     @cached_property
     def _api(self) -> Api:
@@ -110,7 +110,7 @@ class PodShell:
         return self._api.pods("app,ceph_daemon_id,pod-template-hash")
 
     def _node_names(self, host: HostName) -> set[str]:
-        """The name of a host is a label, which may differ from the name of its Node."""
+        """Return the possible names of the host's Node. Its label may differ from that name."""
         named = (
             node for node in self._nodes if _labels(node).get("kubernetes.io/hostname") == host
         )
@@ -139,7 +139,7 @@ def _labels(body: Raw) -> Raw:
 
 
 def _ports(pod: Raw) -> tuple[int, ...]:
-    """As in Rook, a gateway on the network of pods has its ports only in its arguments."""
+    """Return the pod's ports. As in Rook, a gateway may have them only in its arguments."""
     listed = jmespath.search("spec.containers[].ports[].containerPort", pod)
     for word in pod["spec"]["containers"][0].get("args", ()):
         if word.startswith("--rgw-frontends="):
@@ -153,6 +153,6 @@ def _main_status(pod: Raw) -> Raw:
 
 
 def _container(pod: Raw) -> str:
-    """If the daemon has not started, the first unfinished init container knows why."""
-    held = jmespath.search("status.initContainerStatuses[?!ready] | [0].name", pod)
-    return str(held or pod["spec"]["containers"][0]["name"])
+    """Return the container whose log to show: the first unfinished init container, or the main."""
+    unfinished = jmespath.search("status.initContainerStatuses[?!ready] | [0].name", pod)
+    return str(unfinished or pod["spec"]["containers"][0]["name"])

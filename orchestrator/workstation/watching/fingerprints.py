@@ -18,10 +18,10 @@ def of_files(files: Iterable[Path]) -> str:
 
     An unreadable file counts as empty. The error is reported later, when the file is parsed.
     """
-    found = hashlib.sha256()
+    digest = hashlib.sha256()
     for file in files:
-        found.update(os.fsencode(f"{file}\0{_digest(file)}\0"))
-    return found.hexdigest()
+        digest.update(os.fsencode(f"{file}\0{_digest(file)}\0"))
+    return digest.hexdigest()
 
 
 def _files(path: Path) -> Iterator[Path]:
@@ -31,11 +31,11 @@ def _files(path: Path) -> Iterator[Path]:
     the `group_vars` and `host_vars` folders next to it.
     """
     if path.is_dir():
-        yield from sorted(one for one in path.rglob("*") if one.is_file())
+        yield from sorted(file for file in path.rglob("*") if file.is_file())
         return
     yield path
     for name in VARIABLES:
-        yield from sorted(one for one in (path.parent / name).rglob("*") if one.is_file())
+        yield from sorted(file for file in (path.parent / name).rglob("*") if file.is_file())
 
 
 def _digest(file: Path) -> str:

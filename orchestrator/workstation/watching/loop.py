@@ -89,10 +89,10 @@ class Watch:
     _key: ClusterKey | None = None
     _failures: int = 0
     _stuck: bool = False
-    _seen: tuple[str, str] = ("", "")
-    _glimpse: tuple[str, str] = ("", "")
+    _accepted_fingerprints: tuple[str, str] = ("", "")
+    _last_fingerprints: tuple[str, str] = ("", "")
     _changed: bool = False
-    _complaint: str = ""
+    _last_error: str = ""
     _work: _CurrentRun | None = None
 
     def until_ended(self) -> int:
@@ -105,7 +105,7 @@ class Watch:
             self.notifier.ready()
             while not self.signals.ended:
                 if self.signals.again or self._changed:
-                    self._complaint = ""  # after an edit or SIGHUP, print the same error again
+                    self._last_error = ""  # after an edit or SIGHUP, print the same error again
                 self.signals.again = self._changed = False
                 pause = self._reconcile_once()
                 self._wait_for_next_run(pause)
@@ -117,7 +117,7 @@ class Watch:
 
         Return the number of seconds to wait before the next run.
         """
-        self._seen = self._glimpse = self._file_fingerprints()
+        self._accepted_fingerprints = self._last_fingerprints = self._file_fingerprints()
         began = self.ways.clock()
         try:
             cluster = self._read_cluster()
@@ -132,7 +132,7 @@ class Watch:
             self._failures += 1
             self._report_error_once(f"Error: {error}")
         else:
-            self._complaint = ""
+            self._last_error = ""
             self._handle_result(station, result)
             if warning:
                 self._report_status(warning)
@@ -149,9 +149,9 @@ class Watch:
 
     def _report_error_once(self, text: str) -> None:
         """Print an error that prevents a run. The same error is not printed twice in a row."""
-        if text != self._complaint:
+        if text != self._last_error:
             self._report_status(text)
-        self._complaint = text
+        self._last_error = text
 
     def _read_cluster(self) -> CephCluster:
         self._stuck = False
@@ -172,9 +172,9 @@ class Watch:
 
     def _wait_for_next_run(self, pause: float) -> None:
         """Wait until the next run is due, a signal arrives, or a watched file changes."""
-        due = self.ways.clock() + pause
+        next_run = self.ways.clock() + pause
         while not (self.signals.ended or self.signals.again or self._changed):
-            if self.ways.clock() >= due and not self._stuck:
+            if self.ways.clock() >= next_run and not self._stuck:
                 return
             self._poll_files()
             self.ways.pause(LOOK_SECONDS)
@@ -187,12 +187,12 @@ class Watch:
         """
         over = threading.Event()
 
-        def look() -> None:
+        def poll() -> None:
             while not over.wait(LOOK_SECONDS):
                 self._poll_files()
 
         self._work = work
-        thread = threading.Thread(target=look, name="watch", daemon=True)
+        thread = threading.Thread(target=poll, name="watch", daemon=True)
         thread.start()
         try:
             yield
@@ -205,10 +205,10 @@ class Watch:
         """Poll the watched files once. A change, SIGINT or SIGTERM can cancel the current run."""
         self.notifier.alive()
         now = self._file_fingerprints()
-        settled, self._glimpse = now == self._glimpse, now
-        if settled and now != self._seen:
-            self._cancel_outdated_run(inventory=now[1] != self._seen[1])
-            self._seen = now
+        settled, self._last_fingerprints = now == self._last_fingerprints, now
+        if settled and now != self._accepted_fingerprints:
+            self._cancel_outdated_run(inventory=now[1] != self._accepted_fingerprints[1])
+            self._accepted_fingerprints = now
             self._changed = True
         if self._work and self.signals.ended:
             self._work.station.interruption.event.set()

@@ -20,7 +20,7 @@ def _run(*command: str) -> subprocess.CompletedProcess[str]:
 
 
 def smart(device: str) -> object:
-    """The exit code of smartctl is no failure: it also has bits for the disk's health."""
+    """Return smartctl's report. Its exit code is ignored, as it also has bits for disk health."""
     with suppress(OSError, ValueError, subprocess.TimeoutExpired):
         flags = ("--json", "--nocheck=standby", "--health", "--attributes", "--log=ssd")
         return json.loads(_run("smartctl", *flags, device).stdout)
@@ -28,7 +28,7 @@ def smart(device: str) -> object:
 
 
 def light(state: str, device: str) -> str:
-    """Return why the light could not be set, or ""."""
+    """Set the light of the device's slot. Return why that failed, or ""."""
     disk = (BLOCK / Path(device).resolve().name).resolve()
     disk = disk.parent if (disk / "partition").exists() else disk
     for slot in disk.glob("device/enclosure_device:*/locate"):

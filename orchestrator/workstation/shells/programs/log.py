@@ -33,8 +33,8 @@ def _file_of(unit: str, entity: str) -> Path:
         return Path(f"/var/log/ceph/{fsid}/ceph-{entity}.log")
     if not shutil.which("ceph-conf"):
         return Path(f"/var/log/ceph/ceph-{entity}.log")
-    told = b"".join(_lines("ceph-conf", f"--name={entity}", "--lookup", "log_file")).strip()
-    return Path(os.fsdecode(told) or f"/var/log/ceph/ceph-{entity}.log")
+    configured = b"".join(_lines("ceph-conf", f"--name={entity}", "--lookup", "log_file")).strip()
+    return Path(os.fsdecode(configured) or f"/var/log/ceph/ceph-{entity}.log")
 
 
 def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
@@ -50,7 +50,10 @@ def _file_lines(file: Path, start: float, tail: int) -> Iterator[bytes]:
 
 
 def _stamped(lines: Iterable[bytes]) -> Iterator[tuple[bytes, bytes]]:
-    """Both sources use the local time. A line without a time belongs to the one before it."""
+    """Yield each line with its timestamp. A line without one gets that of the line before.
+
+    The journal and the log file both use the local time.
+    """
     stamp = b"1970-02"
     for line in lines:
         stamp = line[:_STAMP] if line[:4].isdigit() and line[10:11] == b"T" else stamp
@@ -69,7 +72,7 @@ def main(unit: str, entity: str, since: int, tail: int, follow: int) -> None:
     sys.stdout.flush()
     if follow:
         commands = ((*journal, "--follow", "--lines=0"), ("tail", "-F", "--lines=0", str(file)))
-        followers = [subprocess.Popen(one, stderr=subprocess.DEVNULL) for one in commands]
+        followers = [subprocess.Popen(command, stderr=subprocess.DEVNULL) for command in commands]
         sys.stdin.read()  # it ends with the connection, while a quiet log would never notice
         for follower in followers:
             follower.kill()

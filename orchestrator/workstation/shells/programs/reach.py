@@ -5,7 +5,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 
-def _is_silent(address: str) -> bool:
+def _is_unreachable(address: str) -> bool:
     try:
         socket.create_connection((address, 3300), 3).close()
     except OSError as error:
@@ -15,5 +15,5 @@ def _is_silent(address: str) -> bool:
 
 if __name__ == "__main__":
     with ThreadPoolExecutor(32) as pool:
-        silent = dict(zip(sys.argv[1:], pool.map(_is_silent, sys.argv[1:])))
+        silent = dict(zip(sys.argv[1:], pool.map(_is_unreachable, sys.argv[1:])))
     sys.stdout.write(", ".join(filter(silent.get, silent)))
