@@ -1,4 +1,4 @@
-"""Applies what a bucket can never lose again: its placement, its versions and its object lock.
+"""Applies the settings that a bucket keeps for ever: placement, versioning and object lock.
 
 `config` is the option of the module `ceph_bucket_claim`.
 """
@@ -24,7 +24,10 @@ _PLACE = {"bucketPlacement": "placement", "bucketStorageClass": "storage_class"}
 
 
 def create(store: Store, user: User, bucket: str, config: Config) -> None:
-    """Before the colon a constraint names a zone group. Without one, the gateway takes its own."""
+    """Create the bucket with the placement, storage class and object lock that `config` asks for.
+
+    A location constraint is `ZONEGROUP:PLACEMENT`. Without a zone group, the gateway uses its own.
+    """
     placement = config.get("bucketPlacement")
     constraint = f"<LocationConstraint>:{escape(placement or '')}</LocationConstraint>"
     body = _document("CreateBucketConfiguration", constraint) if placement else b""
@@ -38,7 +41,7 @@ def create(store: Store, user: User, bucket: str, config: Config) -> None:
 
 
 def check_place(store: Store, bucket: str, config: Config) -> None:
-    """Raise HostError if the existing bucket is not where the claim wants it."""
+    """Raise HostError if the bucket's placement or storage class differs from the OBC's."""
     asked = {key: config[key] for key in _PLACE if config.get(key)}
     place = store.placement(bucket) if asked else {}
     for key, name in asked.items():
@@ -52,7 +55,10 @@ def check_place(store: Store, bucket: str, config: Config) -> None:
 def protect(
     store: Store, user: User, bucket: str, config: Config, changed: Collection[str]
 ) -> None:
-    """Set versioning, object lock and the default retention. Only the last ends with its key."""
+    """Set versioning, object lock and the default retention.
+
+    Only the retention is cleared when its key is removed from the OBC.
+    """
     if BUCKET_VERSIONING in changed and (status := config.get(BUCKET_VERSIONING)):
         body = _document("VersioningConfiguration", f"<Status>{status}</Status>")
         store.s3(user).bucket("PUT", bucket, {"versioning": ""}, body)

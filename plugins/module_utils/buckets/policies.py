@@ -51,7 +51,7 @@ def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
     If the policy already has a statement for this purpose, nothing changes. For example, a
     statement from Rook is kept, although it allows more actions than ours.
     """
-    if any(_is_grant(one, user) for one in _statements(policy)):
+    if any(_is_grant(statement, user) for statement in _statements(policy)):
         return policy
     statement = {
         "Sid": user,
@@ -64,7 +64,7 @@ def with_grant(policy: Policy, bucket: str, user: str) -> Policy:
 
 
 def without_grant(policy: Policy, user: str) -> Policy:
-    kept = [one for one in _statements(policy) if not _is_grant(one, user)]
+    kept = [statement for statement in _statements(policy) if not _is_grant(statement, user)]
     return policy if kept == _statements(policy) else {**policy, "Statement": kept}
 
 
@@ -78,11 +78,18 @@ def replaced(policy: Policy, text: str, guests: Collection[str] = ()) -> Policy:
     - The name is in `guests`. This is needed because `bucketOwner` allows any user name.
     """
     wanted = json.loads(text) if text else {"Version": "2012-10-17"}
-    own = _statements(wanted)
-    ids = [one.get("Sid") for one in own if isinstance(one, dict)]
-    named = ((str(one.get("Sid")), one) for one in _statements(policy))
-    grants = [one for name, one in named if name.startswith(OBC_USER_PREFIXES) or name in guests]
-    return {**wanted, "Statement": [*own, *(one for one in grants if one["Sid"] not in ids)]}
+    statements = _statements(wanted)
+    ids = [statement.get("Sid") for statement in statements if isinstance(statement, dict)]
+    named = ((str(statement.get("Sid")), statement) for statement in _statements(policy))
+    grants = [
+        statement
+        for name, statement in named
+        if name.startswith(OBC_USER_PREFIXES) or name in guests
+    ]
+    return {
+        **wanted,
+        "Statement": [*statements, *(grant for grant in grants if grant["Sid"] not in ids)],
+    }
 
 
 def update(owner: Client, bucket: str, change: Callable[[Policy], Policy]) -> bool:
@@ -112,5 +119,5 @@ def _is_grant(statement: Mapping[str, Any], user: str) -> bool:
 
 
 def _statements(policy: Mapping[str, Any]) -> list[Any]:
-    found = policy.get("Statement") or []
-    return list(found) if isinstance(found, list) else [found]
+    statements = policy.get("Statement") or []
+    return list(statements) if isinstance(statements, list) else [statements]

@@ -74,15 +74,15 @@ class Provisioning:
         The result is a pair of dicts. The first has the access key and the secret key. The second
         has the variables that are not secret, such as the bucket's name.
         """
-        found, owner = self.look()
-        changed = self._changed_keys(everything=found is None or owner is None)
+        existing_user, owner = self.look()
+        changed = self._changed_keys(everything=existing_user is None or owner is None)
         # If this run is interrupted, we do not know which values it has applied. So the digests of
         # the changed values stay empty until the end. The next run then applies or clears these
         # values.
         unsure = {**self._binding["config"], **dict.fromkeys(changed, "")}
         self._records.begin({**self._binding, "config": unsure})
-        user = self._with_key(found) if found else self._create_user()
-        has_grant = found and self._binding["ready"] and not self._entry.get("grant_again")
+        user = self._with_key(existing_user) if existing_user else self._create_user()
+        has_grant = existing_user and self._binding["ready"] and not self._entry.get("grant_again")
         if owner is None:
             lasting.create(self._store, user, self._bucket, self._entry["config"])
         elif owner != self._user and not has_grant:
@@ -96,9 +96,9 @@ class Provisioning:
         return [key for key in keys if everything or before.get(key) != after.get(key)]
 
     def _create_user(self) -> User:
-        most = _NO_BUCKETS if self._binding["granted"] else 1
+        max_buckets = _NO_BUCKETS if self._binding["granted"] else 1
         named = (f"--uid={self._user}", f"--display-name={self._user}")
-        output = self._store.change("user", "create", *named, f"--max-buckets={most}")
+        output = self._store.change("user", "create", *named, f"--max-buckets={max_buckets}")
         return dict(object_stores.parse_json(output))
 
     def _with_key(self, user: User) -> User:
@@ -109,15 +109,18 @@ class Provisioning:
         return user
 
     def _grant(self, owner: str) -> None:
-        found = self._store.user(owner)
-        if found is None:
+        owner_info = self._store.user(owner)
+        if owner_info is None:
             raise HostError(f"bucket {self._bucket} belongs to no user who could grant access")
         change = partial(policies.with_grant, bucket=self._bucket, user=self._user)
-        if policies.update(self._store.s3(found), self._bucket, change):
+        if policies.update(self._store.s3(owner_info), self._bucket, change):
             self._store.note(f"grant {self._user} access to bucket {self._bucket}")
 
     def _configure(self, user: User, changed: Collection[str]) -> None:
-        """What the gateway may refuse comes before what cannot be undone, and quotas come last."""
+        """Apply the changed settings.
+
+        What the gateway may refuse comes before what cannot be undone. Quotas come last.
+        """
         if not self._binding["granted"]:
             with ExitStack() as undo:
                 if "bucketPolicy" in changed:
@@ -157,8 +160,8 @@ class Provisioning:
 
     def _finish(self, user: User) -> tuple[dict[str, str], dict[str, str]]:
         if not self._binding["host"]:
-            found = self._store.endpoint()
-            self._binding.update(host=found.host, port=str(found.port))
+            endpoint = self._store.endpoint()
+            self._binding.update(host=endpoint.host, port=str(endpoint.port))
         pair = access.keys_in(user)
         file = bucket_files.digest(self._binding, pair.access, pair.secret)
         done = {"ready": True, "config": self._entry["digests"], "file": file}

@@ -57,7 +57,10 @@ def _leave_bucket(
 
 
 def _remove_if_empty(store: Store, bucket: str) -> bool:
-    """The admin API refuses with an error. `radosgw-admin` refuses with the exit code 0."""
+    """Remove the bucket unless it has objects, and return whether it is gone.
+
+    If it has objects, the admin API returns an error, but `radosgw-admin` exits with 0.
+    """
     try:
         store.change("bucket", "rm", f"--bucket={bucket}")
     except S3Error as error:
@@ -67,10 +70,10 @@ def _remove_if_empty(store: Store, bucket: str) -> bool:
 
 
 def _revoke(store: Store, bucket: str, owner: str, user: str) -> None:
-    found = store.user(owner)
-    if not found or not found.get("keys"):
+    owner_info = store.user(owner)
+    if not owner_info or not owner_info.get("keys"):
         return  # nobody can edit the policy; without its user, the statement allows nothing
-    if policies.update(store.s3(found), bucket, partial(policies.without_grant, user=user)):
+    if policies.update(store.s3(owner_info), bucket, partial(policies.without_grant, user=user)):
         store.note(f"revoke the access of {user} to bucket {bucket}")
 
 

@@ -26,12 +26,12 @@ class Records:
     def __init__(self, ceph: CephClient, claim: str, binding: Mapping[str, Any]) -> None:
         self._ceph = ceph
         place = f"{claim.partition('/')[0]}/{binding['store']}/{binding['bucket']}"
-        self._own = f"{_CLAIMS}{claim}"
-        self._retained = f"{made_objects.PREFIX}RetainedBucket/{place}"
+        self._claim_key = f"{_CLAIMS}{claim}"
+        self._retained_key = f"{made_objects.PREFIX}RetainedBucket/{place}"
 
     def write(self, binding: Mapping[str, Any]) -> None:
-        if config_keys.get(self._ceph, self._own) != binding:
-            config_keys.put(self._ceph, self._own, binding)
+        if config_keys.get(self._ceph, self._claim_key) != binding:
+            config_keys.put(self._ceph, self._claim_key, binding)
 
     def begin(self, binding: Mapping[str, Any]) -> None:
         """Store the bucket and the S3 user of a bucket claim in Ceph's config-key store.
@@ -41,16 +41,20 @@ class Records:
         """
         self.write(binding)
         if not binding["granted"]:
-            self._ceph.command("config-key rm", key=self._retained)
+            self._ceph.command("config-key rm", key=self._retained_key)
 
     def retain(self, binding: Mapping[str, Any]) -> None:
-        config_keys.put(self._ceph, self._retained, binding)
+        config_keys.put(self._ceph, self._retained_key, binding)
 
     def guests(self, store: str, bucket: str) -> set[str]:
         """Return the S3 users of the bucket claims that use this bucket but do not own it."""
         claims = map(json.loads, self._ceph.command("config-key dump", key=_CLAIMS).values())
-        granted = (one for one in claims if one["granted"])
-        return {one["user"] for one in granted if (one["store"], one["bucket"]) == (store, bucket)}
+        granted = (binding for binding in claims if binding["granted"])
+        return {
+            binding["user"]
+            for binding in granted
+            if (binding["store"], binding["bucket"]) == (store, bucket)
+        }
 
     def delete(self) -> None:
-        self._ceph.command("config-key rm", key=self._own)
+        self._ceph.command("config-key rm", key=self._claim_key)

@@ -45,7 +45,7 @@ class Store:
         """
         if not self._exists:
             zone = self._location.get("zone") or self.name
-            pools = {one["pool_name"] for one in self._ceph.command("osd dump")["pools"]}
+            pools = {pool["pool_name"] for pool in self._ceph.command("osd dump")["pools"]}
             self._exists = f"{zone}.rgw.meta" in pools or (
                 ".rgw.root" in pools and zone in (self._query("zone", "list").get("zones") or ())
             )
@@ -76,7 +76,7 @@ class Store:
             raise
 
     def lifecycle_digest(self, bucket: str) -> str:
-        """Return the digest that a look will see, or "" if the zone cannot be read."""
+        """Return the lifecycle's digest as fact gathering reports it, or "" if it is unreadable."""
         read = partial(_read_bucket, self._location.get("zone") or self.name, bucket)
         try:
             return str((self._ceph.call(read) or {}).get("lifecycle", ""))
@@ -87,10 +87,10 @@ class Store:
         return metadata.placement_rule(self._statistics(bucket)["placement_rule"])
 
     def has_object_lock(self, bucket: str, owner: Mapping[str, Any]) -> bool:
-        """Older releases of Ceph tell this only to the bucket's owner."""
-        told = self._statistics(bucket).get("object_lock_enabled")
-        if told is not None:
-            return bool(told)
+        """Return whether object lock is on. Older Ceph releases tell only the bucket's owner."""
+        lock_enabled = self._statistics(bucket).get("object_lock_enabled")
+        if lock_enabled is not None:
+            return bool(lock_enabled)
         try:
             self.s3(owner).bucket("GET", bucket, {"object-lock": ""})
         except client.S3Error as error:
