@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
     from types import TracebackType
 
-    _Order = tuple[str, str, bytes]
+    _EncodedCommand = tuple[str, str, bytes]
 
 _Answer = TypeVar("_Answer")
 
@@ -154,8 +154,8 @@ class CephClient:
 
         Raise CephError if the connection is lost. Then nobody knows which commands were executed.
         """
-        waves = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
-        return [answer for wave in waves for answer in self._send_batch(wave)]
+        batches = (commands[at : at + _AT_ONCE] for at in range(0, len(commands), _AT_ONCE))
+        return [answer for batch in batches for answer in self._send_batch(batch)]
 
     def call(self, work: Callable[[Any], Any], seconds: float = 0) -> Any:  # noqa: ANN401 - what `work` returns
         """Run `work` in a child process and return its result.
@@ -257,7 +257,7 @@ def _encode_command(
     inbuf: bytes = b"",
     target: str = "mon",
     **arguments: Any,  # noqa: ANN401 - each command has its own
-) -> _Order:
+) -> _EncodedCommand:
     return target, json.dumps({"prefix": prefix, "format": "json", **arguments}), inbuf
 
 
@@ -289,13 +289,13 @@ def _call(work: Callable[[Any], Any], settings: dict[str, Any]) -> Any:  # noqa:
         raise CephError(abs(getattr(error, "errno", 0) or errno.EIO), str(error)) from None
 
 
-def _execute_all(cluster: Any, commands: Sequence[_Order]) -> list[bytes | CephError]:  # noqa: ANN401
+def _execute_all(cluster: Any, commands: Sequence[_EncodedCommand]) -> list[bytes | CephError]:  # noqa: ANN401
     if len(commands) == 1:
         return [_execute_one(cluster, *commands[0])]
     from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few modules need it
 
     with ThreadPoolExecutor(len(commands)) as threads:
-        return list(threads.map(lambda order: _execute_one(cluster, *order), commands))
+        return list(threads.map(lambda command: _execute_one(cluster, *command), commands))
 
 
 def _execute_one(
@@ -347,9 +347,11 @@ def _explain_connect_error(error_number: int, text: str, settings: dict[str, Any
     if error_number == errno.ETIMEDOUT:
         return _timeout_message(settings["timeout"])
     if error_number == errno.ENOENT:
-        lack = _conf_problem(conf)
-        if lack:
-            return f"{conf} {lack}: copy the file from another host of the cluster, and run again"
+        problem = _conf_problem(conf)
+        if problem:
+            return (
+                f"{conf} {problem}: copy the file from another host of the cluster, and run again"
+            )
         return f"no key found for {name} (keyring of {conf}), or no mon_host in it: {text}"
     if error_number in (errno.EACCES, errno.EPERM):
         return f"the cluster refuses the key of {name}: {text}"

@@ -44,8 +44,8 @@ def newest_generation(entities: Iterable[str], base: str) -> str:
     For example, among `client.x`, `client.x.1` and `client.x.2`, the result is `client.x.2`.
     """
     return max(
-        (one for one in entities if _generation(one, base) >= 0),
-        key=lambda one: _generation(one, base),
+        (entity for entity in entities if _generation(entity, base) >= 0),
+        key=lambda entity: _generation(entity, base),
         default="",
     )
 
@@ -55,28 +55,28 @@ def next_generation(entity: str, base_name: str) -> str:
 
 
 def _generation(entity: str, base: str) -> int:
-    found = re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", entity)
-    return int(found[1] or 0) if found else -1
+    match = re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", entity)
+    return int(match[1] or 0) if match else -1
 
 
-def choose_entity_name(there: Mapping[str, str], user: Mapping[str, Any]) -> str:
+def choose_entity_name(existing_keys: Mapping[str, str], user: Mapping[str, Any]) -> str:
     """Return the cephx name to use for a user, such as `client.x.1` for `client.x`.
 
     Normally we choose the existing name with the highest number. If a different key type is needed,
     we choose the next number.
 
-    `there` is a dictionary of the existing cephx names and their keys.
+    `existing_keys` maps the existing cephx names to their keys.
     """
     base = str(user["entity"])
     if not user["generations"]:
         return base
-    found = newest_generation(there, base)
+    newest = newest_generation(existing_keys, base)
     least = user.get("least_generation", 0)
-    if least and _generation(found, base) < least:
+    if least and _generation(newest, base) < least:
         return f"{base}.{least}"
     wanted = user["key_type"] if user["renewed"] else ""
-    wrong = bool(found and wanted) and type_of(there[found]) not in ("", wanted)
-    return next_generation(found, base) if wrong else found or base
+    wrong = bool(newest and wanted) and type_of(existing_keys[newest]) not in ("", wanted)
+    return next_generation(newest, base) if wrong else newest or base
 
 
 def accepted_types(monmap: Mapping[str, Any]) -> list[str]:
@@ -84,13 +84,13 @@ def accepted_types(monmap: Mapping[str, Any]) -> list[str]:
 
     The list is empty on a release of Ceph that has only one type.
     """
-    return [str(one["name"]) for one in monmap.get("auth_allowed_ciphers") or ()]
+    return [str(cipher["name"]) for cipher in monmap.get("auth_allowed_ciphers") or ()]
 
 
 def read_all_keys(client: CephClient) -> dict[str, str]:
     """Return the keys of all users, including the mons' key."""
     listed = [*client.command("auth ls")["auth_dump"], *client.command("auth get", entity=_MONS)]
-    return {str(one["entity"]): str(one["key"]) for one in listed}
+    return {str(user["entity"]): str(user["key"]) for user in listed}
 
 
 def types_to_accept(
@@ -102,11 +102,17 @@ def types_to_accept(
     its users, such as the admin or an OSD. The argument `existing_keys` maps existing users
     to their keys.
     """
-    now = accepted_types(monmap)
+    accepted = accepted_types(monmap)
     used = {type_of(key) for key in existing_keys.values()}
-    own = (monmap.get(f"auth_{one}_cipher") or {} for one in ("service", "preferred"))
-    used |= {str(one.get("name") or "") for one in own}
-    return [one for one in TYPES.values() if one in wanted_types or (one in now and one in used)]
+    mon_ciphers = (
+        monmap.get(f"auth_{purpose}_cipher") or {} for purpose in ("service", "preferred")
+    )
+    used |= {str(cipher.get("name") or "") for cipher in mon_ciphers}
+    return [
+        key_type
+        for key_type in TYPES.values()
+        if key_type in wanted_types or (key_type in accepted and key_type in used)
+    ]
 
 
 def with_retries(command: Callable[[], Any]) -> Any:  # noqa: ANN401 - Ceph's answer

@@ -24,7 +24,7 @@ _MAJOR = re.compile(r"ceph version (17|18)\.")
 
 def read_options(client: CephClient) -> list[dict[str, Any]]:
     dump: list[dict[str, Any]] = client.command(COMMAND)
-    if any(_is_mgr_module_option(one) for one in dump) and _may_shorten_names(client):
+    if any(_is_mgr_module_option(option) for option in dump) and _may_shorten_names(client):
         return restore_full_names(dump, client.command("config-key dump", key=_STORED + _MODULES))
     return dump
 
@@ -40,7 +40,7 @@ def restore_full_names(
         {"section": _SECTION, "mask": "", "name": key[len(_STORED) :], "value": value}
         for key, value in sorted(config_key_dump.items())
     ]
-    return [one for one in dump if not _is_mgr_module_option(one)] + modules
+    return [option for option in dump if not _is_mgr_module_option(option)] + modules
 
 
 def _is_mgr_module_option(option: Mapping[str, Any]) -> bool:

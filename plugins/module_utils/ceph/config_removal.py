@@ -1,6 +1,7 @@
 """Removes an option so that running mgrs notice.
 
-A mgr hears only of the modules' options that are set. It keeps a removed value until it restarts.
+A mgr is notified only when a module's option is set, and keeps a removed value until it restarts.
+So the option is first set to its default, and then removed.
 """
 
 from __future__ import annotations

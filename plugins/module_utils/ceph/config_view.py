@@ -27,7 +27,7 @@ def describe_settings(
     A value also counts as secret if `secrets` has its digest, or its `SECTION/NAME`.
     """
     names = owned.Owned(ownership_record).secret_names()
-    return [_describe_setting(one, names, secrets) for one in dump]
+    return [_describe_setting(setting, names, secrets) for setting in dump]
 
 
 def _describe_setting(

@@ -1,7 +1,8 @@
 """Reads the binary form in which Ceph stores its structures in RADOS objects.
 
 A structure begins with its version, the oldest version that a reader must know, and its length.
-Releases only add fields at the end. If one does more, it raises the second number, and we refuse.
+Releases only add fields at the end. After any other change, Ceph raises the second number
+(`struct_compat`), and we refuse to read the structure.
 """
 
 from __future__ import annotations

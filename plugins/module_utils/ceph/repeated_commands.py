@@ -2,7 +2,7 @@
 
 librados sends a command again if a mon election or a new mgr cuts off the answer. Most commands
 then succeed a second time. Those in this file are refused, because their work is done already.
-For each of them, a function looks whether the wanted state is there.
+For each of them, a function checks whether Ceph has the desired state.
 """
 
 from __future__ import annotations
