@@ -61,8 +61,8 @@ def login(client: CephClient) -> dict[str, str]:
 def _store_options(client: CephClient, options: Mapping[str, Mapping[str, str]]) -> None:
     commands = [
         ("config set", {"who": who, "name": name, "value": value})
-        for who, own in options.items()
-        for name, value in own.items()
+        for who, section_options in options.items()
+        for name, value in section_options.items()
     ]
     for answer in client.together(commands):
         # The mons refuse an option that is obsolete, or that works only in a file.
@@ -74,9 +74,9 @@ def _set_image(client: CephClient) -> None:
     stored = host_image.record()
     same = (host_image.name(), *stored.get("aliases", ()))
     present = {
-        one["section"]: one["value"]
-        for one in client.command("config dump")
-        if one["name"] == _IMAGE
+        option["section"]: option["value"]
+        for option in client.command("config dump")
+        if option["name"] == _IMAGE
     }
     for who, image in {"global": "", **present}.items():
         if image not in same and (
@@ -86,7 +86,10 @@ def _set_image(client: CephClient) -> None:
 
 
 def _forget_former_hosts(client: CephClient, hosts: Mapping[str, Any]) -> None:
-    """`orch host rm --offline` would purge the OSDs whose numbers such a host once had."""
+    """Remove the hosts that have left the cluster from cephadm's stored inventory.
+
+    `orch host rm --offline` is not used: it would purge the OSDs whose ids such a host once had.
+    """
     keys = state.stored(client)
     known = state.document(keys, "inventory")
     names = _as_known(known, hosts).values()
@@ -111,42 +114,46 @@ def resume(client: CephClient, given: Mapping[str, Any]) -> list[str]:
         for name, host in given["hosts"].items()
         for action in _add_host(client, names[name], host, known)
     ]
-    wanted = {(names[host], name) for host, own in given["daemons"].items() for name in own}
+    wanted = {(names[host], name) for host, daemons in given["daemons"].items() for name in daemons}
     take_over.wait(given, lambda fresh: _difference(fresh, wanted))
-    found = intents.read_all(client).get(CEPHADM_INTENT, {})
-    seen = [one for one in orch(client, "ps") if one["daemon_type"] != "agent"]
+    takeover = intents.read_all(client).get(CEPHADM_INTENT, {})
+    daemons = [daemon for daemon in orch(client, "ps") if daemon["daemon_type"] != "agent"]
     present = state.specs(keys)
-    for name, spec in _changed_specs(seen, present, given):
+    for name, spec in _changed_specs(daemons, present, given):
         orch(client, "apply", inbuf=json.dumps(spec).encode(), format="plain")
         actions.append(f"ceph orch apply: {name}")
     for name in sorted(
-        {*given["changed_services"]} & present.keys() - {one["service_name"] for one in seen}
+        {*given["changed_services"]}
+        & present.keys() - {daemon["service_name"] for daemon in daemons}
     ):
         orch(client, "rm", service_name=name)
-    if not found and not state.document(keys, "client_keyrings"):
+    if not takeover and not state.document(keys, "client_keyrings"):
         orch(client, "client-keyring set", entity="client.admin", placement="label:_admin")
     _clear_strays(client)
-    if not found.get("paused"):
+    if not takeover.get("paused"):
         orch(client, "resume")
-    return [*actions, *["ceph orch resume"] * (not found.get("paused"))]
+    return [*actions, *["ceph orch resume"] * (not takeover.get("paused"))]
 
 
 def _clear_strays(client: CephClient) -> None:
-    """Cephadm has warned of the hosts that it lacked, and would look again only in half an hour."""
+    """Make cephadm check for stray hosts and daemons now, so that its outdated warnings clear.
 
-    def look() -> readiness.Look:
+    By itself it would check again only in half an hour.
+    """
+
+    def probe() -> readiness.Look:
         codes = [
-            one for one in client.command("health")["checks"] if one.startswith("CEPHADM_STRAY")
+            code for code in client.command("health")["checks"] if code.startswith("CEPHADM_STRAY")
         ]
         orch(client, "ps", refresh=bool(codes))
         time.sleep(_REFRESH_SECONDS * bool(codes))
         return readiness.Look(codes, {})
 
     name = f"{state.PREFIX}stray_daemon_check_interval"
-    if look().missing and all(one["name"] != name for one in client.command("config dump")):
-        with suppress(CephError):  # older releases lack the option, and look at each turn
+    if probe().missing and all(option["name"] != name for option in client.command("config dump")):
+        with suppress(CephError):  # older releases lack the option, and check in each loop
             client.command("config set", who="mgr", name=name, value="1")
-            readiness.wait_until_ready(look, 60)
+            readiness.wait_until_ready(probe, 60)
         config_removal.remove(client, "mgr", name)
 
 
@@ -168,24 +175,25 @@ def _add_host(
 
 
 def _difference(client: CephClient, wanted: set[tuple[str, str]]) -> str:
-    seen = {(one["hostname"], one["daemon_name"]) for one in orch(client, "ps")}
-    if seen == wanted:
+    reported = {(daemon["hostname"], daemon["daemon_name"]) for daemon in orch(client, "ps")}
+    if reported == wanted:
         return ""
     orch(client, "ps", refresh=True)
     time.sleep(_REFRESH_SECONDS)
-    names = ", ".join(f"{name} on {host}" for host, name in sorted(seen ^ wanted)[:8])
+    names = ", ".join(f"{name} on {host}" for host, name in sorted(reported ^ wanted)[:8])
     return f"cephadm stays paused, because `ceph orch ps` is wrong about {names}"
 
 
 def _changed_specs(
-    seen: list[dict[str, Any]], present: Mapping[str, Any], given: Mapping[str, Any]
+    daemons: list[dict[str, Any]], present: Mapping[str, Any], given: Mapping[str, Any]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
-    """Cephadm neither removes, adds nor reconfigures the daemons of an unmanaged spec.
+    """Yield the name and the spec of each service that must be applied, always as unmanaged.
 
-    That shields the OSDs: in some releases, reconfiguring restarts them all after a mon has moved.
+    Cephadm neither removes, adds nor reconfigures the daemons of an unmanaged spec.
+    That protects the OSDs: in some releases, reconfiguring restarts them all after a mon has moved.
     """
     hosts: dict[str, set[str]] = {name: set() for name in present if name.startswith("osd")}
-    for daemon in seen:
+    for daemon in daemons:
         hosts.setdefault(daemon["service_name"], set()).add(daemon["hostname"])
     for name, places in sorted(hosts.items()):
         kind, __, service_id = name.partition(".")

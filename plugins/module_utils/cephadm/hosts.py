@@ -23,13 +23,17 @@ _ONLY_FOR_FILES = ("keyring", "admin_socket", "public_addrv", "mon_initial_membe
 
 def file_options() -> dict[str, dict[str, str]]:
     """Return the options that daemons would lose when cephadm writes their `config` anew."""
-    text, found = layout.text_of(layout.CONF), {}
+    text, options = layout.text_of(layout.CONF), {}
     for place in layout.with_folders():
         entity = daemon_types.by_name(place.type).entity(place.id)
-        had = "" if container_unit.is_ours(place) else conf_record.revert_our_lines(text)
-        now, before = (container_confs.options_for(entity, one).items() for one in (text, had))
-        found[entity] = {name: value for name, value in now - before if name not in _ONLY_FOR_FILES}
-    return found
+        original = "" if container_unit.is_ours(place) else conf_record.revert_our_lines(text)
+        now, before = (
+            container_confs.options_for(entity, conf).items() for conf in (text, original)
+        )
+        options[entity] = {
+            name: value for name, value in now - before if name not in _ONLY_FOR_FILES
+        }
+    return options
 
 
 def name_services(services: Mapping[str, str]) -> list[str]:
@@ -55,11 +59,11 @@ def authorize(user: str, key: str) -> list[str]:
         return []
     if path.parent.is_symlink() or path.is_symlink():  # root must not follow a user's link
         raise HostError(f"{path} is behind a link; add the key of `ceph cephadm get-pub-key` to it")
-    new = [one for one in (path.parent, path) if not one.exists()]
+    new = [entry for entry in (path.parent, path) if not entry.exists()]
     path.parent.mkdir(mode=0o700, exist_ok=True)
     managed_file.write(
         ManagedFile(str(path), f"{text.rstrip()}\n{key.strip()}\n".lstrip(), 0o600, keep=True)
     )
-    for one in new:
-        os.chown(one, account.pw_uid, account.pw_gid, follow_symlinks=False)
+    for new_path in new:
+        os.chown(new_path, account.pw_uid, account.pw_gid, follow_symlinks=False)
     return [f"add cephadm's key to {path}"]

@@ -27,7 +27,11 @@ _SECONDS = 30.0
 
 
 def _servers() -> list[layout.Place]:
-    return [one for one in layout.containers() if one.type == "prometheus" and _conf(one).exists()]
+    return [
+        daemon
+        for daemon in layout.containers()
+        if daemon.type == "prometheus" and _conf(daemon).exists()
+    ]
 
 
 def _conf(server: layout.Place) -> Path:
@@ -41,7 +45,11 @@ def _targets(server: layout.Place, service: str) -> Path:
 def facts() -> dict[str, Any]:
     for server in _servers():
         if text := layout.text_of(_targets(server, _MGRS)):
-            return {"scraped_mgrs": [one for group in json.loads(text) for one in group["targets"]]}
+            return {
+                "scraped_mgrs": [
+                    target for group in json.loads(text) for target in group["targets"]
+                ]
+            }
     return {}
 
 
@@ -51,7 +59,8 @@ def pin(mgrs: Sequence[str], active: str) -> list[str]:
     for server in _servers():
         old = layout.text_of(_conf(server))
         texts = {
-            _targets(server, one[3]): _ask(one[2], active) for one in _ASKS_MODULE.finditer(old)
+            _targets(server, match[3]): _ask(match[2], active)
+            for match in _ASKS_MODULE.finditer(old)
         }
         if texts:
             texts[_conf(server).with_suffix(".cephadm")] = old

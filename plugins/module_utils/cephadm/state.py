@@ -29,13 +29,16 @@ def is_on(mgr_dump: Mapping[str, Any] | None) -> bool:
 
 
 def stored(client: CephClient) -> dict[str, str]:
-    """Return all its keys. Many hold secrets."""
+    """Return all of cephadm's entries in the config-key store. Many contain secrets."""
     dump = client.command("config-key dump", key=PREFIX)
     return {key.removeprefix(PREFIX): text for key, text in dump.items()}
 
 
 def current(client: CephClient) -> dict[str, str]:
-    """Like `stored`. The module stores a removal of OSDs only at its next turn, so it is asked."""
+    """Return cephadm's entries like `stored`, but with the current queue of OSD removals.
+
+    The module stores that queue only in its next loop, so we ask the module for it.
+    """
     keys = stored(client)
     with suppress(CephError):
         if client.command("mgr stat")["available"]:
@@ -54,7 +57,7 @@ def specs(keys: Mapping[str, str]) -> dict[str, dict[str, Any]]:
 
 
 def describe(client: CephClient) -> dict[str, Any]:
-    """Return the hosts and services. Of their settings only the names, as values may be secret."""
+    """Return cephadm's hosts and services. The values of settings may be secret: leave them out."""
     keys = current(client)
     hosts = document(keys, "inventory")
     return {
@@ -89,8 +92,8 @@ def obstacles(keys: Mapping[str, str], options: Sequence[Mapping[str, Any]]) -> 
     for name, host in document(keys, "inventory").items():
         if host.get("status") == "maintenance":
             yield f"{name} is in maintenance; run `ceph orch host maintenance exit {quote(name)}`"
-        due = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
-        for daemon, action in due.items():
+        scheduled = document(keys, f"host.{name}").get("scheduled_daemon_actions") or {}
+        for daemon, action in scheduled.items():
             yield f"{daemon} waits for its {action}; wait, after `ceph orch resume` if it is paused"
     yield from _needs_of_module(options)
 

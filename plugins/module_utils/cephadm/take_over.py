@@ -24,22 +24,27 @@ def pause(client: CephClient, given: Mapping[str, Any]) -> list[str]:
     if not state.is_on(client.command("mgr dump")):
         return []
     keys, options = state.current(client), client.command("config dump")
-    for why in state.obstacles(keys, options):
-        raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {why}")
+    if blocker := next(state.obstacles(keys, options), ""):
+        raise CephError(errno.EBUSY, f"cephadm keeps the cluster: {blocker}")
     if CEPHADM_INTENT not in intents.read_all(client):
         text = json.dumps({"config-key": keys, "config": options}, indent=1)
         managed_file.write(managed_file.ManagedFile(str(CEPHADM_STATE), text, 0o600))
-        found = {"paused": keys.get("pause") == "true", "daemons": without_osds(given["daemons"])}
-        intents.put(client, CEPHADM_INTENT, found)
-    if any((one["name"], one["value"]) == (state.BACKEND, state.MODULE) for one in options):
+        takeover = {
+            "paused": keys.get("pause") == "true",
+            "daemons": without_osds(given["daemons"]),
+        }
+        intents.put(client, CEPHADM_INTENT, takeover)
+    if any(
+        (option["name"], option["value"]) == (state.BACKEND, state.MODULE) for option in options
+    ):
         wait(given, lambda fresh: orch(fresh, "pause") and "")
     return [f"write {CEPHADM_STATE}", "ceph orch pause"]
 
 
 def without_osds(daemons: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:
     return {
-        host: {name: service for name, service in own.items() if not name.startswith("osd.")}
-        for host, own in daemons.items()
+        host: {name: service for name, service in services.items() if not name.startswith("osd.")}
+        for host, services in daemons.items()
     }
 
 
@@ -54,9 +59,9 @@ def disable(client: CephClient, given: Mapping[str, Any]) -> list[str]:
 
 
 def wait_for_new_mgrs(given: Mapping[str, Any], before: Mapping[str, Any]) -> None:
-    """After a change of modules, each mgr runs its program again in the same process."""
+    """Wait until all mgrs are back. They respawn after a module is enabled or disabled."""
 
-    def obstacle(client: CephClient) -> str:
+    def blocker(client: CephClient) -> str:
         now = client.command("mgr dump")
         is_back = now["available"] and now["active_gid"] != before["active_gid"]
         return (
@@ -65,21 +70,21 @@ def wait_for_new_mgrs(given: Mapping[str, Any], before: Mapping[str, Any]) -> No
             else "a mgr is not back"
         )
 
-    wait(given, obstacle)
+    wait(given, blocker)
 
 
 def orch(client: CephClient, words: str, **arguments: Any) -> Any:  # noqa: ANN401 - JSON
     return client.command(f"orch {words}", target="mgr", **arguments)
 
 
-def wait(given: Mapping[str, Any], obstacle: Callable[[CephClient], str]) -> None:
-    def look() -> readiness.Look:
+def wait(given: Mapping[str, Any], blocker: Callable[[CephClient], str]) -> None:
+    def probe() -> readiness.Look:
         try:
             with cluster.connect(given) as client:
-                why = obstacle(client)
+                why = blocker(client)
         except CephError as error:
             why = error.message
         return readiness.Look([why] if why else [], {})
 
-    for why in readiness.wait_until_ready(look, given["wait"])[0].missing:
-        raise CephError(errno.ETIMEDOUT, f"after {given['wait']:g} s: {why}")
+    if missing := readiness.wait_until_ready(probe, given["wait"])[0].missing:
+        raise CephError(errno.ETIMEDOUT, f"after {given['wait']:g} s: {missing[0]}")
