@@ -131,7 +131,9 @@ def pack(files: Mapping[str, bytes]) -> bytes:
 def from_text(text: str) -> dict[str, bytes]:
     """Return the files of a decrypted archive, which is given in base64."""
     with tarfile.open(fileobj=io.BytesIO(base64.b64decode(text))) as archive:
-        return {one.name: file.read() for one in archive if (file := archive.extractfile(one))}
+        return {
+            member.name: file.read() for member in archive if (file := archive.extractfile(member))
+        }
 
 
 def encrypt(archive: bytes, recipients: Sequence[str]) -> str:

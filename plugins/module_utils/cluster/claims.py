@@ -61,13 +61,13 @@ class Store(Protocol):
 def parse_claim(text: str) -> Claim | None:
     """Parse a lock request from JSON. Return None if the text is not a valid request."""
     try:
-        found = json.loads(text)
+        fields = json.loads(text)
         return Claim(
-            owner=str(found["owner"]),
-            id=str(found["id"]),
-            seconds=float(found["seconds"]),
-            expires=float(found["expires"]),
-            held=bool(found["held"]),
+            owner=str(fields["owner"]),
+            id=str(fields["id"]),
+            seconds=float(fields["seconds"]),
+            expires=float(fields["expires"]),
+            held=bool(fields["held"]),
         )
     except (ArithmeticError, ValueError, TypeError, KeyError):
         return None
@@ -88,8 +88,8 @@ def find_competing_claim(claims: Iterable[Claim], own_id: str, now: float) -> Cl
 
     If there are several, prefer a granted request, and then the request that expires last.
     """
-    others = [one for one in claims if one.id != own_id and seconds_left(one, now)]
-    return max(others, key=lambda one: (one.held, one.expires), default=None)
+    others = [claim for claim in claims if claim.id != own_id and seconds_left(claim, now)]
+    return max(others, key=lambda claim: (claim.held, claim.expires), default=None)
 
 
 def describe_claim(claim: Claim, now: float) -> dict[str, object]:
@@ -109,31 +109,33 @@ def acquire_lock(
     the lock at the same time, both wait for a short random time and try again.
     """
     for attempt in range(1, _TRIES + 1):
-        found = _try_acquire(store, own_claim, clock)
-        if found is None or found.held:
-            return found
+        rival = _try_acquire(store, own_claim, clock)
+        if rival is None or rival.held:
+            return rival
         sleep(random.uniform(0.1, 1.0) * attempt * _PAUSE_SECONDS)  # noqa: S311 - no secret
-    return found
+    return rival
 
 
 def _try_acquire(store: Store, own_claim: Claim, clock: Callable[[], float]) -> Claim | None:
-    seen = store.claims()
-    before = seen.get(own_claim.id)
-    held = before if before and before.held else None
-    found = _blocking_claim(seen, own_claim.id, clock(), held)
-    if found:
-        return found
-    store.put(_claim_with_expiry(own_claim, clock(), held=_is_lock_valid(held, clock())))
-    seen = store.claims()
-    found = _blocking_claim(seen, own_claim.id, clock(), held)
-    if found:
+    claims = store.claims()
+    before = claims.get(own_claim.id)
+    granted_claim = before if before and before.held else None
+    rival = _blocking_claim(claims, own_claim.id, clock(), granted_claim)
+    if rival:
+        return rival
+    store.put(
+        _claim_with_expiry(own_claim, clock(), granted=_is_lock_valid(granted_claim, clock()))
+    )
+    claims = store.claims()
+    rival = _blocking_claim(claims, own_claim.id, clock(), granted_claim)
+    if rival:
         store.remove(own_claim.id)
-        return found
-    if own_claim.id not in seen:
+        return rival
+    if own_claim.id not in claims:
         return _try_acquire(store, own_claim, clock)  # a rival has removed our claim as expired
-    if not seen[own_claim.id].held:
-        store.put(_claim_with_expiry(own_claim, clock(), held=True))
-    for other in seen.values():
+    if not claims[own_claim.id].held:
+        store.put(_claim_with_expiry(own_claim, clock(), granted=True))
+    for other in claims.values():
         if other.id != own_claim.id and not seconds_left(other, clock()):
             store.remove(other.id)
     return None
@@ -146,7 +148,9 @@ def _blocking_claim(
 
     If we already hold the lock (`granted_claim`), ignore the requests that are still pending.
     """
-    others = [one for one in claims.values() if one.held or not _is_lock_valid(granted_claim, now)]
+    others = [
+        claim for claim in claims.values() if claim.held or not _is_lock_valid(granted_claim, now)
+    ]
     return find_competing_claim(others, own_id, now)
 
 
@@ -162,6 +166,6 @@ def _is_lock_valid(granted_claim: Claim | None, now: float) -> bool:
     )
 
 
-def _claim_with_expiry(own_claim: Claim, now: float, *, held: bool) -> Claim:
-    seconds = own_claim.seconds if held else min(own_claim.seconds, _ASKING_SECONDS)
-    return replace(own_claim, seconds=seconds, expires=now + seconds, held=held)
+def _claim_with_expiry(own_claim: Claim, now: float, *, granted: bool) -> Claim:
+    seconds = own_claim.seconds if granted else min(own_claim.seconds, _ASKING_SECONDS)
+    return replace(own_claim, seconds=seconds, expires=now + seconds, held=granted)

@@ -46,11 +46,11 @@ def connect(parameters: Mapping[str, Any]) -> Iterator[CephClient]:
     layout.CALLER.fsid = parameters["fsid"]
     with ExitStack() as stack:
         client = _connect(stack, parameters["timeout"])
-        wanted, found = parameters["fsid"], fsid_of(client)
-        if wanted and wanted != found:
+        wanted, actual = parameters["fsid"], fsid_of(client)
+        if wanted and wanted != actual:
             raise CephError(
                 errno.EPERM,
-                f"this host's {CONF} leads to the cluster {found}, not to {wanted}: refused",
+                f"this host's {CONF} leads to the cluster {actual}, not to {wanted}: refused",
             )
         yield client
 
@@ -81,8 +81,8 @@ def lacks_connection_files() -> bool:
 
     This is normal before the first mon is created.
     """
-    own = os.environ.get("CEPH_CONF")
-    needed = [own] if own else [CONF, ADMIN_KEYRING]
+    custom_conf = os.environ.get("CEPH_CONF")
+    needed = [custom_conf] if custom_conf else [CONF, ADMIN_KEYRING]
     return not all(Path(path).exists() for path in needed)
 
 

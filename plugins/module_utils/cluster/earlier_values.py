@@ -57,12 +57,12 @@ def write(
     client: CephClient, before: Mapping[str, EarlierRecord], after: Mapping[str, EarlierRecord]
 ) -> None:
     """Store the records that have changed, all at the same time."""
-    due = [
+    commands = [
         ("config-key set", {"key": f"{PREFIX}{scope}", "inbuf": json.dumps(record).encode()})
         for scope, record in after.items()
         if record != before.get(scope, {})
     ]
-    for answer in client.together(due):
+    for answer in client.together(commands):
         if isinstance(answer, Exception):
             raise answer
 

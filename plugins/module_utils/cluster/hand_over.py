@@ -13,18 +13,21 @@ if TYPE_CHECKING:
 
 
 def commands(client: CephClient, leaving: Collection[str]) -> Iterator[Command]:
-    """A daemon without a standby stays active. Daemons that are failed come back as standbys."""
+    """Yield the commands that fail over the active mgr and MDS daemons among `leaving`.
+
+    A daemon without a standby stays active. Daemons that are failed come back as standbys.
+    """
     mgrs = client.command("mgr dump")
-    has_heir = any(f"mgr.{one['name']}" not in leaving for one in mgrs["standbys"])
-    if has_heir and f"mgr.{mgrs['active_name']}" in leaving:
+    has_standby = any(f"mgr.{mgr['name']}" not in leaving for mgr in mgrs["standbys"])
+    if has_standby and f"mgr.{mgrs['active_name']}" in leaving:
         yield Command("mgr fail", {"who": str(mgrs["active_gid"])})
     dump = client.command("fs dump")
-    spare = sum(f"mds.{one['name']}" not in leaving for one in dump["standbys"])
+    spare = sum(f"mds.{mds['name']}" not in leaving for mds in dump["standbys"])
     for filesystem in dump["filesystems"]:
         daemons = filesystem["mdsmap"]["info"].values()
-        staying = {one["rank"] for one in daemons if f"mds.{one['name']}" not in leaving}
-        for one in daemons:
-            is_due = one["state"] == "up:active" and f"mds.{one['name']}" in leaving
-            if is_due and (one["rank"] in staying or spare):
-                spare -= one["rank"] not in staying
-                yield Command("mds fail", {"role_or_gid": str(one["gid"])})
+        staying = {mds["rank"] for mds in daemons if f"mds.{mds['name']}" not in leaving}
+        for mds in daemons:
+            must_fail_over = mds["state"] == "up:active" and f"mds.{mds['name']}" in leaving
+            if must_fail_over and (mds["rank"] in staying or spare):
+                spare -= mds["rank"] not in staying
+                yield Command("mds fail", {"role_or_gid": str(mds["gid"])})

@@ -1,4 +1,4 @@
-"""Stores intents: descriptions of work that takes several runs, such as an OSD removal.
+"""Stores requests ("intents") for work that takes several runs, such as an OSD removal.
 
 Each intent is a JSON object in the mons' config-key store, with a name of the form
 "topic/name". Every workstation and the operator read the same store, so any of them can
@@ -31,7 +31,7 @@ def remove(client: CephClient, name: str) -> None:
 
 
 def lifetime(days: int) -> dict[str, Any]:
-    """Return the fields with which an intent ends by itself."""
+    """Return the fields that make a stored request expire after `days`."""
     return {
         "written": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()),
         "expires": int(time.time()) + days * 24 * 3600,
@@ -55,9 +55,9 @@ def dump(client: CephClient) -> Any:  # noqa: ANN401 - JSON
 
 
 def parse(dumped: Mapping[str, str]) -> dict[str, dict[str, Any]]:
-    """Parse the config-key entries about unfinished work (intents), and return them by name.
+    """Parse the stored requests in a config-key dump, and return them by name.
 
-    Those whose time is over are left out. Raise ValueError if a value is not a JSON object.
+    Expired requests are left out. Raise ValueError if a value is not a JSON object.
     """
     return {name: intent for name, intent in _parse_all(dumped).items() if not _has_expired(intent)}
 

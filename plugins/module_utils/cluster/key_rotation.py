@@ -56,8 +56,8 @@ def commit(client: CephClient, user: str, *, live: bool) -> None:
     If `live` is true, first send the new key to the user's running daemon.
     """
     if live:
-        found = client.command("auth get", entity=user)[0]
-        _hand_over(user, str(found.get("pending_key") or found["key"]))
+        auth_entry = client.command("auth get", entity=user)[0]
+        _hand_over(user, str(auth_entry.get("pending_key") or auth_entry["key"]))
     client.command("auth commit-pending", entity=user)
 
 
@@ -97,7 +97,7 @@ def close_groups(client: CephClient, groups: Mapping[str, Sequence[str]], genera
         if all(_is_done(records.get(prefix + name, {}), generation) for name in names):
             key = active_key(client, names[0]) if names else ""
             intents.put(client, f"keys/{group}", _status(client, generation, key))
-            for name in (one for one in records if one.startswith(prefix)):
+            for name in (entry for entry in records if entry.startswith(prefix)):
                 intents.remove(client, name)
 
 

@@ -76,8 +76,8 @@ class CephStore:
 def parse_claims(config_key_dump: Any) -> dict[str, Claim]:  # noqa: ANN401 - JSON
     """Parse the lock requests in the output of `ceph config-key dump`. Return them by id."""
     texts = config_key_dump if isinstance(config_key_dump, dict) else {}
-    found = [claims.parse_claim(str(text)) for text in texts.values()]
-    return {claim.id: claim for claim in found if claim}
+    parsed = [claims.parse_claim(str(text)) for text in texts.values()]
+    return {claim.id: claim for claim in parsed if claim}
 
 
 def describe_host_lock(now: float) -> dict[str, object] | None:
@@ -91,9 +91,9 @@ def describe_cluster_locks(config_key_dump: Any, now: float) -> list[dict[str, o
 
     There is at most one, unless the hosts' clocks are wrong.
     """
-    held = [
-        one
-        for one in parse_claims(config_key_dump).values()
-        if one.held and claims.seconds_left(one, now)
+    granted = [
+        claim
+        for claim in parse_claims(config_key_dump).values()
+        if claim.held and claims.seconds_left(claim, now)
     ]
-    return [claims.describe_claim(one, now) for one in held]
+    return [claims.describe_claim(claim, now) for claim in granted]

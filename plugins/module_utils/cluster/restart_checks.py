@@ -24,7 +24,7 @@ Of our daemon types, only these appear in the service map.
 
 
 def wait_until_stoppable(given: Mapping[str, Any], daemon: str) -> None:
-    """`given` has a module's options, with the seconds to `wait`."""
+    """Wait until the daemon may restart. The module option `wait` in `given` is the timeout."""
     _wait(given, f"{daemon} may not restart", lambda client: objection(client, daemon))
 
 
@@ -36,17 +36,17 @@ def wait_until_back(given: Mapping[str, Any], daemon: str, before: Iterable[str]
     _wait(given, f"{daemon} is not back after its restart", why_not)
 
 
-def _wait(given: Mapping[str, Any], failure: str, obstacle: Callable[[CephClient], str]) -> None:
+def _wait(given: Mapping[str, Any], failure: str, blocker: Callable[[CephClient], str]) -> None:
     """Repeat a check of the cluster until it succeeds. Raise CephError on timeout.
 
-    The check is `obstacle(client)`. It returns the reason to keep waiting, or "" on success.
+    The check is `blocker(client)`. It returns the reason to keep waiting, or "" on success.
     Each attempt uses a new connection, because a mon election may be in progress.
     """
 
     def ask() -> str:
         try:
             with cluster.connect(given) as client:
-                return obstacle(client)
+                return blocker(client)
         except CephError as error:
             return error.message
 
@@ -62,17 +62,22 @@ def objection(client: CephClient, daemon: str) -> str:
     if kind != "mon":
         return ""
     status = client.command("quorum_status")
-    members, quorum = {x["name"] for x in status["monmap"]["mons"]}, set(status["quorum_names"])
+    members, quorum = {mon["name"] for mon in status["monmap"]["mons"]}, set(status["quorum_names"])
     requests = intents.read_all(client).values()
-    promised = {
-        mon for x in requests if x.get("goal") == "maintenance" for mon in x.get("mons", ())
+    in_maintenance = {
+        mon
+        for request in requests
+        if request.get("goal") == "maintenance"
+        for mon in request.get("mons", ())
     }
-    if name not in quorum or 2 * len(quorum - promised - {name}) > len(members):
+    if name not in quorum or 2 * len(quorum - in_maintenance - {name}) > len(members):
         return ""
     if members - quorum:
         return f"mon.{min(members - quorum)} is out of quorum"
     return (
-        f"the host of mon.{min(promised & quorum)} is in maintenance" if promised & quorum else ""
+        f"the host of mon.{min(in_maintenance & quorum)} is in maintenance"
+        if in_maintenance & quorum
+        else ""
     )
 
 
@@ -83,9 +88,9 @@ def instances(client: CephClient, daemon: str) -> set[str]:
     """
     kind, name = daemon_types.of_entity(daemon)
     if kind.name in _SERVICES:
-        return {str(one) for one in _in_service_map(client, _SERVICES[kind.name], name)}
+        return {str(gid) for gid in _in_service_map(client, _SERVICES[kind.name], name)}
     finder = {"mon": _mon, "mgr": _mgr, "osd": _osd}[kind.name]
-    return {str(one) for one in finder(client, name)}
+    return {str(instance) for instance in finder(client, name)}
 
 
 def _mon(client: CephClient, name: str) -> list[object]:
@@ -96,16 +101,20 @@ def _mon(client: CephClient, name: str) -> list[object]:
 def _mgr(client: CephClient, name: str) -> list[object]:
     dump = client.command("mgr dump")
     active = [dump["active_gid"]] if dump["active_name"] == name else []
-    standbys = [one["gid"] for one in dump["standbys"] if one["name"] == name]
+    standbys = [mgr["gid"] for mgr in dump["standbys"] if mgr["name"] == name]
     return [*active, *standbys] if dump["available"] else []
 
 
 def _osd(client: CephClient, name: str) -> list[object]:
     osds = client.command("osd dump")["osds"]
-    return [one["up_from"] for one in osds if str(one["osd"]) == name and one["up"]]
+    return [osd["up_from"] for osd in osds if str(osd["osd"]) == name and osd["up"]]
 
 
 def _in_service_map(client: CephClient, service: str, name: str) -> list[object]:
     services = client.command("service dump", target="mgr")["services"]
     listed = services.get(service, {}).get("daemons", {}).values()
-    return [one["gid"] for one in listed if isinstance(one, dict) and one["metadata"]["id"] == name]
+    return [
+        daemon["gid"]
+        for daemon in listed
+        if isinstance(daemon, dict) and daemon["metadata"]["id"] == name
+    ]

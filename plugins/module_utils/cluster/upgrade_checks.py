@@ -46,8 +46,10 @@ def _has_version(client: CephClient, daemon: str, version: str) -> bool:
     if kind == "osd":
         listed = [client.command("osd metadata", id=int(name))]
     else:
-        listed = [one for one in client.command(f"{kind} metadata") if one["name"] == name]
-    versions = {one.get("ceph_version_short", "").partition("-")[0] for one in listed}
+        listed = [
+            metadata for metadata in client.command(f"{kind} metadata") if metadata["name"] == name
+        ]
+    versions = {metadata.get("ceph_version_short", "").partition("-")[0] for metadata in listed}
     return version.partition("-")[0] in versions
 
 

@@ -51,7 +51,10 @@ def _sessions(client: CephClient, clusters: Collection[str]) -> Iterator[tuple[i
 
 
 def _dead(client: CephClient, ids: set[int]) -> set[int]:
-    """Look twice, because a client that moves to another mon is connected to none."""
+    """Return those of the client `ids` that are connected to no mon.
+
+    Check twice, because a client that moves to another mon is briefly connected to none.
+    """
     quorum = client.command("quorum_status")
     mons = quorum["quorum_names"]
     if not ids or not (missing := ids - _connected(client, mons)):

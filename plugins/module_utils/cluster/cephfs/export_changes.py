@@ -41,7 +41,9 @@ class Exports:
         pools = {pool["poolname"]: pool["poolnum"] for pool in client.command("osd lspools")}
         self._pool = int(pools.get(ganesha_conf.POOL, 0))
         maps = client.command("fs dump")["filesystems"]
-        self._filesystems = {each["mdsmap"]["fs_name"]: int(each["id"]) for each in maps}
+        self._filesystems = {
+            filesystem["mdsmap"]["fs_name"]: int(filesystem["id"]) for filesystem in maps
+        }
         self._records = made_objects.parse_records(made_objects.dump_records(client))
         self._in_pool, self._in_mgr = self._read_pool(), self._ask_mgr()
         self._last_id = max(self._ids(), default=0)
@@ -78,10 +80,10 @@ class Exports:
         stored = self._in_pool.get(path)
         differing = exports.differences(stored, wanted) if stored else []
         name = f"{self._cluster}{path}"
-        record = made_objects.OwnerMark(
+        owner_mark = made_objects.OwnerMark(
             self._client, NFS_EXPORT, name, self._pool, check=self._check
         )
-        record.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
+        owner_mark.claim(exists=bool(stored), differences=[] if export["take_over"] else differing)
         stays = bool(stored and path in self._in_mgr and not exports.moves(stored, wanted))
         before, root = self._recorded_root(path), self._ensure_root(export, follow=stays)
         self._ensure_mount_points(path, {**self._in_mgr, path: wanted})
@@ -101,10 +103,13 @@ class Exports:
             self._apply({**self._in_mgr[path], "sectype": None, **wanted})
         root = root._replace(export_id=int(self._in_mgr[path]["export_id"]))
         self._write(ROOT, name, root.format())
-        record.write(export["record"])
+        owner_mark.write(export["record"])
 
     def _create(self, document: Export) -> None:
-        """Create an export. One with the same pseudo path goes, and comes back after a refusal."""
+        """Create an export.
+
+        An export with the same pseudo path is deleted first, and restored if Ceph refuses the new.
+        """
         former = self._in_mgr.get(document["pseudo"])
         if any(path.startswith(f"{document['pseudo']}/") for path in self._in_pool):
             self._ask_for_restart()  # in a running server, a new export hides those below it
@@ -232,11 +237,11 @@ class Exports:
         self._in_mgr[document["pseudo"]] = document
 
     def _delete(self, path: str) -> None:
-        rest = {other: export for other, export in self._in_mgr.items() if other != path}
-        self._ensure_mount_points(path, rest)
+        remaining = {other: export for other, export in self._in_mgr.items() if other != path}
+        self._ensure_mount_points(path, remaining)
         index = self._with_objects(methodcaller("prepare_removal", self._in_mgr[path]["export_id"]))
         self._send("nfs export rm", path, pseudo_path=path)
-        self._in_mgr = rest
+        self._in_mgr = remaining
         if len(index) > _MGR_READS:
             self._with_objects(methodcaller("mend_index", index))
 

@@ -27,12 +27,12 @@ _SECONDS_IN_OUTAGE = 3.0
 def query(client: CephClient, answers: Mapping[str, Any], seconds: float) -> dict[str, Any]:
     """Return the section `files`. `answers` has the results of earlier queries."""
     try:
-        return _Look(client, answers, seconds).section()
+        return _FactGatherer(client, answers, seconds).section()
     except (KeyError, TypeError, AttributeError):
         return {}  # the sections of these answers report the problem
 
 
-class _Look:
+class _FactGatherer:
     def __init__(self, client: CephClient, answers: Mapping[str, Any], seconds: float) -> None:
         self._client, self._answers = client, answers
         self._records = made_objects.parse_records(answers["made objects"])

@@ -22,16 +22,20 @@ _SURE = {"yes_i_really_mean_it": True}
 def describe_contents(client: CephClient, name: str) -> str:
     """List the subvolumes of a filesystem with their groups. Return "" if there are none."""
     volume: dict[str, Any] = {"target": "mgr", "vol_name": name}
-    listed = (str(one["name"]) for one in client.command("fs subvolumegroup ls", **volume))
-    groups = [one for one in listed if one not in _OWN_GROUPS]
-    found = {"": client.command("fs subvolume ls", **volume)}
+    listed = (str(group["name"]) for group in client.command("fs subvolumegroup ls", **volume))
+    groups = [group for group in listed if group not in _OWN_GROUPS]
+    by_group = {"": client.command("fs subvolume ls", **volume)}
     for group in groups:
-        found[group] = client.command("fs subvolume ls", **volume, group_name=group)
-    return ", ".join(_describe_subvolumes(group, held) for group, held in found.items() if held)
+        by_group[group] = client.command("fs subvolume ls", **volume, group_name=group)
+    return ", ".join(
+        _describe_subvolumes(group, subvolumes)
+        for group, subvolumes in by_group.items()
+        if subvolumes
+    )
 
 
 def _describe_subvolumes(group: str, subvolumes: Collection[Mapping[str, Any]]) -> str:
-    names = [str(one["name"]) for one in subvolumes]
+    names = [str(subvolume["name"]) for subvolume in subvolumes]
     more = ["…"] if len(names) > _NAMED else []
     place = f"in group {group}" if group else "outside of groups"
     return f"{pluralize(len(names), 'subvolume')} {place} ({' '.join([*names[:_NAMED], *more])})"

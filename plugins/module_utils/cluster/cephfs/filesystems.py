@@ -30,8 +30,12 @@ def filesystems(dump: Mapping[str, Any], osd_dump: Mapping[str, Any]) -> list[di
     pools = {int(pool["pool"]): str(pool["pool_name"]) for pool in osd_dump["pools"]}
     states = mds_states(dump)
     return [
-        {"id": int(one["id"]), **_filesystem(one["mdsmap"], pools), "mds_states": states}
-        for one in dump["filesystems"]
+        {
+            "id": int(filesystem["id"]),
+            **_filesystem(filesystem["mdsmap"], pools),
+            "mds_states": states,
+        }
+        for filesystem in dump["filesystems"]
     ]
 
 
@@ -53,7 +57,7 @@ def _filesystem(mdsmap: Mapping[str, Any], pools: Mapping[int, str]) -> dict[str
         "standby_replay": bool(int(mdsmap["flags"]) & _STANDBY_REPLAY),
         "standbys_wanted": int(mdsmap.get("standby_count_wanted") or 0),
         "ranks": len(mdsmap["in"]),
-        "active": sorted(str(one["name"]) for one in daemons if one["state"] == "up:active"),
+        "active": sorted(str(mds["name"]) for mds in daemons if mds["state"] == "up:active"),
         **({"reopened_by": reopen} if reopen else {}),
     }
 
@@ -68,9 +72,9 @@ def commands(wanted: Filesystem, existing: Filesystem | None) -> Iterator[Comman
         yield Command("fs flag set", {"flag_name": "enable_multiple", "val": "true", **_SURE})
         new = {"fs_name": name, "metadata": wanted["metadata_pool"], "data": pools[0]}
         yield Command("fs new", new)
-    there = existing["data_pools"] if existing else pools[:1]
+    attached = existing["data_pools"] if existing else pools[:1]
     for pool in pools:
-        if pool not in there:
+        if pool not in attached:
             yield Command("fs add_data_pool", {"fs_name": name, "pool": pool})
     for variable, value in _settings_to_change(wanted, existing or {}):
         sure = _SURE if variable == "max_mds" and wanted.get("confirm_max_mds") else {}
@@ -97,9 +101,9 @@ def not_ready_reason(wanted: Filesystem, existing: Filesystem | None) -> str:
     """
     if existing is None:
         return "it is not there"
-    active, ranks, most = len(existing["active"]), int(existing["ranks"]), int(wanted["max_mds"])
-    if ranks > most:
+    active, ranks, goal = len(existing["active"]), int(existing["ranks"]), int(wanted["max_mds"])
+    if ranks > goal:
         return (
-            f"{pluralize(ranks - most, 'MDS still gives up its', 'MDS still give up their')} part"
+            f"{pluralize(ranks - goal, 'MDS still gives up its', 'MDS still give up their')} part"
         )
-    return "" if active >= most else f"{active} of {most} MDS are active"
+    return "" if active >= goal else f"{active} of {goal} MDS are active"

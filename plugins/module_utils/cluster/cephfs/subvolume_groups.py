@@ -24,8 +24,8 @@ def quota_bytes(existing: Mapping[str, Any] | None) -> int | None:
     """
     if existing is None:
         return None
-    most = existing.get("bytes_quota")
-    return most if isinstance(most, int) else 0
+    quota = existing.get("bytes_quota")
+    return quota if isinstance(quota, int) else 0
 
 
 def differences(group: Mapping[str, Any], existing: Mapping[str, Any]) -> Iterator[str]:
@@ -57,9 +57,9 @@ def commands(group: Mapping[str, Any], existing: Mapping[str, Any] | None) -> It
     yield Command(_PIN, {**place, "pin_type": group["pinning"], "pin_setting": group["pinned"]})
     if existing is None:
         return
-    for way, value in _UNPINNED.items() if group["exact"] else ():
-        if way != group["pinning"]:
-            yield Command(_PIN, {**place, "pin_type": way, "pin_setting": value})
+    for pin_type, value in _UNPINNED.items() if group["exact"] else ():
+        if pin_type != group["pinning"]:
+            yield Command(_PIN, {**place, "pin_type": pin_type, "pin_setting": value})
     if group["size"] != quota_bytes(existing) and (group["size"] or group["exact"]):
         limit = {"new_size": str(group["size"] or "infinite"), "no_shrink": bool(group["size"])}
         yield Command("fs subvolumegroup resize", {**place, **limit})

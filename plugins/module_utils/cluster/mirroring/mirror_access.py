@@ -89,7 +89,7 @@ def mounted(connection: Any, filesystem: str) -> Iterator[Any]:  # noqa: ANN401 
 
 
 def peer_filesystem(connection: Any, name: str) -> dict[str, Any]:  # noqa: ANN401 - no types
-    """Return the entry in the peer's `fs dump`. Raise PeerError unless it can be mounted."""
+    """Return the filesystem from the peer's `fs dump`. Raise PeerError if it cannot be mounted."""
     command = json.dumps({"prefix": "fs dump", "format": "json"})
     failed, output, _why = connection.mon_command(command, b"")
     for filesystem in () if failed else json.loads(output)["filesystems"]:

@@ -1,7 +1,7 @@
 """Finds out which copies of images and directories have arrived, and whether peers accept us.
 
-The daemons do not tell that. They keep working with a revoked key until they restart, and wait
-silently for a peer that is off. So the peer is asked, with the key that the daemons would use.
+The mirror daemons do not report that. They keep working with a revoked key until they restart, and
+wait silently for a peer that is off. So we ask the peer, with the key that the daemons would use.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     Probe = Callable[[], Entry]
 
 SILENT, UNMARKED = "silent", "unmarked"
-_SECONDS, _KNOCK_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
+_SECONDS, _CONNECT_SECONDS, _LIFE_SECONDS = 5.0, 1.5, 60
 _STATES = (
     "unknown",
     "error",
@@ -72,7 +72,7 @@ def _or_problem(probe: Probe) -> Entry:
 
 def pools_at_peer(access: Entry, pools: Sequence[str]) -> Entry:
     """Return `each`, which maps a pool to its problem at the peer, or to {}."""
-    with mirror_access.peer_cluster(access, _KNOCK_SECONDS) as peer:
+    with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
 
         def try_pool(name: str) -> Entry:
             with mirror_access.peer_pool(peer, name):
@@ -99,7 +99,7 @@ def images(places: Sequence[str]) -> Entry:
 
 
 def group_images(statuses: Sequence[Entry]) -> list[Entry]:
-    """Return one image for each pair of states, here and at a peer: that with the oldest copy."""
+    """Group the images by their local and remote state, and return the oldest copy of each."""
     rows = [
         {
             "name": image["name"],
@@ -120,7 +120,10 @@ def _state(site: Entry) -> str:
 
 
 def _copied(site: Entry) -> str:
-    """Ceph has the progress only as JSON behind the state: `replaying, {...}`."""
+    """Return the time up to which the image is copied, or "" if that is unknown.
+
+    Ceph reports the progress only as JSON in the description: `replaying, {...}`.
+    """
     with suppress(ValueError, KeyError, TypeError):
         progress = json.loads(site["description"].partition(", ")[2])
         if "local_snapshot_timestamp" in progress:
@@ -132,15 +135,15 @@ def _copied(site: Entry) -> str:
 
 def directories(filesystem: str, paths: Sequence[str], access: Entry) -> Entry:
     """Compare the snapshots of each directory with those at the peer."""
-    with mirror_access.peer_cluster(access, _KNOCK_SECONDS) as peer:
+    with mirror_access.peer_cluster(access, _CONNECT_SECONDS) as peer:
         mirror_access.peer_filesystem(peer, access["filesystem"])
         # One mount after the other: a peer that hangs must not keep ours open.
         with mirror_access.own_cluster() as here, mirror_access.mounted(here, filesystem) as files:
-            own = mirror_source.identity(here.get_fsid(), files.get_fscid())
+            own_identity = mirror_source.identity(here.get_fsid(), files.get_fscid())
             taken = {path: _snapshot_times(files, path) for path in paths}
             missing = [path for path in paths if not taken[path] and _lacks(files, path)]
         with mirror_access.mounted(peer, access["filesystem"]) as files:
-            if mirror_source.source_of(files) != own:
+            if mirror_source.source_of(files) != own_identity:
                 text = "the peer's filesystem was made anew, or is no longer the copy of this one"
                 raise mirror_access.PeerError(UNMARKED, text)
             copies = [_compare(files, path, taken[path]) for path in paths]

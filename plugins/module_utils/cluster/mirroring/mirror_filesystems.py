@@ -32,10 +32,14 @@ PEER_KEYS = "cephfs/mirror/peer"
 
 def peers_in(fs_dump: Entry, name: str) -> dict[str, Entry] | None:
     """Map the uuid of each peer to its description. Return None if mirroring is off."""
-    own = next(one for one in fs_dump["filesystems"] if one["mdsmap"]["fs_name"] == name)
-    if "mirror_info" not in own:
+    filesystem = next(
+        entry for entry in fs_dump["filesystems"] if entry["mdsmap"]["fs_name"] == name
+    )
+    if "mirror_info" not in filesystem:
         return None
-    return {uuid: one["remote"] for uuid, one in own["mirror_info"].get("peers", {}).items()}
+    return {
+        uuid: peer["remote"] for uuid, peer in filesystem["mirror_info"].get("peers", {}).items()
+    }
 
 
 def accesses(client: CephClient, name: str, peers: Mapping[str, Entry]) -> dict[str, Entry]:
@@ -107,7 +111,10 @@ class Mirroring:
         client.command("fs authorize", filesystem=self._name, entity=user, caps=["/", "rwps"])
 
     def _keep_directories(self, wanted: Sequence[str]) -> None:
-        """Add directories before others go. But Ceph refuses one that overlaps a mirrored one."""
+        """Make the mirrored directories match `wanted`.
+
+        New ones are added before old ones are removed, unless they overlap, which Ceph refuses.
+        """
         leaving = [path for path in self._record.listed("directories") if path not in wanted]
         late = [path for path in wanted if any(_are_nested(path, old) for old in leaving)]
         for path in (*(path for path in wanted if path not in late), *leaving, *late):
@@ -142,8 +149,8 @@ class _Peers(mirror_steps.Peers):
 
     def _by_site(self) -> dict[str, str]:
         return {
-            f"{one['client_name']}@{one['cluster_name']}/{one['fs_name']}": uuid
-            for uuid, one in self._listed().items()
+            f"{peer['client_name']}@{peer['cluster_name']}/{peer['fs_name']}": uuid
+            for uuid, peer in self._listed().items()
         }
 
     def try_token(self, token: Mapping[str, str]) -> None:
@@ -163,13 +170,16 @@ class _Peers(mirror_steps.Peers):
             ) from error
 
     def _stop_sending(self, uuid: str, access: Entry) -> None:
-        """Unlike the mgr's command, this works if the peer is off, new, or has locked us out."""
+        """Remove the peer through the mons, and try to remove our mark from its filesystem.
+
+        Unlike the mgr's command, this works if the peer is off, new, or has locked us out.
+        """
         client = self.session.client
         client.command("fs mirror peer_remove", fs_name=self.name, uuid=uuid)
         client.command("config-key rm", key=f"{PEER_KEYS}/{self.name}/{uuid}")
-        own = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
+        own_identity = mirror_source.identity(cluster.fsid_of(client), self.record.values["id"])
         with suppress(HostError):  # the peer's next source is told about a mark that stays
-            mirror_access.call(partial(mirror_source.unmark, own, access), _UNMARK_SECONDS)
+            mirror_access.call(partial(mirror_source.unmark, own_identity, access), _UNMARK_SECONDS)
 
     def add(self, wanted: Entry, token: Mapping[str, str]) -> str:
         """Add the peer that the token describes, and return the peer's uuid.

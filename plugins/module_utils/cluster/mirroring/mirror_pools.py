@@ -69,8 +69,10 @@ def differences(place: str, wanted: Entry, info: Entry) -> Iterator[str]:
 
 
 def _has_other_remote(place: str, wanted: Entry, info: Entry) -> bool:
-    found = info.get("remote_namespace", place.partition("/")[2])
-    return info["mode"] not in (DISABLED, INIT_ONLY) and found != wanted["remote_namespace"]
+    remote_namespace = info.get("remote_namespace", place.partition("/")[2])
+    return (
+        info["mode"] not in (DISABLED, INIT_ONLY) and remote_namespace != wanted["remote_namespace"]
+    )
 
 
 def own_schedules(place: str, listing: Entry) -> list[Entry]:
@@ -78,8 +80,8 @@ def own_schedules(place: str, listing: Entry) -> list[Entry]:
 
     `listing` comes from the mgr. It also contains the schedules of single images.
     """
-    own = (one for one in listing.values() if one["name"] == f"{place}/")
-    return [item for one in own for item in one["schedule"]]
+    levels = (level for level in listing.values() if level["name"] == f"{place}/")
+    return [schedule for level in levels for schedule in level["schedule"]]
 
 
 def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[Entry]:
@@ -88,8 +90,14 @@ def missing_schedules(wanted: Sequence[Entry], listed: Sequence[Entry]) -> list[
     Schedules are compared by their interval, and by whether they have a start time. The value
     of the start time is ignored, because its format differs between Ceph releases.
     """
-    there = {(_minutes(one["interval"]), bool(one.get("start_time"))) for one in listed}
-    return [one for one in wanted if (_minutes(one["interval"]), bool(one["start"])) not in there]
+    existing = {
+        (_minutes(schedule["interval"]), bool(schedule.get("start_time"))) for schedule in listed
+    }
+    return [
+        schedule
+        for schedule in wanted
+        if (_minutes(schedule["interval"]), bool(schedule["start"])) not in existing
+    ]
 
 
 def _minutes(interval: str) -> int:
@@ -125,7 +133,7 @@ class Mirroring:
         if differing:
             self._set_mode(wanted, stop_first=interrupts)
         self._add_schedules(wanted["schedules"], sure)
-        if leaving := [one for one in before if one not in wanted["schedules"]]:
+        if leaving := [schedule for schedule in before if schedule not in wanted["schedules"]]:
             self._remove_schedules(leaving)
             self._add_schedules(wanted["schedules"], ())  # removing 24h has also removed 1d
         self._record.finish(wanted)
@@ -161,7 +169,9 @@ class Mirroring:
     def _refuse_if_namespaces_are_mirrored(self) -> None:
         names = pool_removal.namespaces(self._place) if self._is_pool else ()
         mirrored = [
-            one for one in names if query(f"{self._place}/{one}", "info")["mode"] != DISABLED
+            namespace
+            for namespace in names
+            if query(f"{self._place}/{namespace}", "info")["mode"] != DISABLED
         ]
         if mirrored and not self._session.check:
             raise HostError(
@@ -169,9 +179,9 @@ class Mirroring:
             )
 
     def _remove_schedules(self, schedules: Sequence[Entry]) -> None:
-        for one in schedules:
+        for schedule in schedules:
             try:
-                self._tell("remove", one)
+                self._tell("remove", schedule)
             except CephError as error:  # noqa: PERF203 - each has its own answer
                 if error.errno != errno.EINVAL:  # what Ceph cannot read, it has never added
                     raise
@@ -179,12 +189,15 @@ class Mirroring:
     def _add_schedules(self, wanted: Sequence[Entry], added_before: Sequence[Entry]) -> None:
         listing = self._session.ask_mgr(f"{SCHEDULE} list", level_spec="") if wanted else {}
         missing = missing_schedules(wanted, own_schedules(self._place, listing))
-        for one in wanted:
-            if one in missing or one not in added_before:
-                self._tell("add", one)
+        for schedule in wanted:
+            if schedule in missing or schedule not in added_before:
+                self._tell("add", schedule)
 
     def _tell(self, verb: str, schedule: Entry) -> None:
-        """Ceph 21 refuses a time without a date. It gives stored ones the first day of 1970."""
+        """Add or remove a snapshot schedule.
+
+        Ceph 21 refuses a start time without a date, and dates the stored ones 1970-01-01.
+        """
         tell = partial(
             self._session.tell_mgr,
             f"{SCHEDULE} {verb}",
@@ -224,10 +237,10 @@ class _Peers(mirror_steps.Peers):
         The check is skipped if somebody else has already added a peer that sends images here.
         """
         ours = self.record.listed("peers")
-        known = {self.record.values.get("last_site"), *(one["site"] for one in ours)}
+        known = {self.record.values.get("last_site"), *(peer["site"] for peer in ours)}
         # A peer's daemon lists itself as tx-only. We receive nothing from such a peer yet.
-        sending = {one["uuid"] for one in self._listed() if one.get("direction") != "tx-only"}
-        if sites <= known or sending - {one["uuid"] for one in ours}:
+        sending = {peer["uuid"] for peer in self._listed() if peer.get("direction") != "tx-only"}
+        if sites <= known or sending - {peer["uuid"] for peer in ours}:
             return  # beside a peer of somebody else, Ceph imports only that peer's token
         if copy := next(_copies(self.name), None):
             raise HostError(
@@ -236,14 +249,17 @@ class _Peers(mirror_steps.Peers):
             )
 
     def uuids(self) -> list[str]:
-        return [str(one["uuid"]) for one in self._listed()]
+        return [str(peer["uuid"]) for peer in self._listed()]
 
     def usable_uuids(self) -> list[str]:
         return list(accesses(self.session.client, self.record.values["id"], self._listed()))
 
     def try_token(self, token: Mapping[str, str]) -> None:
-        own = {cluster.fsid_of(self.session.client), query(self.name, "info").get("site_name", "")}
-        mirror_access.call(partial(_try_token, self.name, token, own))
+        own_sites = {
+            cluster.fsid_of(self.session.client),
+            query(self.name, "info").get("site_name", ""),
+        }
+        mirror_access.call(partial(_try_token, self.name, token, own_sites))
 
     def _listed(self) -> list[Entry]:
         return list(query(self.name, "info").get("peers") or ())
@@ -276,7 +292,7 @@ class _Peers(mirror_steps.Peers):
 
 
 def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None:
-    """Make the checks of Ceph's import, which can only run after the old peer has gone."""
+    """Run the checks of Ceph's import early. The import needs the old peer to be removed first."""
     access = {**token, "user": f"client.{token['client_id']}"}
     with mirror_access.peer_cluster(access) as peer, mirror_access.peer_pool(peer, name) as pool:
         first = next(iter(mirror_access.binding("rbd").RBD().mirror_peer_list(pool)), None)
@@ -289,10 +305,10 @@ def _try_token(name: str, token: Mapping[str, str], own_sites: set[str]) -> None
 
 def _copies(pool: str) -> Iterator[str]:
     """Yield the images of a pool and its namespaces that are mirrored and not primary."""
-    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+    for place in (pool, *(f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool))):
         if query(place, "info")["mode"] not in (DISABLED, INIT_ONLY):
             listed = pool_removal.rbd("mirror", "pool", "status", "--verbose", place)["images"]
-            for image in (f"{place}/{one['name']}" for one in listed):
+            for image in (f"{place}/{status['name']}" for status in listed):
                 if not pool_removal.rbd("info", image)["mirroring"]["primary"]:
                     yield image
 
@@ -316,5 +332,5 @@ def _import(argv: Sequence[str], wanted: Entry) -> None:
     except subprocess.TimeoutExpired:
         raise HostError(f"{failed}: the peer's mons or OSDs do not answer") from None
     if done.returncode:
-        said = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
-        raise HostError(f"{failed}. Ceph says: {said}")
+        last_lines = " ".join(program.last_output_lines(done.stderr).splitlines()[-2:])
+        raise HostError(f"{failed}. Ceph says: {last_lines}")

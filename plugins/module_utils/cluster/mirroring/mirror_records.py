@@ -24,9 +24,9 @@ _SETTINGS = ("mode", "remote_namespace", "cluster_namespace")
 
 def ids(osd_dump: Mapping[str, Any], fs_dump: Mapping[str, Any]) -> dict[str, int]:
     """Map names such as `pool/images` and `filesystem/files` to their ids."""
-    pools = {f"{POOL}/{one['pool_name']}": int(one["pool"]) for one in osd_dump["pools"]}
+    pools = {f"{POOL}/{pool['pool_name']}": int(pool["pool"]) for pool in osd_dump["pools"]}
     return pools | {
-        f"{FILESYSTEM}/{one['mdsmap']['fs_name']}": int(one["id"]) for one in fs_dump["filesystems"]
+        f"{FILESYSTEM}/{fs['mdsmap']['fs_name']}": int(fs["id"]) for fs in fs_dump["filesystems"]
     }
 
 
@@ -40,7 +40,7 @@ def among(stored: Mapping[str, Mapping[str, Any]]) -> dict[str, Mapping[str, Any
 
     The prefix `mirroring/` is removed from their names.
     """
-    return {key[len(TOPIC) :]: one for key, one in stored.items() if key.startswith(TOPIC)}
+    return {key[len(TOPIC) :]: entry for key, entry in stored.items() if key.startswith(TOPIC)}
 
 
 def is_current(name: str, record: Mapping[str, Any], known_ids: Mapping[str, int]) -> bool:
@@ -77,7 +77,7 @@ class MirrorRecord:
         If this run is interrupted, a later run can then undo its changes.
         """
         both = {
-            part: [*old, *(one for one in wanted.get(part, ()) if one not in old)]
+            part: [*old, *(entry for entry in wanted.get(part, ()) if entry not in old)]
             for part in LISTS
             for old in [self.listed(part)]
         }
@@ -85,7 +85,7 @@ class MirrorRecord:
 
     def finish(self, wanted: Mapping[str, Any]) -> None:
         lists = {part: list(wanted.get(part, ())) for part in LISTS}
-        self.write(unfinished=False, **lists, **{one: wanted.get(one, "") for one in _SETTINGS})
+        self.write(unfinished=False, **lists, **{name: wanted.get(name, "") for name in _SETTINGS})
 
     def delete(self) -> None:
         if not self._check:

@@ -34,25 +34,25 @@ def source_of(files: Any) -> str:  # noqa: ANN401 - no types
 
 def mark(filesystem: str, access: Mapping[str, str]) -> None:
     """Mark the peer's filesystem as the mirror target of `filesystem`, or raise HostError."""
-    with mirror_access.peer_cluster(access) as there, mirror_access.own_cluster() as here:
-        listed = mirror_access.peer_filesystem(there, access["filesystem"])
-        peer = identity(there.get_fsid(), listed["id"])
-        with mirror_access.mounted(here, filesystem) as files:
-            own = identity(here.get_fsid(), files.get_fscid())
-            if peer == own:
+    with mirror_access.peer_cluster(access) as remote, mirror_access.own_cluster() as local:
+        listed = mirror_access.peer_filesystem(remote, access["filesystem"])
+        peer = identity(remote.get_fsid(), listed["id"])
+        with mirror_access.mounted(local, filesystem) as files:
+            own_identity = identity(local.get_fsid(), files.get_fscid())
+            if peer == own_identity:
                 raise HostError("the token is this filesystem's own. Use the peer's")
             if source_of(files) == peer:
                 _refuse_if_it_sends(listed, filesystem)
                 files.removexattr("/", _MARK)  # the peer was locked out, and could not do that
-        with mirror_access.mounted(there, access["filesystem"]) as files:
+        with mirror_access.mounted(remote, access["filesystem"]) as files:
             source = source_of(files)
-            if source not in ("", own):
+            if source not in ("", own_identity):
                 raise HostError(
                     f"the peer is the copy of another filesystem ({source}). If that one sends no "
                     f"more, run `setfattr -x {_MARK}` on the root of the peer's filesystem"
                 )
             if not source:
-                files.setxattr("/", _MARK, own.encode(), os.XATTR_CREATE)
+                files.setxattr("/", _MARK, own_identity.encode(), os.XATTR_CREATE)
 
 
 def _refuse_if_it_sends(peer: Mapping[str, Any], filesystem: str) -> None:
@@ -65,8 +65,8 @@ def _refuse_if_it_sends(peer: Mapping[str, Any], filesystem: str) -> None:
 
 def unmark(own_identity: str, access: Mapping[str, str]) -> None:
     """Let the peer's filesystem accept another source. The mark of another source stays."""
-    with mirror_access.peer_cluster(access) as there:
-        mirror_access.peer_filesystem(there, access["filesystem"])
-        with mirror_access.mounted(there, access["filesystem"]) as files:
+    with mirror_access.peer_cluster(access) as remote:
+        mirror_access.peer_filesystem(remote, access["filesystem"])
+        with mirror_access.mounted(remote, access["filesystem"]) as files:
             if source_of(files) == own_identity:
                 files.removexattr("/", _MARK)

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     Entry = Mapping[str, Any]
 
-_PATIENCE_SECONDS, _PAUSE_SECONDS = 90.0, 0.5
+_TIMEOUT_SECONDS, _PAUSE_SECONDS = 90.0, 0.5
 _NOT_READY = (errno.EAGAIN, errno.EOPNOTSUPP, errno.ETIMEDOUT)
 _NOT_READY_TEXTS = ("No handler found", "is not mirrored", "does not exist", "no such file system")
 """Error texts that the mgr returns until it has received the newest cluster maps."""
@@ -53,7 +53,7 @@ class Session:
             except CephError as error:  # noqa: PERF203 - it is tried again
                 if self.check and _is_not_ready(error) and error.refused:
                     return {}  # the real run turns the module on first
-                self._until = self._until or time.monotonic() + _PATIENCE_SECONDS
+                self._until = self._until or time.monotonic() + _TIMEOUT_SECONDS
                 if not _is_not_ready(error) or time.monotonic() > self._until:
                     raise
                 time.sleep(_PAUSE_SECONDS)
@@ -118,7 +118,7 @@ class Peers(ABC):
         tell which of the existing peers must stay. An entry without a token is skipped. No peer
         goes before each new token has been tried.
         """
-        tokens = {one["secret"]: self.parse(one) for one in wanted if one["token"]}
+        tokens = {peer["secret"]: self.parse(peer) for peer in wanted if peer["token"]}
         sites = {token["site"] for token in tokens.values()}
         self.check_sites(sites)
         new = [
@@ -132,7 +132,7 @@ class Peers(ABC):
             self._remove_others(sites)
         for peer in new:
             self._import(peer, tokens[peer["secret"]])
-        named = [one for one in self.record.listed("peers") if one["secret"] in tokens]
+        named = [peer for peer in self.record.listed("peers") if peer["secret"] in tokens]
         if len(tokens) == len(wanted) and named != self.record.listed("peers"):
             self.record.write(peers=named)
 
@@ -141,8 +141,10 @@ class Peers(ABC):
             self.remove(uuid)
 
     def _remove_others(self, sites: set[str]) -> None:
-        left = (one for one in self.record.listed("peers") if one["site"] not in sites)
-        for uuid in sorted({one["uuid"] for one in left if not one["kept"]} & set(self.uuids())):
+        leaving = (peer for peer in self.record.listed("peers") if peer["site"] not in sites)
+        for uuid in sorted(
+            {peer["uuid"] for peer in leaving if not peer["kept"]} & set(self.uuids())
+        ):
             self.remove(uuid)
 
     def _try(self, secret: str, token: Mapping[str, str]) -> None:
@@ -156,14 +158,16 @@ class Peers(ABC):
 
     def _is_imported(self, wanted: Entry, token: Mapping[str, str]) -> bool:
         listed = self.record.listed("peers")
-        return any(_noted(wanted, token, uuid) in listed for uuid in self.usable_uuids())
+        return any(_stored_peer(wanted, token, uuid) in listed for uuid in self.usable_uuids())
 
     def _import(self, wanted: Entry, token: Mapping[str, str]) -> None:
-        others = [one for one in self.record.listed("peers") if one["secret"] != wanted["secret"]]
-        peers = [*others, _noted(wanted, token, self.add(wanted, token))]
+        others = [
+            peer for peer in self.record.listed("peers") if peer["secret"] != wanted["secret"]
+        ]
+        peers = [*others, _stored_peer(wanted, token, self.add(wanted, token))]
         self.record.write(peers=peers, last_site=token["site"])
 
 
-def _noted(wanted: Entry, token: Mapping[str, str], uuid: str) -> dict[str, Any]:
+def _stored_peer(wanted: Entry, token: Mapping[str, str], uuid: str) -> dict[str, Any]:
     given = {name: wanted[name] for name in ("secret", "digest", "kept")}
     return {**given, "site": token["site"], "uuid": uuid}

@@ -39,17 +39,19 @@ def build(mon_dump: Mapping[str, Any], key: str, filesystem: str = "", namespace
     """
     fsid = str(mon_dump["fsid"])
     mons = ",".join(sorted(_addresses(mon) for mon in mon_dump["mons"]))
-    own = (
+    specific_fields = (
         {"filesystem": filesystem, "user": FS_MIRROR_USER, "site_name": fsid}
         if filesystem
         else {"client_id": RBD_PEER_USER.partition(".")[2], "namespace": namespace}
     )
-    text = json.dumps({"fsid": fsid, "key": key, "mon_host": mons, **own}, sort_keys=True)
+    text = json.dumps(
+        {"fsid": fsid, "key": key, "mon_host": mons, **specific_fields}, sort_keys=True
+    )
     return base64.b64encode(text.encode()).decode()
 
 
 def _addresses(mon: Mapping[str, Any]) -> str:
-    listed = (f"{one['type']}:{one['addr']}" for one in mon["public_addrs"]["addrvec"])
+    listed = (f"{address['type']}:{address['addr']}" for address in mon["public_addrs"]["addrvec"])
     return f"[{','.join(listed)}]"
 
 
@@ -65,9 +67,9 @@ def parse(secret: str, token: str, fields: Sequence[str]) -> dict[str, str]:
     Raise HostError if the token is invalid. The error message does not contain the token.
     """
     with suppress(ValueError, TypeError, KeyError):
-        found = json.loads(base64.b64decode(token))
-        if all(found[name] and isinstance(found[name], str) for name in fields):
-            return {name: found[name] for name in fields}
+        decoded = json.loads(base64.b64decode(token))
+        if all(decoded[name] and isinstance(decoded[name], str) for name in fields):
+            return {name: decoded[name] for name in fields}
     what = "filesystem" if "filesystem" in fields else "pool"
     raise HostError(f"the Secret {secret} has no token of a {what}. Copy it again from the peer")
 
@@ -78,9 +80,9 @@ def is_reachable(mon_host: str, seconds: float) -> bool:
     if not places:
         return True  # names are left to Ceph
     threads = ThreadPoolExecutor(len(places))
-    knocks = [threads.submit(_accepts, place, seconds) for place in places]
+    attempts = [threads.submit(_accepts, place, seconds) for place in places]
     threads.shutdown(wait=False)
-    return any(knock.result() for knock in as_completed(knocks))
+    return any(attempt.result() for attempt in as_completed(attempts))
 
 
 def _accepts(place: tuple[str, int], seconds: float) -> bool:
@@ -108,8 +110,8 @@ def lacks_filesystem_caps(client: CephClient, filesystem: str) -> bool:
     token would give the application's key to the peers.
     """
     user = _find_user(client, FS_MIRROR_USER)
-    caps = [one.strip() for one in user["caps"].get("mds", "").split(",")] if user else []
-    if not all(re.fullmatch(r"allow rwps fsname=\S+", one) for one in caps):
+    caps = [cap.strip() for cap in user["caps"].get("mds", "").split(",")] if user else []
+    if not all(re.fullmatch(r"allow rwps fsname=\S+", cap) for cap in caps):
         raise HostError(
             f"the user {FS_MIRROR_USER} exists for another purpose, and the token would give its "
             "key to peers. Let its application use another user, and remove this one"

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 _AT_ONCE = 4
 _NO_KEY = {"problem": mirror_copies.SILENT, "message": "Ceph has stored no key of the peer"}
-_ODD = (KeyError, TypeError, ValueError, AttributeError)
+_MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
@@ -47,25 +47,29 @@ def query(client: CephClient, answers: Entry, seconds: float) -> dict[str, Any]:
         stored = mirror_records.among(intents.parse(answers["intents"]))
         ids = mirror_records.ids(answers["osd dump"], answers["fs dump"]) if stored else {}
         records = {
-            name: one for name, one in stored.items() if mirror_records.is_current(name, one, ids)
+            name: record
+            for name, record in stored.items()
+            if mirror_records.is_current(name, record, ids)
         }
-        return _Look(client, answers, seconds).at(records) if records else {}
-    except _ODD:
+        return _FactGatherer(client, answers, seconds).at(records) if records else {}
+    except _MALFORMED_ANSWER:
         return {}  # the sections of these answers report the problem
 
 
-class _Look:
+class _FactGatherer:
     def __init__(self, client: CephClient, answers: Entry, seconds: float) -> None:
         self._client, self._answers = client, answers
         self._until = time.monotonic() + seconds
-        self._keys = {one["entity"]: one.get("key") for one in answers["auth ls"]["auth_dump"]}
-        self._caps = {one["entity"]: one.get("caps", {}) for one in answers["auth ls"]["auth_dump"]}
+        self._keys = {user["entity"]: user.get("key") for user in answers["auth ls"]["auth_dump"]}
+        self._caps = {
+            user["entity"]: user.get("caps", {}) for user in answers["auth ls"]["auth_dump"]
+        }
         self._copies = _Copies()
         self._mons = client.command("mon dump")
         self._remembered: dict[str, Any] = {}
 
     def at(self, records: Mapping[str, Entry]) -> dict[str, Any]:
-        found = {}
+        states = {}
         with ThreadPoolExecutor(_AT_ONCE) as threads:
             pools = {
                 name: threads.submit(self._ask_rbd, name.partition("/")[2])
@@ -73,17 +77,17 @@ class _Look:
                 if name.startswith(mirror_records.POOL)
             }
             for name, record in records.items():
-                own = name.partition("/")[2]
+                ceph_name = name.partition("/")[2]
                 read = (
-                    partial(self._pool, own, pools[name].result)
+                    partial(self._pool, ceph_name, pools[name].result)
                     if name in pools
-                    else partial(self._filesystem, own)
+                    else partial(self._filesystem, ceph_name)
                 )
-                token = self._token_digest("" if name in pools else own, record)
+                token = self._token_digest("" if name in pools else ceph_name, record)
                 checked = mirror_copies.stamp(time.time())
-                found[name] = {"checked": checked, "token": token, **_or_error(read, record)}
-        self._copies.add_to(found)
-        return found
+                states[name] = {"checked": checked, "token": token, **_or_error(read, record)}
+        self._copies.add_to(states)
+        return states
 
     def _token_digest(self, filesystem: str, record: Entry) -> str:
         key = self._keys.get(FS_MIRROR_USER if filesystem else RBD_PEER_USER)
@@ -120,11 +124,11 @@ class _Look:
         listing = {}
         if "rbd_support" not in failed_modules.in_map(self._answers["mgr dump"]):
             listing = self._ask_mgr(f"{mirror_pools.SCHEDULE} list", level_spec="")
-        own = mirror_pools.own_schedules(place, listing)
-        missing = mirror_pools.missing_schedules(record.get("schedules") or (), own)
+        schedules = mirror_pools.own_schedules(place, listing)
+        missing = mirror_pools.missing_schedules(record.get("schedules") or (), schedules)
         drifted = [
             *(mirror_pools.differences(place, record, info) if "mode" in record else ()),
-            *(f"the schedule {one['interval']} is missing" for one in missing),
+            *(f"the schedule {schedule['interval']} is missing" for schedule in missing),
         ]
         accesses = mirror_pools.accesses(self._client, record["id"], info.get("peers") or ())
         self._copies.ask_for_images(place, accesses, has_images=bool(summary.get("states")))
@@ -133,14 +137,14 @@ class _Look:
             "lost_peers": list(_lost_peers(record, accesses)),
             "info": info,
             "summary": summary,
-            "schedules": own,
+            "schedules": schedules,
         }
 
     def _filesystem(self, name: str, record: Entry) -> dict[str, Any]:
         peers = mirror_filesystems.peers_in(self._answers["fs dump"], name)
         if peers is None:
             return {"drifted": ["it is off"]}
-        paths = {one["path"] for one in record.get("schedules") or ()}
+        paths = {schedule["path"] for schedule in record.get("schedules") or ()}
         listed = {
             path: snapshot_schedules.query(self._ask_mgr, name, path) for path in sorted(paths)
         }
@@ -160,7 +164,7 @@ class _Look:
             "daemons": daemons,
             "directories": directories,
             "peers": {uuid: _NO_KEY for uuid in peers if uuid not in accesses},
-            "schedules": [one for schedules in listed.values() for one in schedules],
+            "schedules": [schedule for schedules in listed.values() for schedule in schedules],
         }
 
     def _directories(self, name: str, ours: Sequence[str]) -> list[str]:
@@ -180,7 +184,7 @@ class _Look:
 
 
 class _Copies:
-    """Collects the questions about copies, to ask them all at the same time."""
+    """Collects the probes of mirrored copies, and runs them all at the same time."""
 
     def __init__(self) -> None:
         self._places: list[str] = []
@@ -225,7 +229,7 @@ def _part(answer: Entry, place: str) -> Entry:
 
 
 def _lost_peers(record: Entry, uuids: Collection[str]) -> Iterator[str]:
-    return (one["secret"] for one in record.get("peers") or () if one["uuid"] not in uuids)
+    return (peer["secret"] for peer in record.get("peers") or () if peer["uuid"] not in uuids)
 
 
 def _or_error(read: Callable[[Entry], dict[str, Any]], record: Entry) -> dict[str, Any]:

@@ -41,9 +41,9 @@ def matching(schedule: Entry, listed: Sequence[Entry]) -> list[Entry]:
     """
     start = schedule["start"] or "T00:00:00"
     return [
-        one
-        for one in listed
-        if one["schedule"] == schedule["interval"] and one["start"].endswith(start)
+        existing
+        for existing in listed
+        if existing["schedule"] == schedule["interval"] and existing["start"].endswith(start)
     ]
 
 
@@ -61,14 +61,14 @@ def drift(record: Entry, listed: Mapping[str, Sequence[Entry]]) -> Iterator[str]
     `record` has the settings that we applied. `listed` maps each path to its current
     schedules in Ceph.
     """
-    for one in record.get("schedules") or ():
-        found = matching(one, listed[one["path"]])
-        if not any(each["active"] for each in found):
-            state = "stopped (Ceph does that if the directory is missing)" if found else "missing"
-            yield f"the schedule {one['interval']} of {one['path']} is {state}"
-    for one in record.get("retention") or ():
-        if count_of(one, listed[one["path"]]) != one["count"]:
-            yield f"the retention {one['count']}{one['period']} of {one['path']} is missing"
+    for entry in record.get("schedules") or ():
+        matches = matching(entry, listed[entry["path"]])
+        if not any(schedule["active"] for schedule in matches):
+            state = "stopped (Ceph does that if the directory is missing)" if matches else "missing"
+            yield f"the schedule {entry['interval']} of {entry['path']} is {state}"
+    for entry in record.get("retention") or ():
+        if count_of(entry, listed[entry["path"]]) != entry["count"]:
+            yield f"the retention {entry['count']}{entry['period']} of {entry['path']} is missing"
 
 
 class Schedules:
@@ -85,12 +85,12 @@ class Schedules:
 
         If we shortened that retention, Ceph would delete snapshots that somebody wants to keep.
         """
-        for one in wanted:
-            found = 0 if _has_rule(ours, one) else count_of(one, self._listed(one))
-            if found not in (0, one["count"]):
+        for rule in wanted:
+            count = 0 if _has_rule(ours, rule) else count_of(rule, self._listed(rule))
+            if count not in (0, rule["count"]):
                 raise HostError(
-                    f"somebody else has given {one['path']} the retention {found}{one['period']}. "
-                    "Make the manifest agree, or add the annotation "
+                    f"somebody else has given {rule['path']} the retention "
+                    f"{count}{rule['period']}. Make the manifest agree, or add the annotation "
                     "`ceph-orchestrator/take-over: yes-change-its-settings`"
                 )
 
@@ -100,30 +100,31 @@ class Schedules:
         New schedules are added before old schedules are removed. Otherwise a directory could
         have no schedule for a moment, and Ceph would then delete its retention rules.
         """
-        for one in wanted["schedules"]:
-            self._add(one)
-        for one in wanted["retention"]:
-            self._set_retention(one, one["count"])
-        for one in record.get("retention") or ():
-            if not _has_rule(wanted["retention"], one):
-                self._set_retention(one, 0)
-        for one in record.get("schedules") or ():
-            if one not in wanted["schedules"]:
+        for entry in wanted["schedules"]:
+            self._add(entry)
+        for entry in wanted["retention"]:
+            self._set_retention(entry, entry["count"])
+        for entry in record.get("retention") or ():
+            if not _has_rule(wanted["retention"], entry):
+                self._set_retention(entry, 0)
+        for entry in record.get("schedules") or ():
+            if entry not in wanted["schedules"]:
                 self._remove(
-                    one, [other for other in wanted["schedules"] if other["path"] == one["path"]]
+                    entry,
+                    [other for other in wanted["schedules"] if other["path"] == entry["path"]],
                 )
 
     def _add(self, schedule: Entry) -> None:
-        found, interval = matching(schedule, self._listed(schedule)), schedule["interval"]
-        if not found:
+        matches, interval = matching(schedule, self._listed(schedule)), schedule["interval"]
+        if not matches:
             self._tell("add", schedule, snap_schedule=interval, start=schedule["start"])
-        elif not any(one["active"] for one in found):
-            self._tell("activate", schedule, repeat=interval, start=found[0]["start"])
+        elif not any(match["active"] for match in matches):
+            self._tell("activate", schedule, repeat=interval, start=matches[0]["start"])
 
     def _remove(self, schedule: Entry, staying: Sequence[Entry]) -> None:
-        for one in matching(schedule, self._listed(schedule)):
-            if not any(matching(other, [one]) for other in staying):
-                self._tell("remove", schedule, repeat=one["schedule"], start=one["start"])
+        for existing in matching(schedule, self._listed(schedule)):
+            if not any(matching(other, [existing]) for other in staying):
+                self._tell("remove", schedule, repeat=existing["schedule"], start=existing["start"])
 
     def _set_retention(self, rule: Entry, count: int) -> None:
         before = count_of(rule, self._listed(rule))
@@ -151,4 +152,6 @@ class Schedules:
 
 
 def _has_rule(rules: Sequence[Entry], rule: Entry) -> bool:
-    return any((one["path"], one["period"]) == (rule["path"], rule["period"]) for one in rules)
+    return any(
+        (other["path"], other["period"]) == (rule["path"], rule["period"]) for other in rules
+    )

@@ -63,8 +63,8 @@ class Crush:
 def _separated_types(steps: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     """Yield the types of buckets that a rule spreads copies over.
 
-    A step that picks one item inside each bucket of the step before spreads nothing. And a rule
-    that picks several OSDs in each host is made for the loss of a host.
+    A step that picks one item inside each bucket of the previous step spreads nothing. A rule that
+    picks several OSDs in each host has the failure domain `host`.
     """
     for before, step in zip(steps, steps[1:]):
         only_descends = before["op"].startswith("choose") and (

@@ -30,10 +30,10 @@ def query(client: CephClient, mgrs: object) -> list[dict[str, Any]] | None:
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
     try:
-        found = client.command(_COMMAND, target="mgr")
+        osd_df = client.command(_COMMAND, target="mgr")
     except CephError:
         return None
-    nodes = found.get("nodes") if isinstance(found, dict) else None
+    nodes = osd_df.get("nodes") if isinstance(osd_df, dict) else None
     return parse_osd_df(nodes) if isinstance(nodes, list) else None
 
 
@@ -43,8 +43,8 @@ def parse_osd_df(nodes: list[object]) -> list[dict[str, Any]]:
     Skip unreadable entries, OSDs without a size (never up), and OSDs with weight 0 (taken out of
     use).
     """
-    found = (_osd(one) for one in nodes if isinstance(one, dict))
-    return [one for one in found if one and 0 < one["weight"] * _GROWN < one["size"]]
+    osds = (_osd(node) for node in nodes if isinstance(node, dict))
+    return [osd for osd in osds if osd and 0 < osd["weight"] * _GROWN < osd["size"]]
 
 
 def _osd(node: dict[str, Any]) -> dict[str, Any] | None:

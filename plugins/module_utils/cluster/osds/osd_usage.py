@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from ...ceph.ceph_client import CephClient
 
 NEARLY_EMPTY = 0.01
-_ODD_ANSWER = (AttributeError, KeyError, TypeError)
+_MALFORMED_ANSWER = (AttributeError, KeyError, TypeError)
 
 
 def query(client: CephClient, df: Any, mgrs: Any) -> dict[str, dict[str, int]] | None:  # noqa: ANN401 - JSON
@@ -26,14 +26,14 @@ def query(client: CephClient, df: Any, mgrs: Any) -> dict[str, dict[str, int]] |
         return None
     try:
         return parse(client.command("osd df", target="mgr")["nodes"]) if mgrs["available"] else {}
-    except (CephError, *_ODD_ANSWER):
+    except (CephError, *_MALFORMED_ANSWER):
         return {}
 
 
 def _has_data(df: Any) -> bool:  # noqa: ANN401 - JSON
     try:
         return bool(sum(pool["stats"]["percent_used"] for pool in df["pools"]) >= NEARLY_EMPTY)
-    except _ODD_ANSWER:
+    except _MALFORMED_ANSWER:
         return False
 
 

@@ -39,7 +39,7 @@ class Danger(Enum):
 
 
 @dataclass(frozen=True)
-class _Group:
+class _PlacementGroup:
     """A PG as it last reported, in `epoch`. `copies` are the OSDs that have all its objects."""
 
     pool: int
@@ -59,9 +59,11 @@ class Copies:
     def __init__(self, osd_map: Mapping[str, Any], crush: failure_domains.Crush) -> None:
         self.up_since = boot_epochs(osd_map)
         self._pools = {pool["pool"]: pool for pool in osd_map["pools"]}
-        self._codes = {x["pool"]: erasure_codes.of_pool(x, osd_map) for x in osd_map["pools"]}
+        self._codes = {
+            pool["pool"]: erasure_codes.of_pool(pool, osd_map) for pool in osd_map["pools"]
+        }
         self._crush = crush
-        self._groups_on: dict[int, dict[str, _Group]] = defaultdict(dict)
+        self._groups_on: dict[int, dict[str, _PlacementGroup]] = defaultdict(dict)
 
     def add(self, reports: Iterable[Mapping[str, Any]]) -> None:
         """Add PGs, as `ceph pg ls` lists them."""
@@ -77,11 +79,11 @@ class Copies:
 
     def dangers(self, osd: int, stopping: Collection[int]) -> dict[str, Danger]:
         """Return the PGs of `osd` that forbid it to stop together with the OSDs in `stopping`."""
-        gone = {osd, *stopping}
+        stopped = {osd, *stopping}
         groups = self._groups_on[osd].items()
-        return {name: danger for name, group in groups if (danger := self._danger(group, gone))}
+        return {name: danger for name, group in groups if (danger := self._danger(group, stopped))}
 
-    def _danger(self, group: _Group, gone: Collection[int]) -> Danger | None:
+    def _danger(self, group: _PlacementGroup, stopped: Collection[int]) -> Danger | None:
         if group.pool not in self._pools:
             return Danger.NO_POOL
         if group.states & {"stale", "unknown"}:
@@ -89,7 +91,7 @@ class Copies:
         if "active" not in group.states:
             return Danger.INACTIVE
         pool = self._pools[group.pool]
-        staying = [osd for osd in group.copies if osd in self.up_since and osd not in gone]
+        staying = [osd for osd in group.copies if osd in self.up_since and osd not in stopped]
         # A report can be seconds old. An OSD that has restarted since may have missed writes.
         certain = [osd for osd in staying if self.up_since[osd] <= group.epoch]
         if self._shortage(pool, certain):
@@ -104,19 +106,22 @@ class Copies:
         return None
 
     def _spans_sites(self, pool: Mapping[str, Any], copies: Collection[int]) -> bool:
-        """After the loss of a site, Ceph lowers the count and makes the other site mandatory."""
+        """Return whether the copies are in enough sites for a stretched pool to peer.
+
+        In degraded stretch mode, Ceph lowers the count and makes the surviving site mandatory.
+        """
         site_of = self._crush.sites(pool["crush_rule"], pool["peering_crush_bucket_barrier"])
         sites = {site_of[osd] for osd in copies if osd in site_of}
         mandatory = {pool["peering_crush_bucket_mandatory_member"]} - {_NO_ITEM}
         return len(sites) >= pool["peering_crush_bucket_count"] and mandatory <= sites
 
 
-def _parse(report: Mapping[str, Any]) -> _Group:
+def _parse(report: Mapping[str, Any]) -> _PlacementGroup:
     states, copies = frozenset(report["state"].split("+")), report["acting"]
     if states & _MAY_LACK_OBJECTS:
         whole = set(report["avail_no_missing"])  # "7" for a copy, "7(2)" for the third shard
         copies = [osd for shard, osd in enumerate(copies) if whole & {f"{osd}", f"{osd}({shard})"}]
-    return _Group(
+    return _PlacementGroup(
         pool=int(report["pgid"].partition(".")[0]),
         states=states,
         copies=tuple(copies),

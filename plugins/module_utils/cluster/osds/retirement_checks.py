@@ -1,6 +1,6 @@
 """Asks Ceph whether an OSD may be destroyed, and whether the daemons of a host may stop.
 
-Each check returns an objection: a text that says why the action is not safe. The text is
+Each check returns a blocker: a text that says why the action is not safe. The text is
 empty only if Ceph clearly confirms that the action is safe.
 
 In this file, a "request" is a config-key entry that asks for such an action.
@@ -38,7 +38,7 @@ class Checks:
         self, client: CephClient, requests: Mapping[str, Request], dump: Mapping[str, Any]
     ) -> None:
         self._client, self.requests, self.dump = client, requests, dump
-        self.osds = {one["osd"]: one for one in dump["osds"]}
+        self.osds = {osd["osd"]: osd for osd in dump["osds"]}
 
     def old_osd(self, request: Request) -> Mapping[str, Any] | None:
         """Return the OSD map entry of the OSD that `request` wants to remove or replace.
@@ -60,7 +60,7 @@ class Checks:
         if safe and not self._incomplete_states:
             return ""
         if request.get("force"):
-            return self._objection_to_force or self._objection_during_recovery(request)
+            return self._blocker_of_force or self._blocker_during_recovery(request)
         if safe:
             return f"placement groups are {self._incomplete_states[0]}, and may need its replicas"
         left = self._placement_groups.get(request["id"])
@@ -70,12 +70,15 @@ class Checks:
 
     @cached_property
     def _leaving(self) -> list[Request]:
-        found = (one for key, one in self.requests.items() if key.startswith("osd/"))
-        return [one for one in found if self.old_osd(one)]
+        osd_requests = (request for key, request in self.requests.items() if key.startswith("osd/"))
+        return [request for request in osd_requests if self.old_osd(request)]
 
     @cached_property
     def _safe(self) -> list[int]:
-        return spare_osds.safe_to_destroy(self._client, [one["id"] for one in self._leaving]) or []
+        return (
+            spare_osds.safe_to_destroy(self._client, [request["id"] for request in self._leaving])
+            or []
+        )
 
     @cached_property
     def _incomplete_states(self) -> list[str]:
@@ -90,7 +93,7 @@ class Checks:
             if _is_inactive(state) or any(word in state for word in _INCOMPLETE)
         ]
 
-    def _objection_during_recovery(self, request: Request) -> str:
+    def _blocker_during_recovery(self, request: Request) -> str:
         """Return why a running OSD must not stop now, or "" if it may stop.
 
         The OSD must not stop while placement groups are recovering or inactive, because it may
@@ -105,10 +108,10 @@ class Checks:
     @cached_property
     def _placement_groups(self) -> dict[int, int]:
         nodes = self._client.command("osd df", target="mgr")["nodes"]
-        return {one["id"]: one.get("pgs", 0) for one in nodes}
+        return {osd["id"]: osd.get("pgs", 0) for osd in nodes}
 
     @cached_property
-    def _objection_to_force(self) -> str:
+    def _blocker_of_force(self) -> str:
         """Return why a forced removal of OSDs could lose data, or "" if it is safe.
 
         `force` may reduce redundancy, but must never lose data. So each placement group must stay
@@ -123,12 +126,14 @@ class Checks:
                 return f"placement groups are {state}, and it may have their last replica"
         if unfound:
             return "objects are unfound, and it may have their last replica"
-        forced = [one["id"] for one in self._leaving if one.get("force")]
+        forced = [request["id"] for request in self._leaving if request.get("force")]
         return stoppable.check_osds(self._client, sorted(forced)).reason
 
     @property
     def maintenances(self) -> list[Request]:
-        return [one for one in self.requests.values() if one.get("goal") == "maintenance"]
+        return [
+            request for request in self.requests.values() if request.get("goal") == "maintenance"
+        ]
 
     def objections_to_stopping(self, request: Request) -> Iterator[str]:
         """Yield the reasons why the OSDs, mons or MDS daemons of a host must not stop.
@@ -138,7 +143,9 @@ class Checks:
         """
         others = self.maintenances
         for kind, field in (("osd", "osds"), ("mon", "mons"), ("mds", "mds")):
-            ids = sorted({name for one in (request, *others) for name in one.get(field, ())})
+            ids = sorted(
+                {name for maintenance in (request, *others) for name in maintenance.get(field, ())}
+            )
             why = self._objection_to_stopping(kind, ids) if request.get(field) else ""
             if why:
                 yield f"{', '.join(f'{kind}.{name}' for name in ids)} may not stop: {why}"
@@ -167,8 +174,8 @@ class Checks:
         `restarted` ignores OSDs that are down. It is false if no OSD is running.
         """
         bucket = request.get("bucket", "")
-        osds = [self.osds[one] for one in request.get("osds", ()) if one in self.osds]
-        restarted = [one["up_from"] > request.get("epoch", 0) for one in osds if one["up"]]
+        osds = [self.osds[osd_id] for osd_id in request.get("osds", ()) if osd_id in self.osds]
+        restarted = [osd["up_from"] > request.get("epoch", 0) for osd in osds if osd["up"]]
         return {
             "lacks_noout": bool(bucket and osds) and not self.has_noout(bucket),
             "restarted": bool(restarted) and all(restarted),

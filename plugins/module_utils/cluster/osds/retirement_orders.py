@@ -1,7 +1,6 @@
 """Runs the Ceph commands that remove or replace OSDs, and drain or maintain hosts.
 
-Each such task is stored as a "request" in the config-key store. An "order" is one step of a
-request.
+Each such task is stored as a "request" in the config-key store, and takes several steps.
 
 The request and the OSD map are read again before each step, so that no OSD is destroyed by
 mistake. For example, the user may have cancelled the request, or a new OSD may have reused the id.
@@ -36,12 +35,12 @@ class Order:
         requests = intents.read_all(client)
         self._checks = retirement_checks.Checks(client, requests, client.command("osd dump"))
         self._request = requests.get(self._key, {})
-        self._old = self._checks.old_osd(self._request)
+        self._old_osd = self._checks.old_osd(self._request)
         self.done: list[str] = []
 
     def objection(self) -> str:
         """Return why the OSD must not be stopped and destroyed now, or an empty text."""
-        if self._request.get("goal") not in _DESTROYING or not self._old:
+        if self._request.get("goal") not in _DESTROYING or not self._old_osd:
             return f"{self._key}: the request or its OSD is gone"
         why = self._checks.objection_to_destroying(self._request)
         return why and f"osd.{self._request['id']}: {why}"
@@ -62,7 +61,7 @@ class Order:
     def _begin_maintenance(self, request: Mapping[str, Any]) -> None:
         why = "" if request["force"] else "; ".join(self._checks.objections_to_stopping(request))
         if why:
-            others = {one.get("host", "") for one in self._checks.maintenances}
+            others = {maintenance.get("host", "") for maintenance in self._checks.maintenances}
             others -= {request.get("host"), ""}
             remedy = (
                 f"First end the maintenance of {', '.join(sorted(others))}"
@@ -80,17 +79,17 @@ class Order:
             self._send("config-key rm", key=f"{intents.PREFIX}{self._key}")
 
     def mark_out(self) -> None:
-        if self._old and self._request["goal"] != "keep":
+        if self._old_osd and self._request["goal"] != "keep":
             self._set_weight()
-            if self._old["in"]:
+            if self._old_osd["in"]:
                 self._send("osd out", ids=[str(self._request["id"])])
 
     def restore(self) -> None:
-        if self._old and self._request["goal"] != "keep":
+        if self._old_osd and self._request["goal"] != "keep":
             return
-        if self._old:
+        if self._old_osd:
             self._set_weight()
-            if self._request["was_in"] and not self._old["in"]:
+            if self._request["was_in"] and not self._old_osd["in"]:
                 self._send("osd in", ids=[str(self._request["id"])])
         self.forget()
 
@@ -103,31 +102,31 @@ class Order:
         request = self._request
         if request.get("goal") not in _DESTROYING or request["done"]:
             return
-        if self._old and self._old["in"]:
+        if self._old_osd and self._old_osd["in"]:
             raise RefusedError(f"osd.{request['id']} was marked in again, so it is not destroyed")
-        if self._old and self._old["up"]:
+        if self._old_osd and self._old_osd["up"]:
             self._send("osd down", ids=[str(request["id"])])
         if request["goal"] == "remove":
             self._purge()
-        elif self._old:
+        elif self._old_osd:
             self._send("osd destroy-actual", id=request["id"], yes_i_really_mean_it=True)
 
     def _purge(self) -> None:
         osd = self._request["id"]
-        if self._old or "destroyed" in self._checks.osds.get(osd, {}).get("state", ()):
+        if self._old_osd or "destroyed" in self._checks.osds.get(osd, {}).get("state", ()):
             self._send("osd purge-actual", id=osd, yes_i_really_mean_it=True)
         if self._request["source"] == "node gone":
             self._remove_empty_bucket()
-        self._note("done")
+        self._set_flag("done")
 
     def note_wipe(self) -> None:
-        self._note("wiped")
+        self._set_flag("wiped")
 
     def finish_replacement(self) -> None:
         new = self._checks.osds.get(self._request.get("id"))
-        if new and new["up"] and not self._old and not self._request["done"]:
+        if new and new["up"] and not self._old_osd and not self._request["done"]:
             self._set_weight()
-            self._note("done")
+            self._set_flag("done")
 
     def set_noout(self) -> None:
         """Set `noout` on the CRUSH bucket of a host in maintenance, if the flag is missing.
@@ -138,7 +137,7 @@ class Order:
         """
         bucket = self._request.get("bucket")
         if bucket and self._request["goal"] == "maintenance" and not self._checks.has_noout(bucket):
-            self._note("noout")
+            self._set_flag("noout")
             self._send("osd set-group", flags="noout", who=[bucket])
 
     def hand_over(self) -> None:
@@ -156,7 +155,7 @@ class Order:
             self._remove_empty_bucket()
             for user in self._users:
                 self._send("auth rm", entity=user)
-            self._note("done")
+            self._set_flag("done")
 
     def _unset_noout(self) -> None:
         if self._request["noout"] and self._checks.has_noout(self._request["bucket"]):
@@ -172,7 +171,7 @@ class Order:
         if weight is not None:
             self._send("osd crush reweight", name=f"osd.{self._request['id']}", weight=weight)
 
-    def _note(self, field: str) -> None:
+    def _set_flag(self, field: str) -> None:
         if self._request:
             self._put({**self._request, field: True})
 
@@ -205,4 +204,4 @@ ACTIONS: Mapping[RetirementAction, Callable[[Order], None]] = {
 
 
 class RefusedError(Exception):
-    """An order is not safe now."""
+    """A step of a request is not safe now."""

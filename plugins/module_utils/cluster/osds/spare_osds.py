@@ -22,9 +22,9 @@ _NEW = "new"
 def candidates(osd_dump: Mapping[str, Any]) -> list[int]:
     """Return the OSDs that are down and out but were up before."""
     return [
-        int(one["osd"])
-        for one in osd_dump["osds"]
-        if not one["up"] and not one["in"] and _NEW not in (one.get("state") or ())
+        int(osd["osd"])
+        for osd in osd_dump["osds"]
+        if not osd["up"] and not osd["in"] and _NEW not in (osd.get("state") or ())
     ]
 
 
@@ -40,8 +40,8 @@ def query(client: CephClient, dump: object, mgrs: object) -> list[int] | None:
         return []
     if not isinstance(mgrs, dict) or not mgrs.get("available"):
         return None
-    found = safe_to_destroy(client, wanted)
-    return None if found is None else [one for one in found if one in wanted]
+    safe = safe_to_destroy(client, wanted)
+    return None if safe is None else [osd for osd in safe if osd in wanted]
 
 
 def safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None:
@@ -50,8 +50,8 @@ def safe_to_destroy(client: CephClient, osds: Sequence[int]) -> list[int] | None
     The command fails if any OSD is not safe, but its output still lists the safe OSDs.
     """
     try:
-        found = client.command(_COMMAND, target="mgr", ids=[str(one) for one in osds])
+        answer = client.command(_COMMAND, target="mgr", ids=[str(osd) for osd in osds])
     except CephError as error:
-        found = decode_output(error.output.encode())
-    listed = found.get("safe_to_destroy") if isinstance(found, dict) else None
-    return [one for one in listed if isinstance(one, int)] if isinstance(listed, list) else None
+        answer = decode_output(error.output.encode())
+    listed = answer.get("safe_to_destroy") if isinstance(answer, dict) else None
+    return [osd for osd in listed if isinstance(osd, int)] if isinstance(listed, list) else None

@@ -132,22 +132,27 @@ class _Check:
             dangers.update(self._copies.dangers(osd, osds))
         return _refusal(osds[0], dangers) if dangers else _ask_ceph(self._client, osds)
 
-    def search(self, waiting: Sequence[int], most: int, until: float) -> Iterator[Answer]:
+    def search(self, waiting: Sequence[int], max_osds: int, until: float) -> Iterator[Answer]:
         self._read_undersized()
         for index, osd in enumerate(waiting):
             if dangers := self._dangers(osd, ()):
                 answer = _refusal(osd, dangers)
             else:
-                answer = self._consent(self._batch(osd, waiting[index + 1 :], most, until))
+                answer = self._ask_ok_to_stop(
+                    self._batch(osd, waiting[index + 1 :], max_osds, until)
+                )
             yield answer
             if answer.ok or time.monotonic() > until:
                 return
 
-    def _batch(self, first: int, others: Sequence[int], most: int, until: float) -> list[int]:
-        """OSDs of other pools may have smaller failure domains. The batch stays inside each."""
+    def _batch(self, first: int, others: Sequence[int], max_osds: int, until: float) -> list[int]:
+        """Return a batch of OSDs that begins with `first` and may stop together.
+
+        OSDs of other pools may have smaller failure domains. The batch stays inside each of them.
+        """
         batch, domain = [first], self._copies.failure_domain(first)
         for osd in others:
-            if len(batch) >= most or time.monotonic() > until:
+            if len(batch) >= max_osds or time.monotonic() > until:
                 break
             if osd in domain and not self._dangers(osd, batch):
                 shared = domain & self._copies.failure_domain(osd)
@@ -155,13 +160,16 @@ class _Check:
                     batch, domain = [*batch, osd], shared
         return batch
 
-    def _consent(self, batch: Sequence[int]) -> Answer:
-        """Ask Ceph. If it objects to one OSD of the batch, that must not hold up the others."""
+    def _ask_ok_to_stop(self, batch: Sequence[int]) -> Answer:
+        """Run `osd ok-to-stop` for the batch. If Ceph says no, try its first OSD alone."""
         answer = _ask_ceph(self._client, batch)
         return answer if answer.ok or len(batch) == 1 else _ask_ceph(self._client, batch[:1])
 
     def _dangers(self, osd: int, stopping: Sequence[int]) -> dict[str, Danger]:
-        """A yes needs all PGs of the OSD. For a no, those that we know already may be enough."""
+        """Return the PGs that forbid `osd` to stop together with `stopping`.
+
+        The OSD's PGs are read only if none of the PGs that are known already forbids the stop.
+        """
         if not self._copies.dangers(osd, stopping):
             self._read(osd)
         return self._copies.dangers(osd, stopping)
@@ -172,7 +180,10 @@ class _Check:
             self._unread.remove(osd)
 
     def _read_undersized(self) -> None:
-        """One OSD that is down holds up hundreds. Its PGs name them all, with one question."""
+        """Read all undersized PGs with one command.
+
+        One OSD that is down can block hundreds of others. This saves a command for each of them.
+        """
         counts = pg_counts(self._client)
         if 0 < sum(counts[state] for state in counts if "undersized" in state) <= _MOST_UNDERSIZED:
             listing = self._client.command("pg ls", target="mgr", states=["undersized"])
@@ -217,6 +228,6 @@ def _refusal(osd: int, dangers: Mapping[str, Danger]) -> Answer:
 
 
 def _unanswered(osd: int, error: Exception) -> Answer:
-    odd = f"Ceph's answer is not understood ({type(error).__name__}: {error})"
-    reason = error.message if isinstance(error, CephError) else odd
+    malformed = f"Ceph's answer is not understood ({type(error).__name__}: {error})"
+    reason = error.message if isinstance(error, CephError) else malformed
     return Answer(osd, ok=False, reason=reason, answered=False)

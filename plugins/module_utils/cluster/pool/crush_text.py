@@ -36,9 +36,9 @@ def with_rule(text: str, name: str, steps: Sequence[str]) -> str:
     _check_words(name, *steps)
     body, end, rest = text.partition(_END)
     rules = body[body.find("# rules") :]
-    number = 1 + max((int(one) for one in _ID.findall(rules)), default=-1)
+    number = 1 + max((int(rule_id) for rule_id in _ID.findall(rules)), default=-1)
     sizes = ["min_size 1", "max_size 10"] if "min_size" in rules else []
-    lines = [f"id {number}", "type replicated", *sizes, *(f"step {one}" for one in steps)]
+    lines = [f"id {number}", "type replicated", *sizes, *(f"step {step}" for step in steps)]
     rule = "".join(f"\t{line}\n" for line in lines)
     return f"{body.rstrip()}\nrule {name} {{\n{rule}}}\n\n{end}{rest}"
 
@@ -80,7 +80,7 @@ def _edit_map(client: CephClient, edit: Callable[[str], str], is_done: Callable[
     program.require([PROGRAM])
     version = int(client.command("osd dump")["crush_version"])
     with tempfile.TemporaryDirectory() as folder:
-        old, text, new = (str(Path(folder) / one) for one in ("old", "text", "new"))
+        old, text, new = (str(Path(folder) / name) for name in ("old", "text", "new"))
         program.run(["ceph", "osd", "getcrushmap", "-o", old], _SECONDS)
         program.run([PROGRAM, "-d", old, "-o", text], _SECONDS)
         changed = edit(Path(text).read_text("utf-8"))

@@ -22,7 +22,7 @@ _BLOCKED_SECONDS = 1200.0
 
 def start_for_pool(client: CephClient, pool: str) -> None:
     """Start to empty a pool: delete its RBD snapshots, and ask the mgr to delete its images."""
-    for place in (pool, *(f"{pool}/{one}" for one in pool_removal.namespaces(pool))):
+    for place in (pool, *(f"{pool}/{namespace}" for namespace in pool_removal.namespaces(pool))):
         start_for_namespace(client, place)
 
 
@@ -44,8 +44,8 @@ def start_for_namespace(client: CephClient, namespace_path: str) -> None:
         _blocklist_watchers(client, image)
         _delete_snapshots(image)
         program.run(["rbd", "trash", "mv", image], _SECONDS)
-    for one in pool_removal.rbd("trash", "ls", namespace_path):
-        spec = f"{namespace_path}/{one['id']}"
+    for trashed in pool_removal.rbd("trash", "ls", namespace_path):
+        spec = f"{namespace_path}/{trashed['id']}"
         client.command("rbd task add trash remove", target="mgr", image_id_spec=spec)
 
 
@@ -56,7 +56,7 @@ def _blocklist_watchers(client: CephClient, image: str) -> None:
 
 
 def _delete_snapshots(image: str) -> None:
-    for one in pool_removal.rbd("snap", "ls", image):
-        if str(one.get("protected")) == "true":
-            program.run(["rbd", "snap", "unprotect", f"{image}@{one['name']}"], _SECONDS)
-        program.run(["rbd", "snap", "rm", "--no-progress", f"{image}@{one['name']}"], _SECONDS)
+    for snapshot in pool_removal.rbd("snap", "ls", image):
+        if str(snapshot.get("protected")) == "true":
+            program.run(["rbd", "snap", "unprotect", f"{image}@{snapshot['name']}"], _SECONDS)
+        program.run(["rbd", "snap", "rm", "--no-progress", f"{image}@{snapshot['name']}"], _SECONDS)

@@ -1,6 +1,6 @@
 """Keeps a record of each of our pools: its id, and the earlier values of its settings.
 
-The owner tag is lost with its pool. Only this record tells a lost pool from one that never was.
+The owner tag is lost with its pool. Only this config-key entry tells a lost pool from a new one.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     Records = Mapping[str, Mapping[str, Any]]
 
 _LASTING = ("pg_num", "pgp_num", "hashpspool", "allow_ec_overwrites", "allow_ec_optimizations")
-"""These never go back: Ceph does not allow it, or all data would move for nothing."""
+"""The settings that are never restored: Ceph forbids it, or all data would move for nothing."""
 
 
 def key(pool: str) -> str:

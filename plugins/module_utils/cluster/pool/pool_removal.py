@@ -71,7 +71,7 @@ def namespace_contents(pool: str, name: str) -> str:
 
 
 def namespaces(pool: str) -> list[str]:
-    return [str(one["name"]) for one in rbd("namespace", "ls", *place_options(pool))]
+    return [str(namespace["name"]) for namespace in rbd("namespace", "ls", *place_options(pool))]
 
 
 def describe_remaining_objects(pool: str) -> str:
@@ -82,13 +82,13 @@ def describe_remaining_objects(pool: str) -> str:
     """
     lines = program.run(["rados", *place_options(pool), "ls", "--all"], _SECONDS).splitlines()
     listed = [line.split("\t")[1] for line in lines if "\t" in line]
-    if count := sum(one.startswith(_DATA) for one in listed):  # a purge would take these too
+    if count := sum(name.startswith(_DATA) for name in listed):  # a purge would take these too
         return f"{pluralize(count, 'object')} of images that are listed in other pools"
-    if others := sum(not one.startswith(_KNOWN) for one in listed):
-        found = pluralize(others, "object that is", "objects that are")
+    if others := sum(not name.startswith(_KNOWN) for name in listed):
+        objects = pluralize(others, "object that is", "objects that are")
         remedy = f"orchestrator rados -- purge {shlex.quote(pool)} --yes-i-really-really-mean-it"
         return (
-            f"{found} not part of images. No forced deletion removes such data; "
+            f"{objects} not part of images. No forced deletion removes such data; "
             f"if nobody needs it: `{remedy}`"
         )
     return ""
@@ -99,10 +99,10 @@ def _describe_rbd_contents(pool_arguments: tuple[str, ...]) -> Iterator[str]:
     images, trash = stats["images"], stats["trash"]
     within = f" in namespace {pool_arguments[-1]}" if "--namespace" in pool_arguments else ""
     if images["count"]:
-        names = [str(one) for one in rbd("ls", *pool_arguments)]
+        names = [str(image) for image in rbd("ls", *pool_arguments)]
         yield f"{pluralize(images['count'], 'image')}{within} ({abbreviate_names(names)})"
     if trash["count"]:
-        names = [str(one["name"]) for one in rbd("trash", "ls", *pool_arguments)]
+        names = [str(image["name"]) for image in rbd("trash", "ls", *pool_arguments)]
         trashed = pluralize(trash["count"], "image")
         yield f"{trashed} in the trash{within} ({abbreviate_names(names)})"
     if images["snap_count"] + trash["snap_count"]:

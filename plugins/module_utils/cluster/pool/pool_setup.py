@@ -67,7 +67,7 @@ def commands(
         *_rule_commands(wanted, existing, existing_rules),
         *_parameter_commands(wanted, existing or {"parameters": set_before}),
     )
-    yield from sorted(settings, key=_turn)
+    yield from sorted(settings, key=_sort_key)
     yield from _application_commands(wanted, existing or {})
     yield from _quota_commands(wanted, existing or {})
     yield from _owner_tag_commands(wanted, existing or {}, new=new)
@@ -75,8 +75,11 @@ def commands(
         yield Command("config-key rm", {"key": key})
 
 
-def _turn(command: Command) -> int:
-    """A parameter that forbids other changes is cleared before them, or set after them."""
+def _sort_key(command: Command) -> int:
+    """Return -1 for a command that must come first, 1 for one that must come last, and else 0.
+
+    A parameter that forbids other changes is cleared before them, or set after them.
+    """
     name = command.arguments.get("var")
     if name not in {"nosizechange", "nopgchange", "pg_num_min", "pg_num_max"}:
         return 0

@@ -31,10 +31,10 @@ def commands(current_value: str, wanted: Mapping[str, bool]) -> Iterator[Command
     `wanted` maps pool names to True (add) or False (remove). Other pools stay in the option,
     because somebody has added them by hand.
     """
-    there = {one for one in re.split(r"[\s,;]+", current_value.strip('"')) if one}
+    enabled = {pool for pool in re.split(r"[\s,;]+", current_value.strip('"')) if pool}
     off = {name for name, on in wanted.items() if not on}
-    after = (there | wanted.keys()) - off
-    if after == there:
+    after = (enabled | wanted.keys()) - off
+    if after == enabled:
         return
     place = {"who": "mgr", "name": RBD_STATS_OPTION}
     # Also an empty list, because a running mgr does not notice that an option is removed.

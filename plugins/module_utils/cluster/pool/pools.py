@@ -99,14 +99,14 @@ def parameters(pool: Mapping[str, Any]) -> dict[str, str]:
     Parameters without a value are left out.
     """
     flags = set(str(pool.get("flags_names") or "").split(","))
-    found = {
+    values = {
         **{name: int(flag in flags) for flag, name in _FLAGS.items()},
         **{name: pool[field] for name, field in _FIELDS.items() if field in pool},
         **(pool.get("options") or {}),
     }
-    if found.get("csum_type") in _CHECKSUMS:
-        found["csum_type"] = _CHECKSUMS[found["csum_type"]]
-    return {name: format_value(value) for name, value in found.items()}
+    if values.get("csum_type") in _CHECKSUMS:
+        values["csum_type"] = _CHECKSUMS[values["csum_type"]]
+    return {name: format_value(value) for name, value in values.items()}
 
 
 def format_value(value: Any) -> str:  # noqa: ANN401 - JSON
@@ -123,15 +123,15 @@ def rules(dump: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
 
 def _rule(rule: Mapping[str, Any]) -> dict[str, Any]:
     steps = named_steps(rule)
-    taken = next((str(one["item_name"]) for one in steps if one["op"] == "take"), "")
-    chosen = [str(one["type"]) for one in steps if str(one["op"]).startswith("choose")]
+    taken = next((str(step["item_name"]) for step in steps if step["op"] == "take"), "")
+    chosen = [str(step["type"]) for step in steps if str(step["op"]).startswith("choose")]
     root, __, device_class = taken.partition("~")
     return {
         "name": str(rule["rule_name"]),
         "root": root,
         "device_class": device_class,
         "failure_domain": chosen[0] if chosen else "",
-        **({"steps": [_step(one) for one in steps]} if len(chosen) > 1 else {}),
+        **({"steps": [_step(step) for step in steps]} if len(chosen) > 1 else {}),
     }
 
 

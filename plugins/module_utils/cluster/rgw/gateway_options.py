@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 KIND = "GatewayOptions"
 SECRETS = "GatewaySecrets"
-"""The record of the options whose values came from Secrets. No look shows these values."""
+"""The entry for options whose values came from Secrets. The facts never show these values."""
 
 
 def keep(

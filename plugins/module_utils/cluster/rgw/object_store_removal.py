@@ -45,7 +45,7 @@ def describe_buckets(
     asked = ("metadata", "list", "bucket", f"--max-entries={pool_removal.NAMED + 1}")
     answer = object_stores.query_admin(name, asked)
     listed = answer.get("keys") if isinstance(answer, dict) else answer
-    return pool_removal.abbreviate_names([str(one) for one in listed or ()])
+    return pool_removal.abbreviate_names([str(bucket) for bucket in listed or ()])
 
 
 def buckets_from_rados(pool: str, namespace: str) -> list[str]:
@@ -55,14 +55,18 @@ def buckets_from_rados(pool: str, namespace: str) -> list[str]:
     """
     place = pool_removal.place_options(pool, namespace)
     listed = program.run(["rados", *place, "ls"], _SECONDS).splitlines()
-    return [one for one in listed if not one.startswith(".bucket.meta.")]
+    return [name for name in listed if not name.startswith(".bucket.meta.")]
 
 
 def realm_commands(name: str, existing: object_stores.Found) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that remove the store's zone, zone group and realm."""
-    held = {"zone": existing.zones, "zonegroup": existing.groups, "realm": existing.realms}
-    for noun, there in held.items():
-        if name in there:
+    existing_names = {
+        "zone": existing.zones,
+        "zonegroup": existing.groups,
+        "realm": existing.realms,
+    }
+    for noun, names in existing_names.items():
+        if name in names:
             yield (noun, "rm" if noun == "realm" else "delete")
 
 
@@ -79,15 +83,17 @@ def pool_commands(
     The shared pool `.rgw.root` is removed too if nothing needs it any more. This means that the
     store is the last one (`last`), and that `.rgw.root` is the only RGW pool left.
     """
-    gone = list(store["pools"])
-    others = [pool for name, pool in existing_pools.items() if name not in gone]
+    to_remove = list(store["pools"])
+    others = [pool for name, pool in existing_pools.items() if name not in to_remove]
     if (
         last
-        and gone
-        and [one["name"] for one in others if _APPLICATION in one["applications"]]
+        and to_remove
+        and [pool["name"] for pool in others if _APPLICATION in pool["applications"]]
         == [RGW_ROOT_POOL]
     ):
-        gone.append(RGW_ROOT_POOL)
-    for name in gone:
-        used = {str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in gone}
+        to_remove.append(RGW_ROOT_POOL)
+    for name in to_remove:
+        used = {
+            str(pool["rule"]) for pool in existing_pools.values() if pool["name"] not in to_remove
+        }
         yield from pool_removal.commands(name, existing_pools.get(name), used)

@@ -32,7 +32,7 @@ class Found:
     """The names of the RGW realms, zone groups and zones that exist in Ceph.
 
     `committed` is the store's zone group in the realm's current period, if it has the store's zone.
-    `orphans` has `zonegroup` and `zone` if the store's own name a realm that is gone.
+    `orphans` has `zonegroup` or `zone` if that part of the store belongs to a deleted realm.
     """
 
     realms: frozenset[str] = frozenset()
@@ -49,8 +49,9 @@ def missing_pools(wanted: Mapping[str, Any], existing_pools: Collection[str]) ->
 def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, ...]]:
     """List the `radosgw-admin` commands that create a missing realm, zone group or zone.
 
-    What somebody removed gets its id back from the period: buckets name their zone group by its id,
-    and only the period's master zone may commit. The last command commits, if that is needed.
+    A zone or zone group that somebody removed gets its former id from the period: buckets name
+    their zone group by its id, and only the period's master zone may commit. The last command
+    commits the period, if that is needed.
     """
     name, committed = wanted["name"], existing.committed
     default = ("--default",) if wanted["default"] else ()
@@ -59,8 +60,8 @@ def commands(wanted: Mapping[str, Any], existing: Found) -> Iterator[tuple[str, 
         return
     if name not in existing.realms:
         yield ("realm", "create", *default)
-    for noun, there in (("zonegroup", existing.groups), ("zone", existing.zones)):
-        if name not in there:
+    for noun, names in (("zonegroup", existing.groups), ("zone", existing.zones)):
+        if name not in names:
             yield (noun, "create", "--master", *default)
         elif noun in existing.orphans:
             yield (noun, "modify")  # this joins the new realm
@@ -73,9 +74,9 @@ def _restoration(
     if name not in existing.groups:
         yield RESTORE_GROUP
     if name not in existing.zones:
-        number = {zone["name"]: zone["id"] for zone in group["zones"]}[name]
-        master = ("--master",) if number == group["master_zone"] else ()
-        yield ("zone", "create", f"--zone-id={number}", *master, *default)
+        zone_id = {zone["name"]: zone["id"] for zone in group["zones"]}[name]
+        master = ("--master",) if zone_id == group["master_zone"] else ()
+        yield ("zone", "create", f"--zone-id={zone_id}", *master, *default)
         yield COMMIT
 
 
@@ -83,14 +84,19 @@ def observe(name: str) -> Found:
     realms, groups, zones = (_names(name, noun) for noun in ("realm", "zonegroup", "zone"))
     committed = _committed_group(name) if name in realms else None
     parts = () if committed else (("zonegroup", groups), ("zone", zones))
-    orphans = (noun for noun, there in parts if name in there and _is_orphan(name, noun, realms))
+    orphans = (noun for noun, names in parts if name in names and _is_orphan(name, noun, realms))
     return Found(realms, groups, zones, committed, frozenset(orphans))
 
 
 def _is_orphan(name: str, noun: str, realms: Collection[str]) -> bool:
-    """What belongs to another realm, or never had one, is somebody else's."""
-    own = parse_json(run_admin(name, (noun, "get"), realm="")).get("realm_id")
-    return bool(own) and own not in (query_admin(realm, ("realm", "get"))["id"] for realm in realms)
+    """Return whether the store's zone or zone group (`noun`) belongs to a deleted realm.
+
+    If it belongs to another realm, or never had one, it is somebody else's.
+    """
+    realm_id = parse_json(run_admin(name, (noun, "get"), realm="")).get("realm_id")
+    return bool(realm_id) and realm_id not in (
+        query_admin(realm, ("realm", "get"))["id"] for realm in realms
+    )
 
 
 def _names(store: str, noun: str) -> frozenset[str]:
@@ -106,8 +112,10 @@ def _names(store: str, noun: str) -> frozenset[str]:
 
 def _committed_group(name: str) -> Mapping[str, Any] | None:
     groups = (query_admin(name, ("period", "get")).get("period_map") or {}).get("zonegroups") or ()
-    own = (group for group in groups for zone in group.get("zones") or () if zone["name"] == name)
-    return next(own, None)
+    store_groups = (
+        group for group in groups for zone in group.get("zones") or () if zone["name"] == name
+    )
+    return next(store_groups, None)
 
 
 def query_admin(name: str, words: Sequence[str]) -> Any:  # noqa: ANN401 - JSON

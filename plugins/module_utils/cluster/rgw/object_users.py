@@ -61,25 +61,25 @@ def commands(wanted: Mapping[str, Any], existing: Mapping[str, Any] | None) -> I
 def differences(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> list[str]:
     """Describe how the existing user differs from the manifest. The texts contain no keys."""
     plain = _basic_options(wanted).items()
-    told = [
+    changes = [
         f"{name} {value} instead of {_current_value(existing, name)}"
         for name, value in plain
         if _current_value(existing, name) != value
     ]
     if options := _placement_options(wanted, existing):
         present = existing.get("default_placement") or "none"
-        told.append(f"{' '.join(options)} instead of {present}/{storage_class(existing)}")
+        changes.append(f"{' '.join(options)} instead of {present}/{storage_class(existing)}")
     caps = (
         *_caps_commands("rm", "", _caps(existing), wanted["caps"]),
         *_caps_commands("add", "", wanted["caps"], _caps(existing)),
     )
-    told += [" ".join(filter(None, words)) for words in caps]
+    changes += [" ".join(filter(None, words)) for words in caps]
     quota = existing.get("user_quota") or {}
     for name in ("max_size", "max_objects"):
         present = max(-1, quota.get(name, -1)) if quota.get("enabled") else -1
         if present != max(-1, wanted[name]):
-            told.append(f"quota {name} {wanted[name]} instead of {present}")
-    return told
+            changes.append(f"quota {name} {wanted[name]} instead of {present}")
+    return changes
 
 
 def _basic_options(wanted: Mapping[str, Any]) -> dict[str, str]:
@@ -95,7 +95,10 @@ def storage_class(user: Mapping[str, Any]) -> str:
 
 
 def _placement_options(wanted: Mapping[str, Any], existing: Mapping[str, Any]) -> Words:
-    """Ceph sets placement and class only together. As in Rook, what is not named stays."""
+    """Return the options that change the user's default placement and storage class, if needed.
+
+    Ceph sets the two only together. As in Rook, a value that the manifest omits is kept.
+    """
     placement, asked = wanted.get("placement"), wanted.get("storage_class")
     if not placement or (
         placement == existing.get("default_placement")
