@@ -24,8 +24,8 @@ def find_json(text: str, expected_type: type) -> Any:  # noqa: ANN401 - JSON
     """
     for begin in _BEGIN.finditer(text):
         with contextlib.suppress(ValueError):
-            found, _end = json.JSONDecoder(strict=False).raw_decode(text, begin.start())
-            if isinstance(found, expected_type):
-                return found
-    said = text.strip()
-    raise AnswerError(f"its answer is not JSON: {said[:200]}" if said else "it gave no answer")
+            parsed, _end = json.JSONDecoder(strict=False).raw_decode(text, begin.start())
+            if isinstance(parsed, expected_type):
+                return parsed
+    output = text.strip()
+    raise AnswerError(f"its answer is not JSON: {output[:200]}" if output else "it gave no answer")

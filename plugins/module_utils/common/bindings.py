@@ -53,17 +53,18 @@ def _answer(function: Callable[[], Any], channel: child.Channel) -> None:
 
 
 def _hand_over(image: Path, work: bytes, channel: child.Channel) -> None:
-    order = os.memfd_create("work", 0)  # it may hold keys
-    os.pwrite(order, work, 0)
+    """Replace this child process with the image's Python, which runs the work in `resume`."""
+    work_fd = os.memfd_create("work", 0)  # it may hold keys
+    os.pwrite(work_fd, work, 0)
     channel.end.set_inheritable(True)
     sources = Path(__file__).parents[__name__.count(".")]
     image_view.enter(image)
-    words = ["python3", "-I", "-c", _START, *map(str, (sources, order, channel.end.fileno()))]
+    words = ["python3", "-I", "-c", _START, *map(str, (sources, work_fd, channel.end.fileno()))]
     os.execvpe(words[0], words, {**os.environ, **image_view.ENVIRONMENT})  # noqa: S606
 
 
-def resume(order: str, end: str) -> None:
-    with os.fdopen(int(order), "rb") as stream:
+def resume(work_fd: str, end: str) -> None:
+    with os.fdopen(int(work_fd), "rb") as stream:
         work = pickle.load(stream)  # noqa: S301 - written by our parent
     try:
         work(child.Channel(socket.socket(fileno=int(end))))

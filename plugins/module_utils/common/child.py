@@ -32,7 +32,7 @@ PROTOCOL = 4
 _LENGTH = struct.Struct(">Q")
 _REAP_SECONDS = 0.05
 _SLOW_SECONDS = 0.2
-_MOST_CHILDREN = 32
+_MAX_CHILDREN = 32
 _MORE_PATH = ":/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin"
 
 
@@ -206,7 +206,7 @@ class _Pool:
     def _may_add_child(self) -> bool:
         slow_since = time.monotonic() - _SLOW_SECONDS
         quick = sum(since > slow_since for _item, since in self._busy.values())
-        return quick < self._at_once and len(self._busy) < _MOST_CHILDREN
+        return quick < self._at_once and len(self._busy) < _MAX_CHILDREN
 
     def _serve(self, channel: Channel) -> None:
         while True:

@@ -9,5 +9,8 @@ if TYPE_CHECKING:
 
 
 def named_steps(rule: Mapping[str, Any]) -> list[Mapping[str, Any]]:
-    """Ceph dumps a few tunables, such as `set_chooseleaf_stable`, with a number and no name."""
+    """Return the steps of a CRUSH rule that have a name.
+
+    Ceph dumps a few tunables, such as `set_chooseleaf_stable`, with a number and no name.
+    """
     return [step for step in rule["steps"] if "op" in step]

@@ -12,20 +12,23 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
 _LAYER = re.compile(r'"([Dc_]+)"')
-_MOST_TRIED = 4
+_MAX_LOSSES = 4
 """An LRC code is taken to survive no more losses than this, as all cases must be tried."""
 
 
 @dataclass(frozen=True)
 class Code:
-    """`data` of the `size` shards have the data; it is 0 for copies. None means "cannot tell"."""
+    """A pool's code: `data` of the `size` shards hold data. For a replicated pool, `data` is 0.
+
+    A method returns None if it cannot tell.
+    """
 
     size: int
     data: int
 
     @cached_property
     def enough(self) -> int:
-        """A PG can peer with this many shards, whichever they are."""
+        """The number of shards with which a PG can always peer, whichever shards they are."""
         return self.data or 1
 
     def is_readable(self, left: Collection[int]) -> bool | None:
@@ -40,7 +43,7 @@ class Code:
 
 @dataclass(frozen=True)
 class Shec(Code):
-    """It promises to survive `durability` losses. Beyond that, only its matrix can tell."""
+    """A SHEC code. It always survives `durability` losses. More depend on its matrix."""
 
     durability: int
 
@@ -51,35 +54,38 @@ class Shec(Code):
 
 @dataclass(frozen=True)
 class Lrc(Code):
-    """`mapping` and `layers` are written as in Ceph's profiles."""
+    """A locally repairable code. `mapping` and `layers` are written as in Ceph's profiles."""
 
     mapping: str
     layers: tuple[str, ...]
 
     @cached_property
     def enough(self) -> int:
-        for losses in range(1, _MOST_TRIED + 1):
+        for losses in range(1, _MAX_LOSSES + 1):
             if any(map(self._unrepaired, combinations(range(self.size), losses))):
                 return self.size - losses + 1
-        return self.size - _MOST_TRIED
+        return self.size - _MAX_LOSSES
 
     def is_readable(self, left: Collection[int]) -> bool:
         return all(self.mapping[shard] != "D" for shard in self._missing(left))
 
     def can_peer(self, left: Collection[int]) -> bool:
-        """The OSDs ask whether they can rebuild all shards, not only those with data."""
+        """Return whether all shards can be rebuilt. Peering needs that, not only the data."""
         return not self._missing(left)
 
     def _missing(self, left: Collection[int]) -> set[int]:
         return self._unrepaired({*range(self.size)}.difference(left))
 
     def _unrepaired(self, lost: Collection[int]) -> set[int]:
-        """Ceph tries each layer once, the last one first."""
+        """Return the lost shards that cannot be rebuilt.
+
+        Like Ceph, try each layer once, the last one first.
+        """
         missing = set(lost)
         for layer in reversed(self.layers):
-            own = {shard for shard in missing if layer[shard] != "_"}
-            if len(own) <= layer.count("c"):
-                missing -= own
+            in_layer = {shard for shard in missing if layer[shard] != "_"}
+            if len(in_layer) <= layer.count("c"):
+                missing -= in_layer
         return missing
 
 

@@ -1,4 +1,4 @@
-"""Reports for which pools, users or other objects a module has failed, while the others went on."""
+"""Reports the pools, users or other objects for which a module failed while it handled the rest."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
 ANY_ERROR = Exception
-"""What ends the work on one object, and on no other. A list of causes would always lack one."""
+"""The errors that fail only one object: all of them, because any list would miss a cause."""
 _LONGEST = 2000
 
 
@@ -24,7 +24,10 @@ class NotEmptyError(HostError):
 
 
 class Failure:
-    """`name` is the object as plans name it, such as `pool images`. Programs read only `code`."""
+    """The error of one object, which `name` names as plans do, such as `pool images`.
+
+    Programs read only `code`.
+    """
 
     def __init__(self, name: str, why: Exception | str, code: str = "Failed") -> None:
         self.object, self.message = name, describe(why)
@@ -45,7 +48,7 @@ def describe(why: Exception | str) -> str:
 
 @contextmanager
 def alone(name: str, failures: list[Failure]) -> Iterator[None]:
-    """Add an error of the block to `failures`, as that of this object, and go on."""
+    """Catch any error of the block, and add it to `failures` for the object `name`."""
     try:
         yield
     except ANY_ERROR as error:

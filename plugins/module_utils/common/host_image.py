@@ -32,10 +32,14 @@ def name() -> str:
     stored = record()
     if "image" in stored:
         return "" if stored.get("packages") else str(stored["image"]["digest"])
-    usual = (one for one in layout.containers() if one.type == "crash" or layout.is_managed(one))
-    found = [one.image for one in usual]
-    found += _NAMED_IMAGE.findall("".join(map(ceph_ansible_unit, daemon_types.TYPES)))
-    return max(found, key=lambda image: ("@" in image, found.count(image), image), default="")
+    usual = (
+        container
+        for container in layout.containers()
+        if container.type == "crash" or layout.is_managed(container)
+    )
+    images = [container.image for container in usual]
+    images += _NAMED_IMAGE.findall("".join(map(ceph_ansible_unit, daemon_types.TYPES)))
+    return max(images, key=lambda image: ("@" in image, images.count(image), image), default="")
 
 
 def ceph_ansible_unit(kind: str) -> str:
@@ -88,7 +92,7 @@ def _enter(image: Path) -> None:
 
 
 def ids_in(image: Path) -> tuple[int, int]:
-    """Return the ids of the image's user ceph. Like cephadm, look who owns its home."""
+    """Return the uid and gid of the image's user `ceph`: as in cephadm, the owner of its home."""
     home = (image / "var/lib/ceph").stat()
     return home.st_uid, home.st_gid
 
@@ -111,5 +115,5 @@ def ids(owner: str, path: str | Path = "") -> tuple[int, int]:
 def _is_read_in_container(path: str | Path) -> bool:
     if path == CRASH_KEYRING:
         return bool(name())
-    kinds = (one.name for one in daemon_types.TYPES.values() if one.folder in Path(path).parts)
+    kinds = (kind.name for kind in daemon_types.TYPES.values() if kind.folder in Path(path).parts)
     return layout.is_of_container(path) or any(map(ceph_ansible_unit, kinds))

@@ -79,15 +79,15 @@ def content_after_removal(service: str, path: str) -> str | None:
 def _entry(
     service: str, file: managed_file.ManagedFile, previous_entry: Entry | None
 ) -> Entry | None:
-    there, text = Path(file.path).exists(), managed_file.read(file.path)
-    old = there and not previous_entry and records.path_of("service", service).exists()
-    if old or (previous_entry and text == file.content):
+    exists, text = Path(file.path).exists(), managed_file.read(file.path)
+    predates_record = exists and not previous_entry and records.path_of("service", service).exists()
+    if predates_record or (previous_entry and text == file.content):
         return previous_entry
     if text == file.content:
         return Entry()
     if previous_entry and previous_entry.wrote == _digest(text):
         return Entry(_digest(file.content), previous_entry.before)
-    return Entry(_digest(file.content), text if there else None)
+    return Entry(_digest(file.content), text if exists else None)
 
 
 def _digest(text: str) -> str:
@@ -100,8 +100,10 @@ def _read(service: str) -> dict[str, Entry] | None:
     Return None if the file cannot be read.
     """
     try:
-        found = json.loads(path_of(service).read_bytes())
-        return {str(path): Entry(one["wrote"], one["before"]) for path, one in found.items()}
+        document = json.loads(path_of(service).read_bytes())
+        return {
+            str(path): Entry(entry["wrote"], entry["before"]) for path, entry in document.items()
+        }
     except FileNotFoundError:
         return {}
     except (OSError, ValueError, AttributeError, KeyError, TypeError):

@@ -121,7 +121,7 @@ def engines_in_use() -> Iterator[str]:
 
 
 def engine() -> str:
-    """Return the program that runs this host's containers. Those that exist decide."""
+    """Return the host's container engine: that of existing containers, else the configured one."""
     asked = CALLER.runtime if CALLER.runtime in ENGINES else image_view.record().get("engine")
     return next(engines_in_use(), asked or PODMAN)
 
@@ -160,8 +160,8 @@ def with_folders(*kinds: str) -> list[Place]:
         for kind in daemon_types.TYPES.values()
         for folder in DATA.glob(kind.folders)
     )
-    found = {one.name: one for one in (*packaged, *filter(is_managed, containers()))}
-    return [one for __, one in sorted(found.items()) if one.type in kinds or not kinds]
+    by_name = {place.name: place for place in (*packaged, *filter(is_managed, containers()))}
+    return [place for __, place in sorted(by_name.items()) if place.type in kinds or not kinds]
 
 
 def is_container_unit(unit: str) -> bool:

@@ -112,7 +112,7 @@ def make_folder(path: str, owner: str, mode: int) -> None:
 
 
 def give_tree(folder: str | Path, owner: str) -> None:
-    """Give a folder with all its content to a user. The folder itself is last, as a mark."""
+    """Change the owner of a folder and its content. The folder is last, which marks completion."""
     ids = uid_and_gid(owner, folder)
     for path in Path(folder).rglob("*"):
         os.chown(path, *ids, follow_symlinks=False)
@@ -156,14 +156,14 @@ def conf_file(
     ceph.conf does not have that option yet. `removed` names options to take out, by section.
     """
     text = read(path)
-    there = ceph_conf.parse(text)
+    existing = ceph_conf.parse(text)
     wanted = _edited_conf(path, text, _non_empty_settings(settings))
     wanted = ceph_conf.remove_options(wanted, removed) if removed else wanted
     lacking = {
         section: {
             name: value
             for name, value in options.items()
-            if ceph_conf.option_name(name) not in there.get(section, {})
+            if ceph_conf.option_name(name) not in existing.get(section, {})
         }
         for section, options in _non_empty_settings(defaults or {}).items()
     }

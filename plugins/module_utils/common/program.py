@@ -46,7 +46,7 @@ _SHOWN_LINES = 12
 _CLIENTS = ("rados", "radosgw-admin", "rbd")
 """These programs wait for ever if they write to a full pool. radosgw-admin writes at its start."""
 _SLOW_SECONDS = 10.0
-_MAKE_ROOM = frozenset({"ls", "rm", "mv"})
+_WORK_WHEN_FULL = frozenset({"ls", "rm", "mv"})
 """With these words, rados and rbd work in a full pool, and may rightly take long."""
 _FULL = (
     "the cluster is full (OSD_FULL), so this would wait for ever. Add disks, delete data, or "
@@ -99,8 +99,8 @@ def run(
         finally:
             done.kill()
     if done.returncode:
-        said = last_output_lines(errors or out)
-        raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {said}", out + errors)
+        last_lines = last_output_lines(errors or out)
+        raise ProgramError(f"{shlex.join(argv)}: rc {done.returncode}: {last_lines}", out + errors)
     return out
 
 
@@ -121,7 +121,9 @@ def _wait(
     process: subprocess.Popen[bytes], argv: Sequence[str], seconds: float
 ) -> tuple[bytes, bytes]:
     deadline = time.monotonic() + seconds
-    writes = argv[0] == "radosgw-admin" or (argv[0] in _CLIENTS and _MAKE_ROOM.isdisjoint(argv))
+    writes = argv[0] == "radosgw-admin" or (
+        argv[0] in _CLIENTS and _WORK_WHEN_FULL.isdisjoint(argv)
+    )
     while True:
         with suppress(subprocess.TimeoutExpired):
             return process.communicate(timeout=min(deadline - time.monotonic(), _SLOW_SECONDS))
@@ -143,7 +145,7 @@ def _stays_full() -> bool:
 
 
 def start_options(name: str, environment: Mapping[str, str] | None = None) -> dict[str, Any]:
-    """Return the arguments for `subprocess`, for a caller that `run` does not serve."""
+    """Return the arguments for `subprocess`, for a caller that cannot use `run`."""
     return host_image.start_options(name, environment_with(environment or {}))
 
 

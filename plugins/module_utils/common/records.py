@@ -37,12 +37,15 @@ class SetupRecord:
     was_on: bool | None = None
 
     def description_for(self, text: str, given: dict[str, dict[str, str]]) -> dict[str, str]:
-        """Return what to store beside the hash `text`. While the hash stays, nothing changes."""
+        """Return the settings to store beside the config hash `text`.
+
+        If the hash is unchanged, the stored settings are kept.
+        """
         return self.described if text == self.text else given.get(text, {})
 
     def drifted(self) -> list[str]:
-        found = [f"{path}: {state}" for path, state in _states(self.files) if state]
-        return [*([self.damage] if self.damage else []), *found]
+        changed_files = [f"{path}: {state}" for path, state in _states(self.files) if state]
+        return [*([self.damage] if self.damage else []), *changed_files]
 
 
 def path_of(kind: str, daemon_id: str) -> Path:
@@ -51,8 +54,8 @@ def path_of(kind: str, daemon_id: str) -> Path:
 
 def recorded_daemons() -> set[tuple[str, str]]:
     """List the type and id of every daemon that we have set up on this host."""
-    found = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
-    return {(kind, daemon_id) for kind, daemon_id in found if kind in daemon_types.TYPES}
+    daemons = {path.name[: -len(".json")].partition(".")[::2] for path in FOLDER.glob("*.*.json")}
+    return {(kind, daemon_id) for kind, daemon_id in daemons if kind in daemon_types.TYPES}
 
 
 def read(kind: str, daemon_id: str) -> SetupRecord:
