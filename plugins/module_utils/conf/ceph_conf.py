@@ -95,15 +95,15 @@ def replace_lines(text: str, new_lines: Mapping[str, Mapping[str, str | None]]) 
     )
     if shorter == text:
         return text
-    held = {entry.section for entry in _entries(shorter) if _has_content(entry)}
-    left = [
+    non_empty = {entry.section for entry in _entries(shorter) if _has_content(entry)}
+    remaining = [
         entry.text
         for entry in _entries(shorter)
-        if entry.section not in new_lines or entry.section in held
+        if entry.section not in new_lines or entry.section in non_empty
     ]
-    if left and not left[-1].strip() and text.splitlines()[-1].strip():
-        left.pop()  # the blank line before a removed section
-    return "".join(left)
+    if remaining and not remaining[-1].strip() and text.splitlines()[-1].strip():
+        remaining.pop()  # the blank line before a removed section
+    return "".join(remaining)
 
 
 def has_content(text: str) -> bool:

@@ -47,13 +47,17 @@ def updated_record(old_conf: str, new_conf: str) -> str:
     The arguments are the text of ceph.conf before and after our edit.
     """
     entries = _entries(old_conf)
-    had, lines = ceph_conf.parse(old_conf), ceph_conf.option_lines(old_conf)
+    old_options, lines = ceph_conf.parse(old_conf), ceph_conf.option_lines(old_conf)
     for section, options in ceph_conf.parse(new_conf).items():
         for name, value in options.items():
-            if had.get(section, {}).get(name) != value:
-                own = entries.setdefault(section, {})
-                first = own[name]["before"] if name in own else lines.get((section, name))
-                own[name] = {"value": value, "before": first}
+            if old_options.get(section, {}).get(name) != value:
+                section_entries = entries.setdefault(section, {})
+                original_line = (
+                    section_entries[name]["before"]
+                    if name in section_entries
+                    else lines.get((section, name))
+                )
+                section_entries[name] = {"value": value, "before": original_line}
     return json.dumps(entries, indent=1, sort_keys=True) + "\n"
 
 
@@ -62,13 +66,13 @@ def revert_our_lines(text: str) -> str:
 
     If somebody has changed one of our lines, the line is kept. Return "" if nothing is left.
     """
-    there = ceph_conf.parse(text)
+    current = ceph_conf.parse(text)
     ours = {
         section: {
             name: entry["before"]
             for name, entry in options.items()
             # Releases that escaped nothing recorded a value as it stands in the file.
-            if there.get(section, {}).get(name)
+            if current.get(section, {}).get(name)
             in (entry["value"], conf_syntax.read_value(entry["value"]))
         }
         for section, options in _entries(text).items()
@@ -95,12 +99,12 @@ def remove_daemon_options(text: str, settings: Mapping[str, Sequence[str]]) -> s
 
 def _entries(text: str) -> Entries:
     try:
-        found = json.loads(Path(PATH).read_bytes())
+        document = json.loads(Path(PATH).read_bytes())
     except FileNotFoundError:
         return _guess_entries(text)
     except (OSError, ValueError):
         return {}  # without a readable record no line counts as ours
-    return _valid_entries(found) if isinstance(found, dict) else {}
+    return _valid_entries(document) if isinstance(document, dict) else {}
 
 
 def _valid_entries(document: Mapping[str, Any]) -> Entries:

@@ -30,18 +30,20 @@ def restored(copy: str, present: str, *added: Sections) -> str:
         for section, options in sections.items():
             wanted.setdefault(section, {}).update(options)
     base = copy if _comments(present) <= _comments(copy) else present
-    had, lines = ceph_conf.parse(base), ceph_conf.option_lines(present)
-    gone = {
+    base_options, lines = ceph_conf.parse(base), ceph_conf.option_lines(present)
+    removed = {
         section: names
-        for section, options in had.items()
+        for section, options in base_options.items()
         if (names := options.keys() - wanted.get(section, {}).keys())
     }
-    text = ceph_conf.remove_options(base, gone)
+    text = ceph_conf.remove_options(base, removed)
     if _options(ceph_conf.parse(text)) == _options(wanted):
         return text
     # If somebody has edited a line, copy the line unchanged, including its quotes.
     edited: dict[str, dict[str, str]] = {}
-    for section, name, __ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(had):
+    for section, name, __ in _options(ceph_conf.parse(present)) & _options(wanted) - _options(
+        base_options
+    ):
         edited.setdefault(section, {})[name] = lines[section, name].rstrip("\n") + "\n"
     return ceph_conf.replace_lines(ceph_conf.edit(text, wanted), edited)
 
