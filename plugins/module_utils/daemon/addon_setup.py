@@ -1,4 +1,4 @@
-"""Sets up or removes a program beside Ceph. A file that the program refuses is taken back."""
+"""Sets up or removes an add-on, such as haproxy. Files that it refuses are rolled back."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _SHORTEST_SECRET = 6
 
 @dataclass(frozen=True)
 class Addon:
-    """`entry` is an item of the module's option `addons`, and `given` has all its options."""
+    """One add-on. `entry` is an item of the module option `addons`; `given` has all options."""
 
     entry: Mapping[str, Any]
     given: Mapping[str, Any] = field(repr=False)
@@ -46,7 +46,7 @@ class Addon:
             texts[f"{systemctl.FOLDER}/{self.unit}"] = self.entry["unit"]
         values = self.given["secrets"]
         secret = {
-            path: "".join(f"{values[one['name']][one['key']]}\n" for one in sources)
+            path: "".join(f"{values[source['name']][source['key']]}\n" for source in sources)
             for path, sources in self.entry["given_files"].items()
         }
         return [
@@ -79,7 +79,7 @@ class Addon:
         before = found_addons.stored(self.name)
         changed = managed_file.outdated_files(self.files())
         self._write_checked(changed)
-        # Until the program has taken its files, the record must fit no manifest.
+        # Until the program has loaded its files, the stored config hash must match no manifest.
         self._record("unfinished", {**before.get("files", {}), **self._digests()})
         if self.entry["unit"]:
             path = f"{systemctl.FOLDER}/{self.unit}"
@@ -113,11 +113,17 @@ class Addon:
         except HostError as error:
             for file in old:
                 managed_file.write(file) if file.content else managed_file.remove(Path(file.path))
-            said = self._hide(program.last_output_lines(getattr(error, "output", "") or str(error)))
-            names = {one["name"] for parts in self.entry["given_files"].values() for one in parts}
+            output = self._hide(
+                program.last_output_lines(getattr(error, "output", "") or str(error))
+            )
+            names = {
+                source["name"]
+                for sources in self.entry["given_files"].values()
+                for source in sources
+            }
             remedy = "".join(f"; look at {name} in ceph_secrets" for name in sorted(names))
             raise HostError(
-                f"{self.name} was left as it is: {' '.join(said.split())}{remedy}"
+                f"{self.name} was left as it is: {' '.join(output.split())}{remedy}"
             ) from None
 
     def _run(self, *, is_new: bool) -> None:
@@ -130,7 +136,7 @@ class Addon:
         elif "ExecReload=" in self.entry["unit"]:
             systemctl.run("reload", [self.unit])
 
-        def look() -> readiness.Look:
+        def probe() -> readiness.Look:
             active = systemctl.show([self.unit])[self.unit].active
             why = (
                 found_addons.problem(self.entry["probe"])
@@ -139,12 +145,12 @@ class Addon:
             )
             return readiness.Look([why] if why else [], {})
 
-        for why in readiness.wait_until_ready(look, _SECONDS)[0].missing:
+        if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
             log = self._hide(systemctl.journal_tail(self.unit, since=began))
-            raise HostError(f"{self.name} does not serve: {why}\n{log}")
+            raise HostError(f"{self.name} does not serve: {missing[0]}\n{log}")
 
     def _hide(self, text: str) -> str:
-        """A program may quote the value that it refuses."""
+        """Hide secret values in the program's output. It may quote a value that it refuses."""
         words = (word for file in self.files() if file.secret for word in file.content.split())
         values = (word.strip("\"'[]{},") for word in words if not word.endswith(":"))
         for value in (value for value in values if len(value) >= _SHORTEST_SECRET):
@@ -166,7 +172,10 @@ class Addon:
 
 
 def _refuse_used_address(address: str) -> None:
-    """A machine with a firewall drops our call, but it still answers the question for its MAC."""
+    """Raise HostError if another machine has the virtual IP.
+
+    A machine with a firewall drops our connection, but it still answers the ARP request.
+    """
     if not address:
         return
     program.run(["ip", "neighbour", "flush", address], _SECONDS)
@@ -177,7 +186,7 @@ def _refuse_used_address(address: str) -> None:
 
 
 def remove(name: str) -> None:
-    """Its packages and its data stay."""
+    """Stop an add-on and remove its files. Its packages and its data stay."""
     unit = found_addons.unit(name)
     if systemctl.show([unit])[unit].loaded:
         systemctl.run("disable", [unit], "--now", seconds=2 * _SECONDS)

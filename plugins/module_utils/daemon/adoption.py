@@ -31,16 +31,16 @@ _START_COMMAND = re.compile(r"^[ \t]*ExecStartPre\s*=\s*\S", re.MULTILINE)
 
 def facts(errors: list[str]) -> dict[str, Any]:
     """Return the section `adoption` of the host's facts. Only files are read."""
-    found: dict[str, Any] = {"recorded": as_found.record_path().exists()}
+    section: dict[str, Any] = {"recorded": as_found.record_path().exists()}
     try:
         record = as_found.read() or as_found.HostAsFound()
-        found["moved"] = record.moved
-        found["dependent_osds"] = dependent_osds(record)
-        found["other_units"] = _other_units()
-        found["start_commands"] = _drop_ins_with_start_commands()
+        section["moved"] = record.moved
+        section["dependent_osds"] = dependent_osds(record)
+        section["other_units"] = _other_units()
+        section["start_commands"] = _drop_ins_with_start_commands()
     except (OSError, managed_file.HostError) as error:
         errors.append(f"adoption: {error}")
-    return found
+    return section
 
 
 def record_files() -> list[managed_file.ManagedFile]:
@@ -76,17 +76,19 @@ def files_without(moved: Mapping[str, Mapping[str, str]]) -> list[managed_file.M
     there is nothing to remove.
     """
     text, record = managed_file.read(cluster.CONF), as_found.read() or as_found.HostAsFound()
-    there = ceph_conf.parse(text)
-    going = {
-        section: dict(options.items() & there.get(section, {}).items())
+    current = ceph_conf.parse(text)
+    to_remove = {
+        section: dict(options.items() & current.get(section, {}).items())
         for section, options in moved.items()
     }
-    if not any(going.values()):
+    if not any(to_remove.values()):
         return []
-    both = {name: {**record.moved.get(name, {}), **going[name]} for name in going}
+    both = {name: {**record.moved.get(name, {}), **to_remove[name]} for name in to_remove}
     return [
         replace(record, moved={**record.moved, **both}).file(),
-        managed_file.ManagedFile(cluster.CONF, ceph_conf.remove_options(text, going), keep=True),
+        managed_file.ManagedFile(
+            cluster.CONF, ceph_conf.remove_options(text, to_remove), keep=True
+        ),
     ]
 
 
@@ -96,8 +98,8 @@ def daemons() -> dict[str, str]:
     Only OSDs have a uuid. Other daemons get "".
     """
     return {
-        f"{one.type}.{one.id}": layout.text_of(one.folder / "fsid").strip()
-        for one in layout.with_folders()
+        f"{place.type}.{place.id}": layout.text_of(place.folder / "fsid").strip()
+        for place in layout.with_folders()
     }
 
 
@@ -113,8 +115,8 @@ def dependent_osds(record: as_found.HostAsFound) -> list[str]:
     - The OSD was created after the adoption. The drop-in finds the OSD's disk at boot.
     - The OSD's key was rotated. The drop-in installs the new key.
     """
-    made = [one.name for one in layout.with_folders("osd") if container_unit.is_ours(one)]
-    return made + sorted(
+    own_containers = [osd.name for osd in layout.with_folders("osd") if container_unit.is_ours(osd)]
+    return own_containers + sorted(
         name
         for name, uuid in daemons().items()
         for kind, __, number in [name.partition(".")]

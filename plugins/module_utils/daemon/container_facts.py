@@ -1,4 +1,4 @@
-"""Reads what the facts say about a host's containers. It mounts the image once after a boot."""
+"""Gathers facts about a host's containers. This mounts the image once after each boot."""
 
 from __future__ import annotations
 
@@ -39,28 +39,28 @@ def collect() -> dict[str, Any]:
         "unused": images.unused(),
         "services": {place.name: service_of(place) for place in places},
         "others": _states(
-            [one for one in places if one.type != "crash" and not layout.is_managed(one)]
+            [place for place in places if place.type != "crash" and not layout.is_managed(place)]
         ),
-        "made_here": [one.name for one in places if container_unit.is_ours(one)],
-        "own_confs": any(container_confs.is_copy(one.folder / "config") for one in places),
-        "obstacles": list(dict.fromkeys(_obstacles())),
+        "made_here": [place.name for place in places if container_unit.is_ours(place)],
+        "own_confs": any(container_confs.is_copy(place.folder / "config") for place in places),
+        "obstacles": list(dict.fromkeys(_blockers())),
     }
 
 
 def _states(places: list[layout.Place]) -> list[dict[str, Any]]:
     units = {}
     with suppress(unit_states.UnitsError):
-        listed = unit_states.properties(one.unit for one in places) if places else ()
-        units = {one.get("Id"): unit_states.as_unit(one) for one in listed}
+        listed = unit_states.properties(place.unit for place in places) if places else ()
+        units = {properties.get("Id"): unit_states.as_unit(properties) for properties in listed}
     return [
         {
-            "name": one.name,
-            "unit": one.unit,
+            "name": place.name,
+            "unit": place.unit,
             "active": unit.active,
             "uptime": unit.running_seconds(),
         }
-        for one in places
-        for unit in [units.get(one.unit, unit_states.Unit("unknown", enabled=False))]
+        for place in places
+        for unit in [units.get(place.unit, unit_states.Unit("unknown", enabled=False))]
     ]
 
 
@@ -74,7 +74,7 @@ def service_of(place: layout.Place) -> str:
     return str(container_unit.meta_of(place).get("service_name") or "")
 
 
-def _obstacles() -> Iterator[str]:
+def _blockers() -> Iterator[str]:
     if set(layout.engines_in_use()) == set(layout.ENGINES):
         yield (
             "some of its daemons run with Docker, and others with podman; stop them all, and let "
@@ -100,7 +100,7 @@ def drift(place: layout.Place) -> list[str]:
 
 
 def why_outdated(place: layout.Place, unit: Unit) -> str:
-    """Say why a container needs a new one, though its description is the same."""
+    """Return why a container must be recreated although its description is unchanged, or ""."""
     if container_setup.has_old_image(place):
         return "its image is not that of the manifest"
     module = Path(container_unit.ORCH_MODULE, "module.py")

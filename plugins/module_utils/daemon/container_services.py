@@ -17,23 +17,23 @@ if TYPE_CHECKING:
 
 def collector() -> layout.Place:
     new = layout.Place("crash", os.uname().nodename.partition(".")[0], layout.conf_fsid())
-    return next((one for one in layout.containers() if one.type == "crash"), new)
+    return next((place for place in layout.containers() if place.type == "crash"), new)
 
 
 def facts(errors: list[str]) -> list[dict[str, Any]]:
     place = collector()
     if not (layout.accepts_containers() and host_image.name()):
-        found, faults = found_services.collect(errors), ["it is a container"] * bool(place.image)
+        services, faults = found_services.collect(errors), ["it is a container"] * bool(place.image)
     else:
-        found = found_services.collect(errors, place.unit)
+        services = found_services.collect(errors, place.unit)
         faults = container_facts.drift(place) if place.image else []
         faults += ["its image is not that of the manifest"] * container_setup.has_old_image(place)
-    for service in found:
+    for service in services:
         if service["name"] == "crash" and service["record"]:
             service["drifted"] += faults
         elif service["name"] == "crash":
             service["keyring"] |= (place.folder / "keyring").exists()
-    return found
+    return services
 
 
 def adapted(service: Service) -> Service:
@@ -55,7 +55,7 @@ def adapted(service: Service) -> Service:
 
 
 def prepare_collector() -> None:
-    """Give the collector its container, in place of the package's unit."""
+    """Set up the crash collector's container, and disable the package's unit."""
     place = collector()
     container_setup.ensure([place])
     if container_setup.has_old_image(place):

@@ -35,10 +35,10 @@ def uses_containers() -> bool:
 
 def place_for(kind: str, daemon_id: str, fsid: str, *, moves: bool = False) -> Place:
     """Return where a daemon is to be. One that exists stays where it is, unless it `moves`."""
-    now, wanted = layout.of(kind, daemon_id), Place(kind, daemon_id, fsid * uses_containers())
-    if now == wanted or moves or not (now.fsid or _is_set_up(now)):
+    current, wanted = layout.of(kind, daemon_id), Place(kind, daemon_id, fsid * uses_containers())
+    if current == wanted or moves or not (current.fsid or _is_set_up(current)):
         return wanted
-    return now
+    return current
 
 
 def _is_set_up(packaged: Place) -> bool:
@@ -47,9 +47,9 @@ def _is_set_up(packaged: Place) -> bool:
 
 
 def lacking_files(places: Sequence[Place]) -> list[ManagedFile]:
-    """Return the files to write. What cephadm or an admin has written stays."""
-    found = (file for place in places if place.fsid for file in _lacking_files(place))
-    return list(dict.fromkeys(found))
+    """Return the files that the containers lack. What cephadm or an admin has written stays."""
+    files = (file for place in places if place.fsid for file in _lacking_files(place))
+    return list(dict.fromkeys(files))
 
 
 def _lacking_files(place: Place) -> Iterator[ManagedFile]:
@@ -112,7 +112,7 @@ def renew_image(place: Place) -> None:
 
 
 def install_commands() -> None:
-    """Give the host `in-image`, and Ceph's commands unless it has them from packages."""
+    """Install the wrapper `in-image`, and links to it for Ceph's commands that no package has."""
     text = f"#!{_lasting_python()} -IS\n{inspect.getsource(image_view)}"
     for file in managed_file.outdated_files([ManagedFile(image_view.PROGRAM, text, 0o755)]):
         managed_file.write(file)
@@ -124,7 +124,10 @@ def install_commands() -> None:
 
 
 def mask_packaged_rule() -> None:
-    """After each write, it gives an OSD's volume to the host's user ceph, not to the image's."""
+    """Mask the packages' udev rule for OSD volumes.
+
+    After each write, the rule would give a volume to the host's user `ceph`, not to the image's.
+    """
     if _PACKAGED_RULE.exists() and not _RULE_MASK.exists():
         managed_file.write(ManagedFile(str(_RULE_MASK), container_unit.MARK))
 
@@ -134,7 +137,7 @@ def rule_masks() -> list[Path]:
 
 
 def _lasting_python() -> str:
-    """Prefer a name without a version, which is still there after an upgrade of the system."""
+    """Return Python's path, if possible without a version, so that it survives an OS upgrade."""
     usual = Path("/usr/bin/python3")
     return str(usual) if usual.exists() and usual.samefile(sys.executable) else sys.executable
 

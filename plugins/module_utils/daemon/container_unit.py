@@ -1,8 +1,8 @@
 """Renders the files that run a daemon in a container, under the names that cephadm expects.
 
 `unit.run` depends only on the daemon's name and image. It reads `unit.more`, which has what the
-daemon's description adds. A script of cephadm stays, with all that its spec has put there; it only
-learns to read `unit.more` too.
+daemon's description adds. A `unit.run` from cephadm is kept with all that its spec has put there.
+We only add a hook to it that reads `unit.more`.
 """
 
 from __future__ import annotations
@@ -162,8 +162,8 @@ def _start_script(place: Place, image: str, ids: tuple[int, int], engine: str) -
 def _extra(place: Place, field: str) -> Iterator[str]:
     """Yield the arguments that a spec of cephadm has given the daemon."""
     for entry in meta_of(place).get(field) or ():
-        one = entry if isinstance(entry, dict) else {"argument": entry, "split": True}
-        yield from one["argument"].split() if one.get("split") else [one["argument"]]
+        extra = entry if isinstance(entry, dict) else {"argument": entry, "split": True}
+        yield from extra["argument"].split() if extra.get("split") else [extra["argument"]]
 
 
 def _options(place: Place, image: str, engine: str) -> Iterator[str]:
@@ -201,7 +201,11 @@ def _volumes(place: Place) -> Iterator[str]:
 
 
 def _arguments(place: Place, engine: str) -> Iterator[str]:
-    """Docker's containers are outside of the unit, so the journal would not know their lines."""
+    """Yield the daemon's command-line arguments.
+
+    With Docker it logs to stderr. The container is outside the unit, so lines that it sent
+    straight to the journal would not belong to the unit.
+    """
     sink = "stderr" if engine == layout.DOCKER else "journald"
     if place.type == "crash":
         yield from ("-n", "client.crash")
@@ -209,8 +213,8 @@ def _arguments(place: Place, engine: str) -> Iterator[str]:
         yield from ("-n", daemon_types.by_name(place.type).entity(place.id), "-f")
         yield from ("--setuser", "ceph", "--setgroup", "ceph")
         for log in ("log", "mon-cluster-log") if place.type == "mon" else ("log",):
-            for one in ("file", "stderr", "journald"):
-                yield f"--default-{log}-to-{one}={json.dumps(one == sink)}"
+            for destination in ("file", "stderr", "journald"):
+                yield f"--default-{log}-to-{destination}={json.dumps(destination == sink)}"
 
 
 def with_hook(script: str) -> str:
@@ -231,8 +235,8 @@ def in_image(place: Place, command: Sequence[str]) -> str:
     is_script = command[0].startswith(image_view.PROGRAM.rpartition("/")[0])
     words = ("python3", f"/rootfs{command[0]}", *command[1:]) if is_script else command
     image = shlex.quote(f"{place.folder}/unit.image")
-    rest = shlex.join((f"{place.folder}:{place.inside}", *words))
-    return f'{image_view.PROGRAM} "$(< {image})" {rest}'
+    arguments = shlex.join((f"{place.folder}:{place.inside}", *words))
+    return f'{image_view.PROGRAM} "$(< {image})" {arguments}'
 
 
 def osd_lines(place: Place, activation: Iterable[Sequence[str]]) -> Iterator[str]:

@@ -65,11 +65,14 @@ def move(daemon: Daemon) -> None:
     # unit.meta stays for the way back. It has cephadm's service and extra arguments.
     for path in {*new.folder.glob("unit.*"), new.folder / "config"} - {new.folder / "unit.meta"}:
         path.unlink(missing_ok=True)
-    _retire_ceph_ansible_unit(old)
+    _set_aside_ceph_ansible_unit(old)
 
 
 def _leave_tmpfs(folder: Path) -> None:
-    """Keep the rotated key. An OSD gets all its other files from its disk at each start."""
+    """Unmount an OSD's tmpfs, but keep its keyrings, which may have a rotated key.
+
+    An OSD gets all its other files from its disk at each start.
+    """
     keys = {str(path): path.read_text() for path in folder.glob("keyring*")}
     while mounts.is_tmpfs(str(folder)):
         mounts.unmount(str(folder))
@@ -77,17 +80,17 @@ def _leave_tmpfs(folder: Path) -> None:
         managed_file.write(managed_file.ManagedFile(path, text, 0o600, "ceph"))
 
 
-def _retire_ceph_ansible_unit(old: layout.Place) -> None:
-    """Its unit would hide that of a package."""
+def _set_aside_ceph_ansible_unit(old: layout.Place) -> None:
+    """Rename ceph-ansible's unit once nothing uses it, because it would hide the package's unit."""
     template = layout.UNITS / daemon_types.by_name(old.type).template
     enabled = layout.UNITS.glob(f"*.wants/{template.name.replace('@', '@*')}")
-    others = (one for one in layout.with_folders(old.type) if not one.fsid)
+    others = (place for place in layout.with_folders(old.type) if not place.fsid)
     if host_image.is_of_ceph_ansible(old) and not any(enabled) and not any(others):
         template.rename(f"{template}.ceph-ansible")
 
 
 def settle_owner(daemon: Daemon) -> None:
-    """The user ceph has one id in the image, and may have another in the packages."""
+    """Give the daemon's folder to the right uid: `ceph` may differ between image and packages."""
     folder = Path(daemon.data_dir)
     if (
         not host_image.record()

@@ -84,7 +84,7 @@ class Daemon:
     data: str = "keep"
     restart: bool = True
     restart_on: str = ""
-    port: int = 0  # only NFS servers tell it
+    port: int = 0  # only NFS servers have it
     described: Mapping[str, str] = field(default_factory=dict, hash=False)
     fsid: str = ""  # only a container has it
     start_lines: tuple[str, ...] = ()  # what an NFS server adds to the script of its container
@@ -116,8 +116,8 @@ class Daemon:
         Every daemon gets a drop-in. An NFS server also gets a unit file, because no package
         provides a unit for it.
         """
-        own = (host_server.unit_path(self.place),) if self.type == "nfs" else ()
-        return (*own, self.drop_in().path)
+        nfs_unit = (host_server.unit_path(self.place),) if self.type == "nfs" else ()
+        return (*nfs_unit, self.drop_in().path)
 
     @property
     def record_path(self) -> str:
@@ -131,10 +131,12 @@ class Daemon:
         return hashlib.sha256(repr(every).encode()).hexdigest()
 
     def _docker_limits(self) -> list[str]:
-        """The unit's limits do not reach a container of Docker."""
+        """Return Docker's options for the limits. The unit's limits do not reach its containers."""
         if not (self.resources and self.fsid and layout.engine() == layout.DOCKER):
             return []
-        memory, cpu = (int(dict(self.resources).get(f"{x}_limit", 0)) for x in ("memory", "cpu"))
+        memory, cpu = (
+            int(dict(self.resources).get(f"{resource}_limit", 0)) for resource in ("memory", "cpu")
+        )
         return [*[f"--memory={memory}"] * bool(memory), *[f"--cpus={cpu / 1000}"] * bool(cpu)]
 
     def owned_files(self) -> tuple[ManagedFile, ...]:
@@ -142,7 +144,7 @@ class Daemon:
 
     def _additions(self) -> ManagedFile:
         options = [f"--env={name}={value}" for name, value in self.environment]
-        options += [f"--volume={source}:{seen}:z" for seen, source in self.mounts]
+        options += [f"--volume={source}:{target}:z" for target, source in self.mounts]
         options += self._docker_limits()
         commands = [step.argv for step in self.before_start]
         lines = container_unit.osd_lines(self.place, commands) if commands else self.start_lines
@@ -182,8 +184,8 @@ class Daemon:
         if self.mounts:
             lines.append(f"TemporaryFileSystem={RGW_MOUNTS}")
             lines += [
-                f"BindPaths={arguments.in_unit(source)}:{arguments.in_unit(seen)}"
-                for seen, source in self.mounts
+                f"BindPaths={arguments.in_unit(source)}:{arguments.in_unit(target)}"
+                for target, source in self.mounts
             ]
         if self.before_start:
             # Drop the package's own ExecStartPre check: it fails until our commands create the
@@ -225,7 +227,7 @@ def limits(resources: Mapping[str, str]) -> list[str]:
 
 
 def placed(entry: Mapping[str, Any], place: layout.Place) -> Mapping[str, Any]:
-    """Return a description with the host's paths. Roles write those that the daemon sees."""
+    """Return the description with the host's paths. Roles write the paths that the daemon sees."""
     if host_image.is_of_ceph_ansible(place):
         return {**entry, "before_start": []}  # its container does that
     if not place.fsid:
@@ -242,7 +244,7 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
     """
     is_nfs, about = entry["type"] == "nfs", entry.get("about") or {}
     place = layout.Place(entry["type"], entry["id"], entry.get("fsid", ""))
-    own = host_server.files(place, entry["data_dir"], about) if is_nfs else ()
+    nfs_files = host_server.files(place, entry["data_dir"], about) if is_nfs else ()
     return Daemon(
         type=entry["type"],
         id=entry["id"],
@@ -252,7 +254,7 @@ def parse(entry: Mapping[str, Any], files: Sequence[ManagedFile] = ()) -> Daemon
         owner=entry["owner"],
         init=tuple(_step(step) for step in entry["init"]),
         before_start=tuple(_step(step) for step in entry["before_start"]),
-        files=(*files, *own),
+        files=(*files, *nfs_files),
         environment=sorted_pairs(entry["environment"]),
         settings=sorted_pairs(entry["settings"]),
         resources=tuple(pair for pair in sorted_pairs(entry.get("resources")) if pair[1] != "0"),

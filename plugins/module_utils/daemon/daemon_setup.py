@@ -76,8 +76,8 @@ class Changes:
     def actions(self) -> list[str]:
         return [
             *(f"write {file.path}" for file in self.files),
-            *(f"make {one.data_dir}" for one in self.folders),
-            *(f"make {step.creates}" for _one, step in self.steps),
+            *(f"make {daemon.data_dir}" for daemon in self.folders),
+            *(f"make {step.creates}" for _daemon, step in self.steps),
             *(f"enable {unit}" for unit in self.enable),
             *(f"disable {unit}" for unit in self.disable),
             *(f"start {unit}" for unit in self.start),
@@ -87,28 +87,28 @@ class Changes:
 
 
 def observe(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> State:
-    wanted = {file.path: file for one in daemons for file in one.owned_files()}
-    steps = [step for one in daemons for step in (*one.init, *one.before_start)]
-    paths = [one.data_dir for one in daemons] + [step.creates for step in steps]
-    names = [one.unit for one in daemons] + sorted({one.target for one in daemons})
+    wanted = {file.path: file for daemon in daemons for file in daemon.owned_files()}
+    steps = [step for daemon in daemons for step in (*daemon.init, *daemon.before_start)]
+    paths = [daemon.data_dir for daemon in daemons] + [step.creates for step in steps]
+    names = [daemon.unit for daemon in daemons] + sorted({daemon.target for daemon in daemons})
     units = systemctl.show([*names, _ROOT_TARGET] if names else [])
     return State(
         units=units,
         stuck=serving_setup.stuck_units(
-            [one for one in daemons if one.restart and _recorded_process(one)], units
+            [daemon for daemon in daemons if daemon.restart and _recorded_process(daemon)], units
         ),
         files=managed_file.outdated_files([_conf(conf, daemons), *wanted.values()]),
-        records=managed_file.outdated_files([one.record_file() for one in daemons]),
-        processes={one.name: _recorded_process(one) for one in daemons},
+        records=managed_file.outdated_files([daemon.record_file() for daemon in daemons]),
+        processes={daemon.name: _recorded_process(daemon) for daemon in daemons},
         missing=frozenset(path for path in paths if not os.path.lexists(path)),
     )
 
 
 def _conf(conf: Conf, daemons: Sequence[daemon_description.Daemon]) -> ManagedFile:
     settings = {section: dict(options or {}) for section, options in conf.settings.items()}
-    for one in daemons:
-        if one.settings:
-            settings.setdefault(one.entity, {}).update(one.settings)
+    for daemon in daemons:
+        if daemon.settings:
+            settings.setdefault(daemon.entity, {}).update(daemon.settings)
     removed = {daemon.entity: names for daemon in daemons if (names := _former_options(daemon))}
     return managed_file.conf_file(cluster.CONF, settings, conf.defaults, removed)
 
@@ -133,10 +133,10 @@ def _recorded_process(daemon: daemon_description.Daemon) -> str:
 
 def _read_record(daemon: daemon_description.Daemon) -> dict[str, Any]:
     try:
-        found = json.loads(managed_file.read(daemon.record_path))
+        record = json.loads(managed_file.read(daemon.record_path))
     except ValueError:
         return {}
-    return found if isinstance(found, dict) else {}
+    return record if isinstance(record, dict) else {}
 
 
 def with_postponed_restart(
@@ -147,13 +147,13 @@ def with_postponed_restart(
     The caller skips these daemons, and does not update their saved settings on the host. So later
     runs can see that the restart is still pending.
     """
-    doubtful = [
-        one
-        for one in daemons
-        if not one.restart and _recorded_process(one) not in ("", one.process)
+    changed = [
+        daemon
+        for daemon in daemons
+        if not daemon.restart and _recorded_process(daemon) not in ("", daemon.process)
     ]
-    units = systemctl.show([one.unit for one in doubtful])
-    return [one for one in doubtful if units[one.unit].running]
+    units = systemctl.show([daemon.unit for daemon in changed])
+    return [daemon for daemon in changed if units[daemon.unit].running]
 
 
 def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Daemon:
@@ -165,16 +165,16 @@ def fill_from_record(daemon: daemon_description.Daemon) -> daemon_description.Da
     If the admin's settings match the saved ones, `record` is restored too. If they differ, `record`
     stays empty. This tells the orchestrator that the daemon was changed by hand.
     """
-    found = _read_record(daemon)
-    if daemon.record or not found.get("record"):
+    stored = _read_record(daemon)
+    if daemon.record or not stored.get("record"):
         return daemon
     known = {
-        "restart_on": str(found.get("restart_on", "")),
-        "environment": daemon_description.sorted_pairs(found.get("environment")),
-        "resources": daemon_description.sorted_pairs(found.get("resources")),
+        "restart_on": str(stored.get("restart_on", "")),
+        "environment": daemon_description.sorted_pairs(stored.get("environment")),
+        "resources": daemon_description.sorted_pairs(stored.get("resources")),
     }
     given = {name: getattr(daemon, name) for name in known if getattr(daemon, name)}
-    record = str(found["record"]) if given.items() <= known.items() else ""
+    record = str(stored["record"]) if given.items() <= known.items() else ""
     return replace(daemon, record=record, **{**known, **given})
 
 
@@ -186,15 +186,15 @@ def difference(
     If `enabled` is false, the daemons run only until the next reboot.
     """
     changes = Changes(files=list(state.files), records=list(state.records))
-    paths = {path for one in daemons for path in one.unit_files}
+    paths = {path for daemon in daemons for path in daemon.unit_files}
     changes.reload = any(file.path in paths for file in state.files) or any(
         unit.stale for unit in state.units.values()
     )
-    for one in daemons:
-        _add_daemon_changes(changes, state, one)
-        if state.units[one.unit].enabled != enabled:
-            (changes.enable if enabled else changes.disable).append(one.unit)
-    targets = [*sorted({one.target for one in daemons} - {_ROOT_TARGET}), _ROOT_TARGET]
+    for daemon in daemons:
+        _add_daemon_changes(changes, state, daemon)
+        if state.units[daemon.unit].enabled != enabled:
+            (changes.enable if enabled else changes.disable).append(daemon.unit)
+    targets = [*sorted({daemon.target for daemon in daemons} - {_ROOT_TARGET}), _ROOT_TARGET]
     changes.enable += [name for name in targets if daemons and not state.units[name].enabled]
     return changes
 
@@ -204,8 +204,8 @@ def _add_daemon_changes(changes: Changes, state: State, daemon: daemon_descripti
     if daemon.data_dir in state.missing:
         changes.folders.append(daemon)
     # systemd runs `before_start` itself when it starts the daemon.
-    due = (*daemon.init, *daemon.before_start) if unit.running else daemon.init
-    changes.steps += [(daemon, step) for step in due if step.creates in state.missing]
+    steps = (*daemon.init, *daemon.before_start) if unit.running else daemon.init
+    changes.steps += [(daemon, step) for step in steps if step.creates in state.missing]
     if unit.active == "failed":
         changes.reset.append(daemon.unit)
     if not unit.running:
@@ -218,17 +218,17 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
     """Make the changes, and do not wait for the daemons. `finish` must follow."""
     for file in changes.files:
         managed_file.write(file)
-    for one in changes.folders:
-        managed_file.make_folder(one.data_dir, one.owner, _FOLDER_MODE)
-    for one, step in changes.steps:
+    for daemon in changes.folders:
+        managed_file.make_folder(daemon.data_dir, daemon.owner, _FOLDER_MODE)
+    for daemon, step in changes.steps:
         if not os.path.lexists(step.creates):  # an earlier step may have made it
-            _run(one, step)
+            _run(daemon, step)
     serving_setup.kill_if_unused(changes.starting(daemons))
-    for place in (one.place for one in daemons if one.unit in changes.start):
+    for place in (daemon.place for daemon in daemons if daemon.unit in changes.start):
         container_setup.renew_image(place)
     _apply_unit_changes(changes)
-    # The facts tell whether these daemons serve. Their record must say what they were started with
-    # even if that fails, or the former manifest would look as if it were in effect.
+    # The facts report whether these daemons serve. Their state file must have the settings of this
+    # start even if it fails. Otherwise the former manifest would seem to be in effect.
     early = {daemon.record_path for daemon in daemons if daemon.type in serving.TYPES}
     for file in (file for file in changes.records if file.path in early):
         managed_file.write(file)
@@ -237,9 +237,12 @@ def begin(changes: Changes, daemons: Sequence[daemon_description.Daemon]) -> Non
 def finish(
     changes: Changes, daemons: Sequence[daemon_description.Daemon], seconds: float, since: float
 ) -> None:
-    """Wait until the daemons run, and write the other records. An error has the log `since`."""
+    """Wait until the daemons run, and write the remaining state files.
+
+    An error quotes the journal from the time `since`.
+    """
     if changes.start or changes.restart:
-        _wait([one.unit for one in daemons], seconds, since)
+        _wait([daemon.unit for daemon in daemons], seconds, since)
     late = {daemon.record_path for daemon in daemons if daemon.type not in serving.TYPES}
     for file in (file for file in changes.records if file.path in late):
         managed_file.write(file)
@@ -288,8 +291,10 @@ def _enable(units: Sequence[str]) -> None:
     `systemctl enable` refuses units that have an alias. For these units we run
     `systemctl add-wants`, which also creates the symlink for the start at boot.
     """
-    found = {unit: daemon_types.parse_unit_name(unit) for unit in units}
-    kinds = {unit: daemon_types.by_name(one[0]) for unit, one in found.items() if one}
+    identities = {unit: daemon_types.parse_unit_name(unit) for unit in units}
+    kinds = {
+        unit: daemon_types.by_name(identity[0]) for unit, identity in identities.items() if identity
+    }
     aliased = [unit for unit, kind in kinds.items() if kind.aliased]
     for target in sorted({kinds[unit].target for unit in aliased}):
         systemctl.run(
@@ -315,12 +320,12 @@ def check(state: State, daemons: Sequence[daemon_description.Daemon]) -> None:
 
     This is called before anything is changed.
     """
-    program.require(sorted({one.program for one in daemons}))
-    servers = [one for one in daemons if one.type == "nfs"]  # we write their units
-    for one in servers:
-        running = state.units[one.unit].running
-        host_server.check_port(one.id, one.data_dir, one.port, running=running)
-    packaged = {one.unit for one in daemons if one not in servers and not one.fsid}
+    program.require(sorted({daemon.program for daemon in daemons}))
+    servers = [daemon for daemon in daemons if daemon.type == "nfs"]  # we write their units
+    for server in servers:
+        running = state.units[server.unit].running
+        host_server.check_port(server.id, server.data_dir, server.port, running=running)
+    packaged = {daemon.unit for daemon in daemons if daemon not in servers and not daemon.fsid}
     missing = sorted(unit for unit in packaged if not state.units[unit].loaded)
     if missing:
         names = ", ".join(missing)

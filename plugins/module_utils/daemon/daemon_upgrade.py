@@ -54,12 +54,12 @@ def wait_until_ended(units: Sequence[str], seconds: float) -> list[str]:
     units that are in this state at the end of the wait.
     """
 
-    def look() -> readiness.Look:
+    def probe() -> readiness.Look:
         states = systemctl.show(units)
-        return readiness.Look([one for one in units if states[one].sub != "auto-restart"], {})
+        return readiness.Look([unit for unit in units if states[unit].sub != "auto-restart"], {})
 
-    seen, __ = readiness.wait_until_ready(look, seconds)
-    return [one for one in units if one not in seen.missing]
+    last_probe, __ = readiness.wait_until_ready(probe, seconds)
+    return [unit for unit in units if unit not in last_probe.missing]
 
 
 def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
@@ -68,13 +68,13 @@ def wait_for_installed_version(daemons: Sequence[str], seconds: float) -> None:
     Just after a restart, Ceph may still list the old processes. Without this wait, a readiness
     check could mistake them for the new processes.
     """
-    seen, __ = readiness.wait_until_ready(
+    last_probe, __ = readiness.wait_until_ready(
         lambda: readiness.Look(outdated_units(daemons), {}), _STOP_SECONDS + seconds
     )
-    if seen.missing:
+    if last_probe.missing:
         raise HostError(
             "; ".join(
                 f"{unit} does not run the installed version: {systemctl.journal_tail(unit)}"
-                for unit in seen.missing
+                for unit in last_probe.missing
             )
         )

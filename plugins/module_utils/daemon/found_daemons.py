@@ -92,7 +92,11 @@ class Server(Daemon):
     stuck: bool = False
 
 
-_MORE: dict[str, type[Daemon]] = {"mon": Mon, "osd": Osd, **dict.fromkeys(serving.TYPES, Server)}
+_SUBCLASSES: dict[str, type[Daemon]] = {
+    "mon": Mon,
+    "osd": Osd,
+    **dict.fromkeys(serving.TYPES, Server),
+}
 """The subclasses of `Daemon` for daemon types that have additional fields."""
 
 
@@ -112,7 +116,7 @@ def collect(errors: list[str]) -> tuple[list[Daemon], dict[str, monmap.MonView]]
     daemons = [
         _daemon(kind, daemon_id, states) for kind, daemon_id in _all_identities(known, states)
     ]
-    daemons = [one for one in daemons if one.record or not _needs_record(one)]
+    daemons = [daemon for daemon in daemons if daemon.record or not _needs_record(daemon)]
     idle = _stopped_mon_ids(daemons, states)
     views = {mon.id: _fill_mon_status(mon, idle, errors) for mon in daemons if isinstance(mon, Mon)}
     return daemons, {mon_id: view for mon_id, view in views.items() if view.state}
@@ -158,15 +162,15 @@ def _stopped_mon_ids(
     """
     pausing = {name for name, unit in (states or {}).items() if unit.pausing}
     return {
-        one.id
-        for one in daemons
-        if one.type == "mon"
-        and (one.active in _STOPPED or SUPERVISOR.unit(one.type, one.id) in pausing)
+        daemon.id
+        for daemon in daemons
+        if daemon.type == "mon"
+        and (daemon.active in _STOPPED or SUPERVISOR.unit(daemon.type, daemon.id) in pausing)
     }
 
 
 def _daemons_with_data() -> set[tuple[str, str]]:
-    return {(one.type, one.id) for one in layout.with_folders() if _has_content(one.folder)}
+    return {(place.type, place.id) for place in layout.with_folders() if _has_content(place.folder)}
 
 
 def removed_with_kept_data() -> list[dict[str, str]]:
@@ -174,15 +178,15 @@ def removed_with_kept_data() -> list[dict[str, str]]:
 
     Each entry also has the fsid of the daemon's cluster, if it is known.
     """
-    found = {
-        (one.name, daemon_id, match[2] or "")
-        for one in daemon_types.TYPES.values()
+    removed = {
+        (daemon_type.name, daemon_id, match[2] or "")
+        for daemon_type in daemon_types.TYPES.values()
         for cluster in ("", layout.fsid())
-        for folder in (layout.removed_folder(cluster) / one.folder).glob(f"{ASIDE_PREFIX}*")
+        for folder in (layout.removed_folder(cluster) / daemon_type.folder).glob(f"{ASIDE_PREFIX}*")
         if (match := _PUT_ASIDE.fullmatch(folder.name))
-        and (daemon_id := daemon_types.extract_id(match[1], one.data(daemon_types.ANY)))
+        and (daemon_id := daemon_types.extract_id(match[1], daemon_type.data(daemon_types.ANY)))
     }
-    return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(found)]
+    return [{"type": kind, "id": name, "fsid": fsid} for kind, name, fsid in sorted(removed)]
 
 
 def _has_content(folder: Path) -> bool:
@@ -215,7 +219,7 @@ def _daemon(kind: str, daemon_id: str, states: Mapping[str, unit_states.Unit] | 
     folder = place.folder
     unknown = unit_states.Unit(active=_UNKNOWN if states is None else "inactive", enabled=False)
     unit = (states or {}).get(place.unit, unknown)
-    daemon = _MORE.get(kind, Daemon)(
+    daemon = _SUBCLASSES.get(kind, Daemon)(
         type=kind,
         id=daemon_id,
         data=_has_content(folder) and not _is_mkfs_unfinished(folder),
@@ -267,7 +271,8 @@ def _fill_mon_status(mon: Mon, stopped_mon_ids: set[str], errors: list[str]) -> 
     mon.unreached = mon_reach.unreachable_peers(mon.id, view)
     mon.monmap_age = view.age(datetime.now(timezone.utc))
     mon.monmap = tuple(
-        {"name": one.name, "addr": one.address, "addrs": list(one.addrs)} for one in view.members
+        {"name": member.name, "addr": member.address, "addrs": list(member.addrs)}
+        for member in view.members
     )
     return view
 
@@ -292,15 +297,15 @@ def fill_serving(daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPo
         if isinstance(daemon, Server) and daemon.active == "active":
             folder = str(data_dir(daemon.type, daemon.id))
             process = serving.Process(daemon.type, daemon.id, folder, daemon.running_seconds)
-            verdict = serving.judge(process, listening)
-            daemon.not_serving, daemon.stuck = verdict.why, verdict.stuck
+            result = serving.judge(process, listening)
+            daemon.not_serving, daemon.stuck = result.why, result.stuck
 
 
 def reserved_ports(
     daemons: Iterable[Daemon], listening: Sequence[listeners.HeldPort]
 ) -> Iterator[listeners.HeldPort]:
     """Yield the ports on which daemons do not listen now, but will after their next start."""
-    open_ports = {(held.daemon, held.port) for held in listening}
+    open_ports = {(listener.daemon, listener.port) for listener in listening}
     for daemon in (daemon for daemon in daemons if daemon.enabled or daemon.active == "active"):
         name, folder = f"{daemon.type}.{daemon.id}", str(data_dir(daemon.type, daemon.id))
         for port, address, _tls in endpoints.configured(daemon.type, daemon.id, folder):
@@ -318,13 +323,13 @@ def fill_osd_uuids(
     A label must match both the OSD's id and the cluster's fsid, because two clusters on one host
     may each have an osd.0. If several labels match and their uuids differ, the uuid stays empty.
     """
-    found = list(labels)
+    all_labels = list(labels)
     for daemon in daemons:
         if daemon.type == "osd" and not daemon.osd_uuid:
-            mine = {
+            uuids = {
                 label["uuid"]
-                for label in found
+                for label in all_labels
                 if str(label["id"]) == daemon.id and label["fsid"] == fsid
             }
-            if len(mine) == 1:
-                daemon.osd_uuid, daemon.fsid = mine.pop(), fsid
+            if len(uuids) == 1:
+                daemon.osd_uuid, daemon.fsid = uuids.pop(), fsid

@@ -31,17 +31,19 @@ def certificate_path(data_dir: Path) -> Path:
 
 def mounts(entry: Mapping[str, Any]) -> dict[str, str]:
     """Return the host's path for each path that the daemon sees."""
-    own = {name: _path(entry, name) for name in entry.get("given_files") or () if "/" in name}
-    return {**own, **(entry.get("mounts") or {})}
+    secret_files = {
+        name: _path(entry, name) for name in entry.get("given_files") or () if "/" in name
+    }
+    return {**secret_files, **(entry.get("mounts") or {})}
 
 
 def files(entry: Mapping[str, Any], secrets: Mapping[str, Any]) -> list[ManagedFile]:
-    """Raise HostError if the daemon could not start with its files."""
+    """Return the daemon's files from secrets. Raise HostError if it could not start with them."""
     texts = {
         name: (secrets.get(source["name"]) or {}).get(source["key"])
         for name, source in entry["given_files"].items()
     }
-    for problem in _problems(entry, texts):
+    if problem := next(_problems(entry, texts), ""):
         raise HostError(f"{entry['type']}.{entry['id']} was left as it is: {problem}")
     return [
         ManagedFile(_path(entry, name), str(text), 0o400, entry["owner"], secret=True)

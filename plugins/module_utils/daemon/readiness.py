@@ -40,10 +40,10 @@ def wait_until_ready(check: Callable[[], Look], timeout: float) -> tuple[Look, f
     """
     start, pause = time.monotonic(), _FIRST_PAUSE
     while True:
-        seen = check()
+        result = check()
         waited = time.monotonic() - start
-        if not seen.missing or waited >= timeout:
-            return seen, waited
+        if not result.missing or waited >= timeout:
+            return result, waited
         time.sleep(min(pause, max(0.0, timeout - waited)))
         pause = min(pause * 1.5, _LAST_PAUSE)
 
@@ -54,10 +54,10 @@ def check_local_quorum(names: Sequence[str], fsid: str) -> Look:
     A mon answers this question even if there is no quorum.
     """
     views = [view for view in map(_read_mon_view, mon_store.local_ids()) if view]
-    mine = [view for view in views if fsid in ("", view.fsid)]
-    if not mine:
+    of_cluster = [view for view in views if fsid in ("", view.fsid)]
+    if not of_cluster:
         return Look(["an answer of a mon on this host"], {})
-    ready = {name for view in mine for name in view.quorum_names}
+    ready = {name for view in of_cluster for name in view.quorum_names}
     return Look([f"mon.{name}" for name in names if name not in ready], {})
 
 
@@ -116,16 +116,18 @@ def _call_election(mon_id: str) -> None:
 
 def check_mons(dump: Mapping[str, Any], names: Sequence[str]) -> Look:
     quorum = set(dump["quorum"])
-    found = [
+    mons = [
         {
             "name": mon["name"],
-            "addrs": [f"{one['type']}:{one['addr']}" for one in mon["public_addrs"]["addrvec"]],
+            "addrs": [
+                f"{address['type']}:{address['addr']}" for address in mon["public_addrs"]["addrvec"]
+            ],
             "in_quorum": mon["rank"] in quorum,
         }
         for mon in dump["mons"]
     ]
-    ready = {mon["name"] for mon in found if mon["in_quorum"]}
-    return Look([f"mon.{name}" for name in names if name not in ready], {"mons": found})
+    ready = {mon["name"] for mon in mons if mon["in_quorum"]}
+    return Look([f"mon.{name}" for name in names if name not in ready], {"mons": mons})
 
 
 def check_mgrs(mgr_dump: Mapping[str, Any], names: Sequence[str]) -> Look:
@@ -150,18 +152,18 @@ def check_osds(dump: Mapping[str, Any], wanted: Sequence[Mapping[str, Any]]) -> 
     OSDs that are not in the OSD map are reported in `unknown_osds`. They do not fail the check.
     """
     known = {int(osd["osd"]): osd for osd in dump["osds"]}
-    here = [one for one in wanted if _is_known(known.get(one["id"]), one)]
-    missing = [f"osd.{one['id']}" for one in here if not _is_ready(known[one["id"]], one)]
+    in_map = [osd for osd in wanted if _is_known(known.get(osd["id"]), osd)]
+    missing = [f"osd.{osd['id']}" for osd in in_map if not _is_ready(known[osd["id"]], osd)]
     flags = [flag for flag in _FLAGS if flag in str(dump.get("flags", "")).split(",")]
     if missing and flags:
         missing.append(f"flags that are set: {', '.join(flags)}")
-    found = {
-        "osds": [_osd(known[one["id"]]) for one in here],
+    details = {
+        "osds": [_osd(known[osd["id"]]) for osd in in_map],
         "unknown_osds": [
-            {"id": one["id"], "uuid": one["uuid"]} for one in wanted if one not in here
+            {"id": osd["id"], "uuid": osd["uuid"]} for osd in wanted if osd not in in_map
         ],
     }
-    return Look(missing, found)
+    return Look(missing, details)
 
 
 def _is_known(osd: Mapping[str, Any] | None, wanted: Mapping[str, Any]) -> bool:

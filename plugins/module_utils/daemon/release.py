@@ -84,15 +84,15 @@ def changes(returning: Sections, *, mons_changed: bool) -> Changes:
     )
 
 
-def apply(found: Changes) -> None:
-    for file in found.files:
+def apply(planned: Changes) -> None:
+    for file in planned.files:
         managed_file.write(file)
-    systemctl.run("disable", found.stop, "--now")
-    for path in found.remove:
+    systemctl.run("disable", planned.stop, "--now")
+    for path in planned.remove:
         path.unlink() if str(path.parent) in _LASTING_FOLDERS else managed_file.remove(path)
-    if found.actions():
+    if planned.actions():
         systemctl.run("daemon-reload")
-    for path in found.forget:
+    for path in planned.forget:
         managed_file.remove(path)
     with contextlib.suppress(OSError):
         records.FOLDER.rmdir()
@@ -136,7 +136,7 @@ def _unit_files(dependent_osds: Collection[str]) -> Iterator[Path]:
     for path in sorted(unit_states.ETC.glob(f"ceph*.service.d/{adoption.DROP_IN}")):
         if _daemon_of(path.parent.stem) not in dependent_osds:
             yield path
-    needed = dependent_osds or any(one.fsid for one in layout.with_folders("nfs"))
+    needed = dependent_osds or any(server.fsid for server in layout.with_folders("nfs"))
     for folder in () if needed else file_paths.TOOLS:
         yield from sorted(Path(folder).glob("*"))
 
@@ -167,7 +167,9 @@ def _added_keyrings(record: as_found.HostAsFound, new: Collection[str]) -> Itera
 
 
 def _has_own_collector() -> bool:
-    return any(one.type == "crash" and container_unit.is_ours(one) for one in layout.containers())
+    return any(
+        place.type == "crash" and container_unit.is_ours(place) for place in layout.containers()
+    )
 
 
 def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator[Path]:
@@ -181,7 +183,7 @@ def _added_links(record: as_found.HostAsFound, new: Collection[str]) -> Iterator
     """
     if layout.containers():  # the units that these daemons once had are gone
         return
-    targets = () if new else ("ceph.target", *(one.target for one in daemon_types.TYPES.values()))
+    targets = () if new else ("ceph.target", *(kind.target for kind in daemon_types.TYPES.values()))
     for link in map(Path, sorted({*adoption.links()} - {*record.links})):
         name = _daemon_of(link.name)
         if link.name in targets or name in record.daemons.keys() - adoption.dependent_osds(record):

@@ -72,14 +72,18 @@ class Changes:
 def observe(daemons: Sequence[daemon_description.Daemon]) -> State:
     if not daemons:
         return State()
-    paths = [path for one in daemons for path in _paths(one)]
+    paths = [path for daemon in daemons for path in _paths(daemon)]
     text = managed_file.read(cluster.CONF)
     return State(
-        units=systemctl.show([one.unit for one in daemons]),
+        units=systemctl.show([daemon.unit for daemon in daemons]),
         paths=frozenset(path for path in paths if os.path.lexists(path)),
-        temporary=frozenset(one.data_dir for one in daemons if mounts.is_tmpfs(one.data_dir)),
+        temporary=frozenset(
+            daemon.data_dir for daemon in daemons if mounts.is_tmpfs(daemon.data_dir)
+        ),
         conf=(text, conf_record.remove_daemon_options(text, _settings(daemons))),
-        activators=tuple(unit for one in daemons if one.type == "osd" for unit in _activators(one)),
+        activators=tuple(
+            unit for daemon in daemons if daemon.type == "osd" for unit in _activators(daemon)
+        ),
     )
 
 
@@ -98,20 +102,31 @@ def _paths(daemon: daemon_description.Daemon) -> tuple[str, ...]:
 
 
 def _settings(daemons: Sequence[daemon_description.Daemon]) -> dict[str, list[str]]:
-    return {one.entity: [name for name, _value in one.settings] for one in daemons if one.settings}
+    return {
+        daemon.entity: [name for name, _value in daemon.settings]
+        for daemon in daemons
+        if daemon.settings
+    }
 
 
 def check(daemons: Sequence[daemon_description.Daemon], fsid: str) -> None:
     """Raise HostError if a daemon belongs to another cluster, or if a mon's cluster is unknown."""
     stores = {store.id: store for store in mon_store.observe()} if _has_mons(daemons) else {}
-    for one in daemons:
-        found = _cluster_fsid(one, stores)
-        if fsid and found and found != fsid:
-            raise HostError(f"{one.name} belongs to the cluster {found}, not to {fsid}: refused")
-        store = stores.get(one.id) if one.type == "mon" else None
-        if store and not found and one.data != KEEP and not _may_rename_mon_data(one, fsid):
+    for daemon in daemons:
+        actual_fsid = _cluster_fsid(daemon, stores)
+        if fsid and actual_fsid and actual_fsid != fsid:
             raise HostError(
-                f"{one.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
+                f"{daemon.name} belongs to the cluster {actual_fsid}, not to {fsid}: refused"
+            )
+        store = stores.get(daemon.id) if daemon.type == "mon" else None
+        if (
+            store
+            and not actual_fsid
+            and daemon.data != KEEP
+            and not _may_rename_mon_data(daemon, fsid)
+        ):
+            raise HostError(
+                f"{daemon.data_dir}: its fsid cannot be read ({store.problem}), so it is left alone"
             )
 
 
@@ -128,15 +143,15 @@ def _may_rename_mon_data(daemon: daemon_description.Daemon, fsid: str) -> bool:
     possible comparison must match.
     """
     conf = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {})
-    own = keyring.key_of(managed_file.read(f"{daemon.data_dir}/keyring"), "mon.")
-    known = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
-    proofs = {(conf.get("fsid", "").lower(), fsid), (known, own)}
-    told = [held == wanted for held, wanted in proofs if held and wanted]
-    return daemon.data == ASIDE and bool(told) and all(told)
+    mon_key = keyring.key_of(managed_file.read(f"{daemon.data_dir}/keyring"), "mon.")
+    host_key = keyring.key_of(managed_file.read(cluster.MON_KEYRING), "mon.")
+    proofs = {(conf.get("fsid", "").lower(), fsid), (host_key, mon_key)}
+    matches = [actual == wanted for actual, wanted in proofs if actual and wanted]
+    return daemon.data == ASIDE and bool(matches) and all(matches)
 
 
 def _has_mons(daemons: Sequence[daemon_description.Daemon]) -> bool:
-    return any(one.type == "mon" for one in daemons)
+    return any(daemon.type == "mon" for daemon in daemons)
 
 
 def _cluster_fsid(
@@ -149,19 +164,19 @@ def _cluster_fsid(
 
 def difference(state: State, daemons: Sequence[daemon_description.Daemon]) -> Changes:
     changes = Changes(disable=list(state.activators))
-    for one in daemons:
-        unit = state.units[one.unit]
-        *unit_files, data, record = _paths(one)
+    for daemon in daemons:
+        unit = state.units[daemon.unit]
+        *unit_files, data, record = _paths(daemon)
         if unit.active not in ("inactive", "failed"):
-            changes.stop.append(one.unit)
+            changes.stop.append(daemon.unit)
         if unit.active == "failed":
-            changes.reset.append(one.unit)
+            changes.reset.append(daemon.unit)
         if unit.enabled:
-            changes.disable.append(one.unit)
+            changes.disable.append(daemon.unit)
         changes.files += [path for path in unit_files if path in state.paths]
         if record in state.paths:
             changes.records.append(record)
-        _add_data(changes, state, one, data)
+        _add_data(changes, state, daemon, data)
     before, after = state.conf
     if after != before:
         changes.conf.append(ManagedFile(cluster.CONF, after, keep=True))
@@ -209,7 +224,7 @@ def _verify_stopped(units: Sequence[str]) -> None:
 
 
 def aside_path(path: Path, fsid: str) -> Path:
-    """Return a free name for a daemon's data that no daemon uses. It has the cluster's fsid."""
+    """Return an unused path to which a removed daemon's data can move. It contains the fsid."""
     if layout.is_of_container(path):  # beside the others, cephadm would take it for a daemon
         kind, __, daemon_id = path.name.partition(".")
         usual = layout.Place(kind, daemon_id).inside.relative_to(layout.DATA)

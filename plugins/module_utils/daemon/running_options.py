@@ -32,15 +32,15 @@ def collect(daemons: Iterable[str]) -> dict[str, dict[str, dict[str, str]]]:
     Values from the mons' config database and Ceph's defaults are not included. A daemon that
     does not answer in time is left out.
     """
-    until, found = time.monotonic() + _SECONDS, {}
+    until, options = time.monotonic() + _SECONDS, {}
     for name in daemons:
         if time.monotonic() > until:
             break
         try:
-            found[name] = parse(ask(name, {"prefix": "config diff"})["diff"])
+            options[name] = parse(ask(name, {"prefix": "config diff"})["diff"])
         except (managed_file.HostError, KeyError, TypeError):
             continue
-    return found
+    return options
 
 
 def parse(diff: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, str]]:

@@ -21,9 +21,9 @@ def ask_daemon(kind: str, daemon_id: str) -> str:
     files of dead processes may remain. So we try each file until the daemon answers.
     """
     entity = daemon_types.by_name(kind).entity(daemon_id)
-    own = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
+    socket_name = re.compile(rf"ceph-{re.escape(entity)}(\.\d+\.\d+)?\.asok")
     for path in layout.of(kind, daemon_id).sockets.glob("*.asok"):
-        if own.fullmatch(path.name):
+        if socket_name.fullmatch(path.name):
             with contextlib.suppress(CephError, KeyError, TypeError):
                 return str(admin_socket.send_command(str(path), {"prefix": "version"})["version"])
     return ""

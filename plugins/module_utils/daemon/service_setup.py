@@ -130,7 +130,7 @@ def parse(entry: Mapping[str, Any], descriptions: dict[str, Any] | None = None) 
         command=tuple(entry["command"]),
         every=entry["every"],
         resources={name: str(value) for name, value in (entry["resources"] or {}).items()},
-        files=tuple(daemon_description.parse_file(one) for one in entry["files"]),
+        files=tuple(daemon_description.parse_file(file) for file in entry["files"]),
         folders=tuple(entry["folders"]),
     )
 
@@ -178,31 +178,31 @@ class Changes:
 
 
 def observe(services: Sequence[Service]) -> State:
-    kept = [one for one in services if one.present]
-    paths = {path for one in services for path in (*one.unwanted(), *one.record_paths)}
+    kept = [service for service in services if service.present]
+    paths = {path for service in services for path in (*service.unwanted(), *service.record_paths)}
     return State(
-        units=systemctl.show([one.main for one in services]),
-        files=managed_file.outdated_files([file for one in kept for file in one.wanted()]),
+        units=systemctl.show([service.main for service in services]),
+        files=managed_file.outdated_files([file for service in kept for file in service.wanted()]),
         present=frozenset(path for path in paths if os.path.lexists(path)),
         foreign=frozenset(
-            path for one in kept for path in one.folders if not _is_owned_by_ceph(path)
+            path for service in kept for path in service.folders if not _is_owned_by_ceph(path)
         ),
-        was_on={one.name: records.read(KIND, one.name).was_on for one in services},
+        was_on={service.name: records.read(KIND, service.name).was_on for service in services},
     )
 
 
 def _is_owned_by_ceph(path: str) -> bool:
     try:
-        found = Path(path).stat()
+        status = Path(path).stat()
     except FileNotFoundError:
         return False
-    return (found.st_uid, found.st_gid) == managed_file.uid_and_gid("ceph")
+    return (status.st_uid, status.st_gid) == managed_file.uid_and_gid("ceph")
 
 
 def difference(state: State, services: Sequence[Service]) -> Changes:
     changes = Changes()
-    for one in services:
-        (_add_setup_changes if one.present else _add_removal_changes)(changes, state, one)
+    for service in services:
+        (_add_setup_changes if service.present else _add_removal_changes)(changes, state, service)
     changed = {*(file.path for file in changes.files), *changes.remove}
     changes.reload = any(path.startswith(UNITS) for path in changed) or any(
         unit.stale for unit in state.units.values()
@@ -245,9 +245,9 @@ def check(state: State, services: Sequence[Service]) -> None:
     This is called before anything is changed.
     """
     missing = [
-        one.unit
-        for one in services
-        if one.present and one.unit and not state.units[one.unit].loaded
+        service.unit
+        for service in services
+        if service.present and service.unit and not state.units[service.unit].loaded
     ]
     if missing:
         raise HostError(

@@ -34,7 +34,10 @@ _FRONTEND_FAILED = "failed initializing frontend"
 
 @dataclass(frozen=True)
 class Verdict:
-    """Why a daemon does not serve, or "" if it does. If it is `stuck`, waiting does not help."""
+    """The result of a probe: why a daemon does not serve, or "" if it does.
+
+    If the daemon is `stuck`, waiting does not help.
+    """
 
     why: str = ""
     stuck: bool = False
@@ -55,9 +58,9 @@ class Process:
 
 
 def judge(process: Process, listening: Sequence[HeldPort]) -> Verdict:
-    """Ask a daemon. `listening` has all ports of the host on which something listens."""
+    """Probe whether a daemon serves. `listening` has all listening ports of the host."""
     if process.type in endpoints.TYPES:
-        return _judge_ports(process, listening)
+        return _check_ports(process, listening)
     # A mirror daemon knows `objecter_requests` only after it has got the mons' configuration.
     answer = _ask(process, prefix="status" if process.type == "mds" else "objecter_requests")
     if not answer:
@@ -70,9 +73,9 @@ def judge(process: Process, listening: Sequence[HeldPort]) -> Verdict:
 
 def may_listen(process: Process, listening: Sequence[HeldPort]) -> bool:
     """Return whether the daemon has a port, or one of its ports has an owner that is unknown."""
-    if any(held.daemon == process.name for held in listening):
+    if any(listener.daemon == process.name for listener in listening):
         return True
-    unowned = {held.port for held in listening if not held.program}
+    unowned = {listener.port for listener in listening if not listener.program}
     return any(endpoint.port in unowned for endpoint in _endpoints(process))
 
 
@@ -88,25 +91,30 @@ def _has_moved_socket(process: Process) -> bool:
     )
 
 
-def _judge_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
+def _check_ports(process: Process, listening: Sequence[HeldPort]) -> Verdict:
     wanted = _endpoints(process)
-    own = [held for held in listening if held.daemon == process.name]
-    if not wanted and not own:
-        return Verdict("it listens on no port", stuck=_has_given_up(process, own))
-    for endpoint in (_as_bound(endpoint, own) for endpoint in wanted):
-        holders = [held for held in listening if endpoint.overlaps(held.port, held.address)]
+    own_ports = [listener for listener in listening if listener.daemon == process.name]
+    if not wanted and not own_ports:
+        return Verdict("it listens on no port", stuck=_has_given_up(process, own_ports))
+    for endpoint in (_as_bound(endpoint, own_ports) for endpoint in wanted):
+        holders = [
+            listener for listener in listening if endpoint.overlaps(listener.port, listener.address)
+        ]
         # If the owner of a socket cannot be read, the answer decides.
-        if not any(held in own or not held.program for held in holders):
+        if not any(listener in own_ports or not listener.program for listener in holders):
             other = f", which {holders[0].daemon or holders[0].program} uses" if holders else ""
             why = f"it does not listen on port {endpoint.port}{other}"
-            return Verdict(why, stuck=_has_given_up(process, own))
+            return Verdict(why, stuck=_has_given_up(process, own_ports))
         if problem := _probe(process, endpoint):
             return Verdict(problem)
     return Verdict()
 
 
 def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
-    """Prefer what a gateway says: its frontends may be from the mons, or from an older file."""
+    """Return where the daemon should listen.
+
+    A gateway is asked first, because its frontends may come from the mons or from an older file.
+    """
     if process.type == "rgw":
         answer = _ask(process, prefix="config get", var=rgw_frontends.OPTION)
         if rgw_frontends.OPTION in answer:
@@ -114,9 +122,14 @@ def _endpoints(process: Process) -> list[rgw_frontends.Endpoint]:
     return endpoints.configured(process.type, process.id, process.data_dir)
 
 
-def _as_bound(endpoint: rgw_frontends.Endpoint, own: Sequence[HeldPort]) -> rgw_frontends.Endpoint:
-    """Prefer the kernel's address: the configuration may have a host name, or a scope of IPv6."""
-    bound = [held.address for held in own if held.port == endpoint.port]
+def _as_bound(
+    endpoint: rgw_frontends.Endpoint, own_ports: Sequence[HeldPort]
+) -> rgw_frontends.Endpoint:
+    """Return the endpoint with the address that is really bound.
+
+    The configuration may have a host name instead, or an IPv6 scope.
+    """
+    bound = [listener.address for listener in own_ports if listener.port == endpoint.port]
     differs = bound and endpoint.address not in bound
     return endpoint._replace(address=bound[0]) if differs else endpoint
 
@@ -132,12 +145,12 @@ def _probe(process: Process, endpoint: rgw_frontends.Endpoint) -> str:
     return "" if only_ipv6 else problem
 
 
-def _has_given_up(process: Process, own: Sequence[HeldPort]) -> bool:
-    """Return whether the daemon will never open its port. `own` has the ports that it has opened.
+def _has_given_up(process: Process, own_ports: Sequence[HeldPort]) -> bool:
+    """Return whether the daemon will never open its port. It has opened `own_ports`.
 
     A gateway on another port may have clients there, so its age alone proves nothing.
     """
-    if process.seconds > START_SECONDS and not (own and process.type == "rgw"):
+    if process.seconds > START_SECONDS and not (own_ports and process.type == "rgw"):
         return True
     return _FRONTEND_FAILED in _journal_of_start(process)
 

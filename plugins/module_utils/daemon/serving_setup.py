@@ -1,4 +1,4 @@
-"""What the start of a daemon needs so that it serves: checks before it, and the wait after it."""
+"""Checks a daemon's certificate files before it starts, and then waits until it serves."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def check_certificates(daemons: Sequence[Daemon]) -> None:
 def stuck_units(daemons: Sequence[Daemon], units: Mapping[str, systemctl.Unit]) -> list[str]:
     """Return the units whose process stays although its start has failed."""
     servers = (daemon for daemon in daemons if daemon.type in endpoints.TYPES)
-    return [server.unit for server in servers if _judge(server, units[server.unit]).stuck]
+    return [server.unit for server in servers if _probe(server, units[server.unit]).stuck]
 
 
 def kill_if_unused(daemons: Sequence[Daemon]) -> None:
@@ -51,7 +51,10 @@ def kill_if_unused(daemons: Sequence[Daemon]) -> None:
 
 
 def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> list[str]:
-    """Return the daemons' names once they serve, or raise HostError with their logs `since`."""
+    """Wait until the daemons serve, and return their names.
+
+    Otherwise raise HostError with their journal from the time `since`.
+    """
     until = time.monotonic() + seconds
     problems = [
         f"{daemon.name}: does not serve: {why}\n{systemctl.journal_tail(daemon.unit, since=since)}"
@@ -66,15 +69,15 @@ def wait(daemons: Sequence[Daemon], seconds: float, since: float) -> list[str]:
 def _lasting_problem(daemon: Daemon, until: float) -> str:
     first = unit = systemctl.show([daemon.unit])[daemon.unit]
     while True:
-        verdict = _judge(daemon, unit)
-        hopeless = verdict.stuck or systemctl.has_failed(unit, first)
-        if not verdict.why or hopeless or time.monotonic() > until:
-            return verdict.why
+        result = _probe(daemon, unit)
+        hopeless = result.stuck or systemctl.has_failed(unit, first)
+        if not result.why or hopeless or time.monotonic() > until:
+            return result.why
         time.sleep(_PAUSE)
         unit = systemctl.show([daemon.unit])[daemon.unit]
 
 
-def _judge(daemon: Daemon, unit: systemctl.Unit) -> serving.Verdict:
+def _probe(daemon: Daemon, unit: systemctl.Unit) -> serving.Verdict:
     if not unit.running:
         return serving.Verdict(f"{unit.name} is {unit.active}")
     process = serving.Process(daemon.type, daemon.id, daemon.data_dir, unit.running_seconds())
