@@ -71,8 +71,8 @@ def inspect_device(path: str) -> Look:
 
 def inspect_devices(paths: Iterable[str]) -> dict[str, Look]:
     """Examine several devices at the same time. A device that hangs does not delay the others."""
-    seen = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
-    return {path: _inspection_result(path, one) for path, one in seen.items()}
+    answers = child.call_for_each(dict.fromkeys(paths), _inspect_device, _LOOK_SECONDS, _AT_ONCE)
+    return {path: _inspection_result(path, answer) for path, answer in answers.items()}
 
 
 def _inspection_result(path: str, answer: Any) -> Look:  # noqa: ANN401 - what a child sent
@@ -199,9 +199,9 @@ def _lsblk(device: str) -> Mapping[str, Any]:
 
 
 def _content(device: str, node: Mapping[str, Any]) -> tuple[str, ...]:
-    found = {*_signatures(device), *_lsblk_signatures(node)}
-    if found:
-        return tuple(sorted(found))
+    signatures = {*_signatures(device), *_lsblk_signatures(node)}
+    if signatures:
+        return tuple(sorted(signatures))
     device_head.check_end_readable(device)
     if not device_head.is_zero(device):
         return (f"{device_head.UNKNOWN} in its first {device_head.SIZE >> 20} MiB",)

@@ -96,7 +96,7 @@ def _crc32c(data: bytes) -> int:
     crc = 0xFFFFFFFF
     for byte in data:
         crc ^= byte
-        for _turn in range(8):
+        for _bit in range(8):
             crc = (crc >> 1) ^ (0x82F63B78 if crc & 1 else 0)
     return crc
 
@@ -113,7 +113,7 @@ def _decode(cursor: _Cursor) -> Label:
     meta: dict[str, str] = {}
     if cursor.position < end:
         (count,) = cursor.unpack("<I")
-        for _turn in range(count):
+        for _entry in range(count):
             key, value = cursor.string(), cursor.string()
             if key not in _SECRETS:
                 meta[key] = value

@@ -33,9 +33,9 @@ def is_zero(path: str) -> bool:
     """Return whether the first 4 MiB are all zeros. Raise OSError if they cannot be read."""
     zeros = bytes(_CHUNK)
     with open(path, "rb", buffering=0) as stream:  # noqa: PTH123 - unbuffered
-        for turn in range(SIZE // _CHUNK):
+        for index in range(SIZE // _CHUNK):
             chunk = stream.read(_CHUNK)
-            if not (chunk or turn):
+            if not (chunk or index):
                 raise OSError(errno.EIO, "it gives no byte")
             if chunk != zeros[: len(chunk)]:
                 return False

@@ -26,7 +26,7 @@ def verify_and_keep_open(inspections: Sequence[blank.Look]) -> Iterator[None]:
     use O_EXCL, because ceph-volume needs exclusive access.
     """
     with contextlib.ExitStack() as stack:
-        descriptors = [_open_device(one.device, stack) for one in inspections]
+        descriptors = [_open_device(inspection.device, stack) for inspection in inspections]
         _verify_unchanged(inspections)
         for descriptor in descriptors:
             device_head.drop_cache(descriptor)
@@ -43,9 +43,9 @@ def _open_device(device: str, stack: contextlib.ExitStack) -> int:
 
 
 def _verify_unchanged(inspections: Sequence[blank.Look]) -> None:
-    now = blank.inspect_devices(one.path for one in inspections)
+    current = blank.inspect_devices(inspection.path for inspection in inspections)
     for before in inspections:
-        after = now[before.path]
+        after = current[before.path]
         if after != before:
-            held = blank.refusal_reason(after, allow_loop=True) or f"it is {after.device} now"
-            raise HostError(f"{before.path} has changed since it was looked at: {held}")
+            change = blank.refusal_reason(after, allow_loop=True) or f"it is {after.device} now"
+            raise HostError(f"{before.path} has changed since it was looked at: {change}")

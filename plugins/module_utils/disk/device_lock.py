@@ -20,7 +20,7 @@ from ..common.managed_file import HostError
 _GETLK, _SETLK = 36, 37  # F_OFD_GETLK and F_OFD_SETLK, which some Python versions lack
 SYS_BLOCK = Path("/sys/class/block")
 _FLOCK = struct.Struct("hhqqi4x")  # struct flock: type, whence, start, length, pid
-_HELD = frozenset({errno.EAGAIN, errno.EACCES})
+_LOCKED_ERRNOS = frozenset({errno.EAGAIN, errno.EACCES})
 
 
 def open_exclusively(device: str) -> int:
@@ -45,7 +45,7 @@ def _lock(descriptor: int, device: str) -> None:
         fcntl.fcntl(descriptor, _SETLK, _whole_device_lock())
         fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
     except OSError as error:
-        if error.errno in _HELD:
+        if error.errno in _LOCKED_ERRNOS:
             raise HostError(f"{device}: an OSD runs on it, so it is left alone") from None
         raise HostError(f"{device}: cannot be locked: {error.strerror}") from None
 
@@ -77,7 +77,9 @@ def has_running_osd(device: str) -> bool:
 def is_running_on_or_above(device: str) -> bool:
     """Return whether an OSD runs on this device, or on a dm-crypt device that is made from it."""
     holders = SYS_BLOCK.glob(f"{Path(device).resolve().name}/holders/*")
-    return has_running_osd(device) or any(has_running_osd(f"/dev/{one.name}") for one in holders)
+    return has_running_osd(device) or any(
+        has_running_osd(f"/dev/{holder.name}") for holder in holders
+    )
 
 
 def _whole_device_lock() -> bytes:

@@ -21,7 +21,7 @@ _BLUESTORE = "ceph_bluestore"
 _MULTIPATH = "mpath_member"
 _ATARI = "atari"
 _AT_ONCE = 8
-_OPINION_SHARE = 0.8
+_TIMEOUT_SHARE = 0.8
 
 
 class Head(NamedTuple):
@@ -72,7 +72,10 @@ def _read_all_devices(devices: Sequence[Device], timeout: float) -> None:
     by_name = {device.name: device for device in devices}
     level = [device for device in devices if not device.parent]
     while level:
-        _read([one for one in level if _check_readable(one, by_name.get(one.parent))], timeout)
+        _read(
+            [device for device in level if _check_readable(device, by_name.get(device.parent))],
+            timeout,
+        )
         above = {device.name for device in level}
         level = [device for device in devices if device.parent in above]
 
@@ -135,7 +138,7 @@ def _ask_ceph_volume(path: str, timeout: float) -> str:
     The answer is used only in an error message.
     """
     try:
-        return f"ceph-volume sees {raw_list.find_osd(path, timeout * _OPINION_SHARE) or 'no OSD'}"
+        return f"ceph-volume sees {raw_list.find_osd(path, timeout * _TIMEOUT_SHARE) or 'no OSD'}"
     except raw_list.RawListError as error:
         return str(error)
 

@@ -166,9 +166,13 @@ def _device(node: Mapping[str, Any], name: str, parent: str) -> Device:
         partition_table="" if is_partition else table,
         udev_partition_scheme=table if is_partition else "",
         mountpoints=_mountpoints(node),
-        holders=tuple(_text(one, "kname") for one in below if _text(one, "type") != "part"),
-        children=tuple(_text(one, "kname") for one in below),
-        multipath_member=any(_text(one, "type") == "mpath" for one in below),
+        holders=tuple(
+            _text(child_node, "kname")
+            for child_node in below
+            if _text(child_node, "type") != "part"
+        ),
+        children=tuple(_text(child_node, "kname") for child_node in below),
+        multipath_member=any(_text(child_node, "type") == "mpath" for child_node in below),
         parent=parent,
         number=_text(node, "maj:min"),
     )

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 _UNSET = "None"
 _MEMBER = "LVM2_member"
-_SEALED = "crypto_LUKS"
+_ENCRYPTED = "crypto_LUKS"
 _NAMES = ("osd--block--", "osd--db--", "osd--wal--")
 _PARTUUID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{2,27}")  # of GPT or MBR; LVM's uuids look different
 
@@ -53,7 +53,7 @@ def may_hold_osds(devices: Iterable[lsblk.Device]) -> bool:
     return any(
         (
             device.type == "lvm"
-            and (device.osd or device.filesystem == _SEALED or _has_osd_volume_name(device.path))
+            and (device.osd or device.filesystem == _ENCRYPTED or _has_osd_volume_name(device.path))
         )
         or (device.filesystem == _MEMBER and not device.children)
         for device in devices
@@ -75,19 +75,19 @@ def partition_link(uuid: str) -> str:
 def list_osds(seconds: float, errors: list[str]) -> list[LvmOsd]:
     """List the OSDs that ceph-volume finds. If ceph-volume fails, add its message to `errors`."""
     try:
-        code, out, said = child.run_with_timeout(
+        code, out, stderr = child.run_with_timeout(
             ["ceph-volume", "lvm", "list", "--format", "json"], seconds
         )
     except (OSError, TimeoutError, child.ChildGoneError) as error:
         errors.append(f"ceph-volume lvm list: {error}")
         return []
     if code:
-        last = said.strip().splitlines()[-1:] or [f"rc {code}"]
+        last = stderr.strip().splitlines()[-1:] or [f"rc {code}"]
         errors.append(f"ceph-volume lvm list: {redact.redact(last[0])}")
         return []
-    found, messages = parse(out)
+    osds, messages = parse(out)
     errors.extend(messages)
-    return found
+    return osds
 
 
 def parse(text: str) -> tuple[list[LvmOsd], list[str]]:
@@ -128,7 +128,7 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
         messages.append(f"ceph-volume lvm list: {uuid} must have exactly one data volume: {names}")
         return None
     (block,) = blocks
-    fast = {_kind(volume): volume for volume in volumes}
+    by_kind = {_kind(volume): volume for volume in volumes}
     return LvmOsd(
         id=int(_tag(block, "osd_id")),
         uuid=uuid,
@@ -137,10 +137,10 @@ def _osd(uuid: str, volumes: Sequence[Mapping[str, Any]], messages: list[str]) -
         devices=_devices(block),
         device_class=_tag(block, "crush_device_class"),
         encrypted=_tag(block, "encrypted") == "1",
-        db=_path(fast.get("db", {})) or _tagged_device(block, "db"),
-        db_devices=_devices(fast.get("db", {})),
-        wal=_path(fast.get("wal", {})) or _tagged_device(block, "wal"),
-        wal_devices=_devices(fast.get("wal", {})),
+        db=_path(by_kind.get("db", {})) or _tagged_device(block, "db"),
+        db_devices=_devices(by_kind.get("db", {})),
+        wal=_path(by_kind.get("wal", {})) or _tagged_device(block, "wal"),
+        wal_devices=_devices(by_kind.get("wal", {})),
     )
 
 

@@ -31,12 +31,12 @@ def read_signatures(path: str) -> Content:
     If neither finds a signature, check whether the device holds any other data.
     """
     probed = _blkid(path)
-    found = {*_wipefs(path), *(probed[key] for key in ("TYPE", "PTTYPE") if probed.get(key))}
-    if not found:
+    signatures = {*_wipefs(path), *(probed[key] for key in ("TYPE", "PTTYPE") if probed.get(key))}
+    if not signatures:
         device_head.check_end_readable(path)
-        found = set() if device_head.is_zero(path) else {device_head.UNKNOWN}
-    tables = sorted(found & TABLES)
-    others = sorted(found - TABLES)
+        signatures = set() if device_head.is_zero(path) else {device_head.UNKNOWN}
+    tables = sorted(signatures & TABLES)
+    others = sorted(signatures - TABLES)
     return Content(
         filesystem=probed.get("TYPE") or next(iter(others), ""),
         partition_table=probed.get("PTTYPE") or next(iter(tables), ""),

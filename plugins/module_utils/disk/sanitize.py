@@ -83,8 +83,8 @@ def decide_wipe(inspection: blank.Look, owner: Owner) -> Verdict:
     if inspection.problem:
         return Verdict(inspection.path, inspection.device, refusal=inspection.problem)
     if inspection.label is None:
-        held = blank.refusal_reason(inspection, allow_loop=True)
-        refusal = f"it shows no OSD of the cluster {owner.fsid}: {held}" if held else ""
+        reason = blank.refusal_reason(inspection, allow_loop=True)
+        refusal = f"it shows no OSD of the cluster {owner.fsid}: {reason}" if reason else ""
         return Verdict(inspection.path, inspection.device, refusal=refusal)
     refusal = next(_refusal_reasons(inspection, owner), "")
     return Verdict(inspection.path, inspection.device, clear=not refusal, refusal=refusal)
@@ -106,7 +106,7 @@ def clear(device: str, owner: Owner, wipe_options: Way) -> None:
         _verify_owner(descriptor, device, owner)
         size = os.lseek(descriptor, 0, os.SEEK_END)
         if wipe_options.method == COMPLETE:
-            for _turn in range(max(1, wipe_options.iteration)):
+            for _pass in range(max(1, wipe_options.iteration)):
                 _fill(descriptor, bluestore_label.BLOCK, size, wipe_options.data_source)
         for start, end in _signature_ranges(size):
             _fill(descriptor, start, end, ZERO)
@@ -123,9 +123,9 @@ def _verify_owner(descriptor: int, device: str, owner: Owner) -> None:
     except bluestore_label.LabelError as error:
         raise HostError(f"{device}: {error}, so it is left alone") from None
     if label is None or not owner.owns(label):
-        found = f"is of {label.fsid or 'no cluster'}" if label else "is gone"
+        label_state = f"is of {label.fsid or 'no cluster'}" if label else "is gone"
         raise HostError(
-            f"{device}: its label {found} now, not of {owner.fsid}, so it is left alone"
+            f"{device}: its label {label_state} now, not of {owner.fsid}, so it is left alone"
         )
 
 

@@ -89,15 +89,15 @@ def _type(name: str, folder: Path) -> str:
 
 def _mounts() -> dict[str, list[str]]:
     """Map device numbers to their mount points; for swap space the mount point is [SWAP]."""
-    found: dict[str, list[str]] = {}
+    mounts: dict[str, list[str]] = {}
     for line in _read(MOUNTS).splitlines():
         fields = line.split(" ")
         if len(fields) > 4:  # noqa: PLR2004 - device number and mount point are the 3rd and 5th
-            found.setdefault(fields[2], []).append(fields[4])
+            mounts.setdefault(fields[2], []).append(fields[4])
     for line in _read(SWAPS).splitlines()[1:]:
         folder = BLOCK / os.path.basename(os.path.realpath(line.split(" ")[0]))  # noqa: PTH119
-        found.setdefault(_read(folder / "dev"), []).append("[SWAP]")
-    return found
+        mounts.setdefault(_read(folder / "dev"), []).append("[SWAP]")
+    return mounts
 
 
 def _read(path: Path) -> str:

@@ -55,12 +55,12 @@ def parse(text: str) -> UdevEntry:
 
 def links_by_target(udev_links: Iterable[str]) -> dict[str, tuple[str, ...]]:
     """Map each device node to the links that lead to it right now."""
-    found: dict[str, set[str]] = {}
+    by_target: dict[str, set[str]] = {}
     for link in {*_disk_links(), *udev_links}:
         target = os.path.realpath(link)
         if link.isprintable() and target != link:
-            found.setdefault(target, set()).add(link)
-    return {target: tuple(sorted(links)) for target, links in found.items()}
+            by_target.setdefault(target, set()).add(link)
+    return {target: tuple(sorted(links)) for target, links in by_target.items()}
 
 
 def _disk_links() -> Iterator[str]:
@@ -77,8 +77,8 @@ def ambiguous_links(records: Iterable[UdevEntry]) -> frozenset[str]:
 
     These symlinks are unreliable: udev may point them to a different device at any time.
     """
-    claims = Counter(link for entry in records for link in set(entry.links))
-    return frozenset(link for link, count in claims.items() if count > 1)
+    device_counts = Counter(link for entry in records for link in set(entry.links))
+    return frozenset(link for link, count in device_counts.items() if count > 1)
 
 
 def stable_name(
