@@ -26,7 +26,7 @@ _SECONDARY, _DUPLICATE, _DEPRECATED = 0x01, 0x08, 0x20
 _SECONDS = 2.0
 
 _PROC = Path("/proc")
-_MOST_PARENTS = 32
+_MAX_ANCESTORS = 32
 _SERVER = 2
 
 
@@ -48,7 +48,7 @@ def collect() -> list[Address]:
         body = _ADDRESS.pack(socket.AF_UNSPEC, 0, 0, 0, 0)
         size = _HEADER.size + len(body)
         kernel.send(_HEADER.pack(size, _GET_ADDRESSES, _REQUEST_DUMP, 1, 0) + body)
-        return sorted({found for message in _messages(kernel) for found in _address(message)})
+        return sorted({address for message in _messages(kernel) for address in _address(message)})
 
 
 def _messages(kernel: socket.socket) -> Iterator[bytes]:
@@ -67,9 +67,9 @@ def _address(message: bytes) -> Iterator[Address]:
     _family, prefix, flags, scope, interface = _ADDRESS.unpack_from(message)
     if scope >= _SCOPE_LINK:
         return
-    found = dict(_attributes(message[_ADDRESS.size :]))
+    attributes = dict(_attributes(message[_ADDRESS.size :]))
     # On a point-to-point link IFA_ADDRESS is the address of the other end.
-    raw = found.get(_IFA_LOCAL) or found.get(_IFA_ADDRESS)
+    raw = attributes.get(_IFA_LOCAL) or attributes.get(_IFA_ADDRESS)
     if raw:
         # For IPv6, the _SECONDARY bit marks temporary addresses, which change every day.
         moves = bool(flags & (_SECONDARY | _DUPLICATE | _DEPRECATED))
@@ -87,7 +87,7 @@ def _attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
 
 def interface_names(known: Iterable[Address]) -> dict[str, str]:
     names = dict(socket.if_nameindex())
-    return {one.text: names.get(one.interface, "") for one in known}
+    return {address.text: names.get(address.interface, "") for address in known}
 
 
 def connection_address(known: Iterable[Address]) -> str:
@@ -96,17 +96,17 @@ def connection_address(known: Iterable[Address]) -> str:
     If Ansible did not connect over a network, return an address of the default route's interface.
     Return "" if no address is found.
     """
-    own = {one.text.partition("/")[0]: one for one in known}
+    by_ip = {address.text.partition("/")[0]: address for address in known}
     server = next((_ssh_server_address(connection) for connection in _ssh_connections()), "")
-    if server in own:
+    if server in by_ip:
         return server
     routes = ((4, _default_interface(_routes())), (6, _default_interface(_routes_of_ipv6())))
     return next(
         (
             text
             for version, interface in routes
-            for text, one in own.items()
-            if one.interface == interface and not one.moves
+            for text, address in by_ip.items()
+            if address.interface == interface and not address.moves
             if ipaddress.ip_address(text).version == version
         ),
         "",
@@ -130,7 +130,7 @@ def _ssh_connections() -> Iterator[str]:
     The ancestors matter because sudo and su remove the variable.
     """
     process = os.getpid()
-    for __ in range(_MOST_PARENTS):
+    for __ in range(_MAX_ANCESTORS):
         with contextlib.suppress(OSError):
             for entry in (_PROC / str(process) / "environ").read_bytes().split(b"\0"):
                 name, _equals, value = entry.partition(b"=")
@@ -160,10 +160,10 @@ def _ssh_server_address(connection: str) -> str:
     An address like ::ffff:10.1.2.3 is returned as 10.1.2.3, to match the kernel's address list.
     """
     try:
-        found = ipaddress.ip_address(connection.split()[_SERVER])
+        address = ipaddress.ip_address(connection.split()[_SERVER])
     except (ValueError, IndexError):
         return ""
-    return str(getattr(found, "ipv4_mapped", None) or found)
+    return str(getattr(address, "ipv4_mapped", None) or address)
 
 
 def _default_interface(routes: Iterator[tuple[int, str]]) -> int:

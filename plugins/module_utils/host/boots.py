@@ -1,4 +1,4 @@
-"""Tells this boot of the host from others, and whether the host asks for the next one."""
+"""Identifies the host's current boot, and detects whether the host needs a reboot."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ def ticks() -> str:
 
 
 def wants_reboot() -> bool:
-    """Debian's family leaves a file. On any system, a kernel may have come since the boot."""
+    """Return whether the host needs a reboot.
+
+    Debian and its relatives create a file for that. A kernel installed since the boot counts too.
+    """
     with suppress(OSError):
         if (_ROOT / "run/reboot-required").exists():
             return True

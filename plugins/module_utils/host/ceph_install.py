@@ -53,7 +53,10 @@ def conf_facts(errors: list[str]) -> dict[str, Any]:
 
 
 def _decode_conf(content: bytes) -> str:
-    """Spell out each byte that is no UTF-8. The grammar takes one of the two backslashes away."""
+    """Decode ceph.conf, with an escape sequence for each byte that is not UTF-8.
+
+    The backslash is doubled, because the parser of ceph.conf removes one.
+    """
     text = content.decode("utf-8", "surrogateescape")
     return text.translate({0xDC00 + byte: rf"\\x{byte:02x}" for byte in range(0x80, 0x100)})
 

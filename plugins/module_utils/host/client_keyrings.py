@@ -26,10 +26,10 @@ def recorded_paths() -> list[str]:
     If the file with these paths is damaged, return []. The keyrings are then written again.
     """
     try:
-        found = json.loads(RECORD.read_bytes())
+        paths = json.loads(RECORD.read_bytes())
     except (OSError, ValueError):
         return []
-    return [str(path) for path in found] if isinstance(found, list) else []
+    return [str(path) for path in paths] if isinstance(paths, list) else []
 
 
 def record_paths(paths: Iterable[str]) -> None:
@@ -58,11 +58,11 @@ def deletable_paths() -> list[str]:
 
 def _keys(path: str) -> dict[str, str]:
     try:
-        found = ceph_conf.parse(managed_file.read(path))
+        sections = ceph_conf.parse(managed_file.read(path))
     except OSError:
         return {}
     return {
         entity: owned.digest(options["key"])
-        for entity, options in found.items()
+        for entity, options in sections.items()
         if options.get("key")
     }

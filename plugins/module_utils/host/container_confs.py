@@ -1,4 +1,4 @@
-"""Joins the files `config` of cephadm's containers with the host's ceph.conf, and parts them again.
+"""Merges the `config` files of cephadm's containers into the host's ceph.conf, and undoes that.
 
 cephadm gives each daemon a copy that it keeps up to date. Here that file is a link to the host's
 ceph.conf, so a container reads what a daemon from packages would read.
@@ -49,10 +49,10 @@ def options_for(entity: str, text: str) -> dict[str, str]:
 
 
 def merged(text: str) -> str:
-    """Return the host's ceph.conf with all that the copies tell their daemons."""
+    """Return the host's ceph.conf, extended by the options in the containers' copies."""
     for path, entity in _copies():
         copy = layout.text_of(path)
-        theirs, ours = (ceph_conf.parse(one).get("global", {}) for one in (copy, text))
+        theirs, ours = (ceph_conf.parse(conf).get("global", {}) for conf in (copy, text))
         more = {
             "global": {name: theirs[name] for name in _SHARED if name in theirs.keys() - ours},
             entity: dict(
@@ -64,16 +64,16 @@ def merged(text: str) -> str:
 
 
 def conflicts() -> Iterator[str]:
-    """Say why one file for all would change an option of a daemon, or show a secret."""
+    """Yield the reasons why a shared ceph.conf would change a daemon's option or show a secret."""
     shared = layout.text_of(layout.CONF)
     for path, entity in _copies():
-        own = options_for(entity, layout.text_of(path))
-        if names := ", ".join(sorted(options_for(entity, shared).keys() - own)):
+        own_options = options_for(entity, layout.text_of(path))
+        if names := ", ".join(sorted(options_for(entity, shared).keys() - own_options)):
             yield (
                 f"{entity} would get {names} from {layout.CONF}; move that to a section such "
                 f"as [client.admin], or add it to {path}"
             )
-        if names := ", ".join(name for name in own if redact.is_secret(name)):
+        if names := ", ".join(name for name in own_options if redact.is_secret(name)):
             yield f"all users could read {names} of {path}; move that to `ceph config`"
 
 

@@ -26,5 +26,7 @@ def crash_dumps() -> list[str]:
     Posted dumps are in the folder `posted`. That folder belongs to Ceph and is not listed itself.
     """
     folders = {layout.DATA / fsid / "crash" for fsid in ("", layout.fsid())}
-    found = (path for one in folders for path in (*one.glob("*"), *one.glob(f"{POSTED}/*")))
-    return sorted(str(path) for path in found if path.name != POSTED)
+    paths = (
+        path for folder in folders for path in (*folder.glob("*"), *folder.glob(f"{POSTED}/*"))
+    )
+    return sorted(str(path) for path in paths if path.name != POSTED)

@@ -77,7 +77,7 @@ def open_ports(ports: Sequence[str]) -> None:
 
 
 def _open_in_ufw(ports: Sequence[str]) -> None:
-    """A new rule comes last, so the admin's own `deny` of a wider range still wins."""
+    """Open the ports in ufw. Raise HostError if an earlier `deny` rule of the admin still wins."""
     before = ufw.allowed()
     lacking = [port for port in ports if not _is_open(port, before)]
     for port in lacking:
@@ -107,8 +107,8 @@ def allow_protocol(name: str, peers: Collection[str]) -> None:
 def _zones() -> dict[str, list[str]]:
     """Map each active zone to the ports and services that it opens.
 
-    The default zone has each interface that no other has. Before firewalld 2, it is not called
-    active for that.
+    The default zone has each interface that no other zone has. Before firewalld 2, that alone does
+    not make it "active", so it is used if no zone is active.
     """
     if not is_running():
         return {}
@@ -123,7 +123,7 @@ def parse(text: str, default: str = "") -> dict[str, list[str]]:
 
     For a zone that accepts everything, all ports are listed.
     """
-    found: dict[str, list[str]] = {}
+    zones: dict[str, list[str]] = {}
     zone = ""
     for line in text.splitlines():
         if line and not line.startswith(" "):
@@ -132,10 +132,10 @@ def parse(text: str, default: str = "") -> dict[str, list[str]]:
             zone = default if line.split()[:1] == [default] else zone
         name, _colon, value = line.strip().partition(":")
         if zone and name in {"ports", "services"}:
-            found.setdefault(zone, []).extend(value.split())
+            zones.setdefault(zone, []).extend(value.split())
         elif zone and (name, value.strip()) == ("target", "ACCEPT"):
-            found.setdefault(zone, []).append("1-65535/tcp")
-    return found
+            zones.setdefault(zone, []).append("1-65535/tcp")
+    return zones
 
 
 def _is_open(port: str, allowed: Iterable[str]) -> bool:
@@ -148,8 +148,8 @@ def _is_open(port: str, allowed: Iterable[str]) -> bool:
 
 
 def _allowed_ranges(allowed: Iterable[str]) -> list[tuple[int, int]]:
-    ports = (one for word in allowed for one in (word, *_SERVICES.get(word, ())))
-    return [_range(one) for one in ports if _PORTS.fullmatch(one)]
+    ports = (port for word in allowed for port in (word, *_SERVICES.get(word, ())))
+    return [_range(port) for port in ports if _PORTS.fullmatch(port)]
 
 
 def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
@@ -164,7 +164,7 @@ def _gaps(ranges: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
 
 
 def _range(port: str) -> tuple[int, int]:
-    found = _PORTS.fullmatch(port)
-    if not found:
+    match = _PORTS.fullmatch(port)
+    if not match:
         raise managed_file.HostError(f"{port} is not a port such as 80/tcp or 6800-7568/tcp")
-    return int(found[1]), int(found[2] or found[1])
+    return int(match[1]), int(match[2] or match[1])

@@ -33,14 +33,14 @@ def stored(name: str) -> dict[str, Any]:
 
 
 def collect(errors: list[str]) -> list[dict[str, Any]]:
-    found = names()
+    addons = names()
     try:
-        states = unit_states.properties(map(unit, found)) if found else []
+        states = unit_states.properties(map(unit, addons)) if addons else []
     except unit_states.UnitsError as error:
         errors.append(str(error))
         states = []
     by_unit = {state.get("Id"): state for state in states}
-    return [_describe(name, unit_states.as_unit(by_unit.get(unit(name), {}))) for name in found]
+    return [_describe(name, unit_states.as_unit(by_unit.get(unit(name), {}))) for name in addons]
 
 
 def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
@@ -61,7 +61,7 @@ def _describe(name: str, state: unit_states.Unit) -> dict[str, Any]:
 
 
 def missing_programs(name: str) -> list[str]:
-    """After its package was removed, a program runs on until its next start."""
+    """Report the add-on's programs that were uninstalled. They keep running until they restart."""
     with suppress(OSError):
         lines = (unit_states.ETC / unit(name)).read_text("utf-8", "replace").splitlines()
         paths = (

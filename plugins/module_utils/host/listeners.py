@@ -46,16 +46,18 @@ def collect() -> list[dict[str, Any]]:
     Processes are examined only if one of these ports is in use.
     """
     return [
-        {"address": held.address, "port": held.port, "program": held.program}
-        for held in _listening(PORTS)
-        if not held.daemon.startswith("mon.")
+        {"address": listener.address, "port": listener.port, "program": listener.program}
+        for listener in _listening(PORTS)
+        if not listener.daemon.startswith("mon.")
     ]
 
 
 def held_ports() -> list[HeldPort]:
     """List all ports on which something listens."""
     every = _listening(range(1 << 16))
-    return sorted({replace(held, address=plain_address(held.address)) for held in every})
+    return sorted(
+        {replace(listener, address=plain_address(listener.address)) for listener in every}
+    )
 
 
 def _listening(ports: Collection[int]) -> Iterator[HeldPort]:
@@ -92,8 +94,8 @@ def _owners(inodes: set[str]) -> dict[str, tuple[str, str]]:
         with contextlib.suppress(OSError):  # the process has ended
             program = (process / "comm").read_text("utf-8", "replace").strip()
             links = islice(_links(process / "fd"), _FIRST_FILES if program == "ceph-osd" else None)
-            if held := {wanted[link] for link in links if link in wanted}:
-                owners.update(dict.fromkeys(held, (program, _daemon_name(process, units))))
+            if open_inodes := {wanted[link] for link in links if link in wanted}:
+                owners.update(dict.fromkeys(open_inodes, (program, _daemon_name(process, units))))
         if len(owners) == len(wanted):
             break
     return owners
@@ -106,7 +108,10 @@ def _links(folder: Path) -> Iterator[str]:
 
 
 def _daemon_name(process: Path, units: dict[str, str]) -> str:
-    """`units` has the processes that are outside of their unit's cgroup."""
+    """Return the daemon to which a process belongs, such as `osd.3`, or "".
+
+    `units` maps the processes that are outside of their unit's cgroup to that unit.
+    """
     groups = (process / "cgroup").read_text("utf-8", "replace").replace("/", " ").split()
     names = [units[process.name]] if process.name in units else groups
     return ".".join(next(filter(None, map(layout.parse_unit_name, names)), ()))

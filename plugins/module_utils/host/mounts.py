@@ -25,7 +25,7 @@ def observe() -> list[Mount]:
 
 
 def _unescape_path(text: str) -> str:
-    return _ESCAPED.sub(lambda found: chr(int(found.group(1), 8)), text)
+    return _ESCAPED.sub(lambda match: chr(int(match.group(1), 8)), text)
 
 
 def is_tmpfs(folder: str) -> bool:

@@ -53,13 +53,13 @@ def collect(errors: list[str]) -> list[dict[str, Any]]:
 
     If there are none, only three folders are read and no process is started.
     """
-    found = (
+    clusters = (
         *_find_cephadm(errors),
         *_find_ceph_ansible(errors),
         *_find_rook(),
         *_find_custom_named(),
     )
-    return [one.result() for one in found]
+    return [cluster.result() for cluster in clusters]
 
 
 def _find_cephadm(errors: list[str]) -> Iterator[OtherCluster]:
@@ -82,9 +82,9 @@ def _cephadm_daemons() -> dict[str, set[str]]:
     """Map the fsid of each cephadm cluster to its daemons that have data on this host."""
     return {
         folder.name: {
-            one.name
-            for one in _list_folder(folder)
-            if _CEPHADM_DAEMON.fullmatch(one.name) and one.is_dir()
+            entry.name
+            for entry in _list_folder(folder)
+            if _CEPHADM_DAEMON.fullmatch(entry.name) and entry.is_dir()
         }
         for folder in _list_folder(DATA)
         if _CEPHADM_FOLDER.fullmatch(folder.name)
@@ -120,18 +120,18 @@ def _find_ceph_ansible(errors: list[str]) -> Iterator[OtherCluster]:
     ceph-ansible's systemd units have the usual names of Ceph's units, but they start containers.
     """
     every = daemon_types.TYPES.values()
-    types = [one for one in every if host_image.ceph_ansible_unit(one.name)]
+    types = [kind for kind in every if host_image.ceph_ansible_unit(kind.name)]
     if not types or layout.accepts_containers():
         return
     daemons = {
-        f"{one.name}.{daemon_id}"
-        for one in types
-        for folder in _list_folder(DATA / one.folder)
-        if (daemon_id := daemon_types.extract_id(folder.name, one.data(daemon_types.ANY)))
+        f"{kind.name}.{daemon_id}"
+        for kind in types
+        for folder in _list_folder(DATA / kind.folder)
+        if (daemon_id := daemon_types.extract_id(folder.name, kind.data(daemon_types.ANY)))
         and _list_folder(folder)
     }
     if daemons:
-        running = bool(_active_units([one.unit(daemon_types.ANY) for one in types], errors))
+        running = bool(_active_units([kind.unit(daemon_types.ANY) for kind in types], errors))
         path = str(unit_states.ETC / types[0].template)
         yield OtherCluster(_fsid_of(CONF), "ceph-ansible", path, tuple(sorted(daemons)), running)
 
@@ -149,8 +149,8 @@ def _find_rook() -> Iterator[OtherCluster]:
     fsids += [
         match[1]
         for folder in namespaces
-        for one in _list_folder(folder)
-        if (match := _ROOK_OSD.fullmatch(one.name))
+        for entry in _list_folder(folder)
+        if (match := _ROOK_OSD.fullmatch(entry.name))
     ]
     daemons = tuple(folder.name.replace("mon-", "mon.", 1) for folder in mons)
     for fsid in sorted({*fsids} - {""}) or [""]:

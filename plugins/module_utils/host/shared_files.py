@@ -1,4 +1,4 @@
-"""Gives a file a mark by which the planner sees that several hosts have the very same one."""
+"""Identifies a file, so that the planner can see that several hosts share the very same file."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _OVER_NETWORK = frozenset(
 
 
 def mark(path: Path) -> str:
-    """Return "" for a file on the host's own root file system.
+    """Return an id that is equal on all hosts that share the file, or "" for a local file.
 
     A missing file has the mark of its folder. In /etc/pve the mark is PROXMOX: all nodes of a
     Proxmox cluster have that folder, also those that no inventory names.
@@ -29,7 +29,7 @@ def mark(path: Path) -> str:
         state = (real if real.exists() else real.parent).stat()
     except OSError:
         return ""
-    mount = max(reversed(above), key=lambda one: len(one.folder), default=None)
+    mount = max(reversed(above), key=lambda candidate: len(candidate.folder), default=None)
     if mount and mount.kind in _OVER_NETWORK:  # hosts may know the server under different names
         return f"{mount.kind}:{state.st_ino}"
     if mount and mount.folder != "/":  # containers of one machine may have mounted one folder

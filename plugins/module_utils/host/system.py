@@ -47,20 +47,20 @@ def _ignored_groups(disks: Iterable[lsblk.Device], errors: list[str]) -> dict[st
     if not (idle and _LVM_DEVICES.exists()):
         return {}
     try:
-        seen, every = _osds_by_group(), _osds_by_group("--devicesfile", "")
+        visible, every = _osds_by_group(), _osds_by_group("--devicesfile", "")
     except (OSError, child.ChildGoneError) as error:
         errors.append(f"lvs: {error}")
         return {}
-    return {group: uuids for group, uuids in every.items() if group not in seen}
+    return {group: uuids for group, uuids in every.items() if group not in visible}
 
 
 def _osds_by_group(*options: str) -> dict[str, list[str]]:
     command = ["lvs", *options, "--readonly", "--noheadings", "--options", "vg_name,lv_tags"]
-    code, out, said = child.run_with_timeout(command, _LVM_SECONDS)
+    code, out, stderr = child.run_with_timeout(command, _LVM_SECONDS)
     if code:
-        raise OSError(said.strip())
-    found: dict[str, list[str]] = {}
+        raise OSError(stderr.strip())
+    by_group: dict[str, list[str]] = {}
     for line in out.splitlines():
         for uuid in _OSD_UUID.findall(line):
-            found.setdefault(line.split()[0], []).append(uuid)
-    return found
+            by_group.setdefault(line.split()[0], []).append(uuid)
+    return by_group

@@ -20,7 +20,7 @@ _PORTS = re.compile(r"(\d{1,5})(?::(\d{1,5}))?")
 
 
 def is_enabled() -> bool:
-    """The file spares a slow call: Ubuntu has ufw on each host, and mostly off."""
+    """Return whether ufw is on. This reads its file, because the command `ufw` is slow."""
     text = managed_file.read(str(_CONF)) if _PROGRAM.exists() else ""
     return "enabled=yes" in text.replace('"', "").lower().splitlines()
 
@@ -47,7 +47,10 @@ def parse(status: str) -> list[str]:
 
 
 def _rules(status: str) -> Iterator[tuple[range, bool]]:
-    """A rule without an address is listed again for IPv6, so the lines with `(v6)` add nothing."""
+    """Yield the TCP ports of each rule for all sources, and whether the rule accepts them.
+
+    A rule without an address is listed again for IPv6, so the lines with `(v6)` add nothing.
+    """
     for line in status.splitlines():
         target, *rest = _ACTION.split(line.partition("#")[0], maxsplit=1)
         if not rest or "(v6)" in target or " on " in target:
@@ -55,12 +58,12 @@ def _rules(status: str) -> Iterator[tuple[range, bool]]:
         action, source = rest
         ports, _slash, protocol = target.partition(" (")[0].strip().partition("/")
         if source.split()[:1] in (["Anywhere"], ["Anywhere/tcp"]) and protocol in {"", "tcp"}:
-            yield from ((one, action in {"ALLOW", "LIMIT"}) for one in _ranges(ports))
+            yield from ((port_range, action in {"ALLOW", "LIMIT"}) for port_range in _ranges(ports))
 
 
 def _ranges(ports: str) -> list[range]:
-    found = filter(None, map(_PORTS.fullmatch, ports.split(",")))
-    named = [range(int(one[1]), int(one[2] or one[1]) + 1) for one in found]
+    matches = filter(None, map(_PORTS.fullmatch, ports.split(",")))
+    named = [range(int(match[1]), int(match[2] or match[1]) + 1) for match in matches]
     return [_ALL] if ports == "Anywhere" else named
 
 
@@ -69,7 +72,10 @@ def allow(port: str) -> None:
 
 
 def allow_protocol(name: str, peers: Iterable[str]) -> None:
-    """Before 0.36.2, ufw knows no VRRP. Then it must let in all that the peers send."""
+    """Let in an IP protocol from the peers.
+
+    Before 0.36.2, ufw knows no VRRP. Then it must let in all that the peers send.
+    """
     for peer in peers:
         try:
             program.run(["ufw", "allow", "from", peer, "proto", name], _SECONDS)
