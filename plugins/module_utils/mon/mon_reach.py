@@ -30,7 +30,7 @@ def unreachable_peers(mon_id: str, view: MonView) -> list[str]:
     """
     if view.state not in _SEARCHING:
         return []
-    return [one.name for one in view.members if one.name != mon_id and not _is_reachable(one.addrs)]
+    return [mon.name for mon in view.members if mon.name != mon_id and not _is_reachable(mon.addrs)]
 
 
 def _is_reachable(addrs: Sequence[str]) -> bool:
@@ -38,8 +38,10 @@ def _is_reachable(addrs: Sequence[str]) -> bool:
 
     Also return True if an address cannot be parsed.
     """
-    found = [_ADDRESS.match(address) for address in addrs]
-    return not all(found) or any(_can_connect(one[1], int(one[2])) for one in found if one)
+    matches = [_ADDRESS.match(address) for address in addrs]
+    return not all(matches) or any(
+        _can_connect(match[1], int(match[2])) for match in matches if match
+    )
 
 
 def _can_connect(host: str, port: int) -> bool:

@@ -93,8 +93,8 @@ class MonView:
 
 def ip_of(address: str) -> str:
     """Return only the IP of an address: v2:[fd00::1]:3300/0 becomes fd00::1."""
-    found = _BARE_ADDRESS.match(address)
-    return found.group(1) if found else address
+    match = _BARE_ADDRESS.match(address)
+    return match.group(1) if match else address
 
 
 def socket_of(mon_id: str) -> Path:
@@ -132,15 +132,17 @@ def location_of(mon: dict[str, Any]) -> str:
 
     Ceph 20 prints a list of pairs. Older releases print a text such as `{zone=a}`.
     """
-    found = mon.get("crush_location") or ""
-    if isinstance(found, list):
-        return ",".join(f"{one['key']}={one['val']}" for one in found)
-    return str(found).strip("{}")
+    location = mon.get("crush_location") or ""
+    if isinstance(location, list):
+        return ",".join(f"{pair['key']}={pair['val']}" for pair in location)
+    return str(location).strip("{}")
 
 
 def _member(mon: dict[str, Any]) -> Member:
     vector = (mon.get("public_addrs") or {}).get("addrvec") or ()
-    addrs = tuple(f"{one.get('type')}:{one.get('addr')}/{one.get('nonce', 0)}" for one in vector)
+    addrs = tuple(
+        f"{addr.get('type')}:{addr.get('addr')}/{addr.get('nonce', 0)}" for addr in vector
+    )
     legacy = mon.get("public_addr") or mon.get("addr") or ""
     return Member(
         name=str(mon.get("name", "")),

@@ -41,8 +41,8 @@ def fallback_mon_host() -> dict[str, str]:
 
     Return {} if ceph.conf has the addresses, or if no mon on this host is in a quorum.
     """
-    found = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host()
-    return {"mon_host": found} if found else {}
+    addresses = "" if _has_ceph_conf_variable() or _has_mon_host() else _mon_host()
+    return {"mon_host": addresses} if addresses else {}
 
 
 def _has_ceph_conf_variable() -> bool:

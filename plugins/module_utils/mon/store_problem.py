@@ -44,7 +44,7 @@ def explain_failure(output: str, folder: str) -> tuple[int, str]:
 
 def _free_space_text(folder: str) -> str:
     try:
-        found = shutil.disk_usage(folder)
+        usage = shutil.disk_usage(folder)
     except OSError:
         return ""
-    return f" ({found.free // _MEGABYTE} of {found.total // _MEGABYTE} MB are free)"
+    return f" ({usage.free // _MEGABYTE} of {usage.total // _MEGABYTE} MB are free)"
