@@ -53,8 +53,8 @@ def as_document(listed: Mapping[str, Any]) -> Mapping[str, Any]:
     return {**listed, "sectype": [types]} if isinstance(types, str) else listed
 
 
-def differences(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
-    before, after = _settings(found), _settings(wanted)
+def differences(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
+    before, after = _settings(existing), _settings(wanted)
     return [
         f"{name}: {value or 'none'} instead of {before[name] or 'none'}"
         for name, value in after.items()
@@ -62,17 +62,18 @@ def differences(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str
     ]
 
 
-def moves(found: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
+def moves(existing: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
     """Return whether the export must point to a different directory.
 
     A running NFS server cannot apply such a change.
     """
-    return any(_settings(found)[name] != _settings(wanted)[name] for name in _PLACE)
+    return any(_settings(existing)[name] != _settings(wanted)[name] for name in _PLACE)
 
 
 def _settings(export: Mapping[str, Any]) -> dict[str, str]:
     clients = (
-        f"{' '.join(map(str, one['addresses']))} {_rights(one)}" for one in export["clients"]
+        f"{' '.join(map(str, client['addresses']))} {_rights(client)}"
+        for client in export["clients"]
     )
     return {
         "filesystem": str(export["fsal"].get("fs_name", "")),
@@ -102,10 +103,10 @@ def mount_point(pseudo_path: str, listed: Listed) -> tuple[str, str]:
 
     Ganesha does not create that directory, and does not start without it.
     """
-    own = PurePosixPath(pseudo_path)
-    for parent in map(str, own.parents):
+    path = PurePosixPath(pseudo_path)
+    for parent in map(str, path.parents):
         if parent in listed:
-            return parent, str(listed[parent]["path"] / own.relative_to(parent))
+            return parent, str(listed[parent]["path"] / path.relative_to(parent))
     return "", ""
 
 
@@ -158,7 +159,10 @@ def _export(block: Mapping[str, Any], users: Listed) -> dict[str, Any]:
 
 
 def _caps_suffice(caps: Mapping[str, str], block: Mapping[str, Any]) -> bool:
-    """The caps that the mgr gives differ between releases, so only the access is compared."""
+    """Return whether a user's caps allow the export's access.
+
+    The caps that the mgr gives differ between releases, so only the access is compared.
+    """
     rules = (block, *block.get("client", ()))
     writes = any(_word(rule, "access_type").lower() == "rw" for rule in rules)
     granted = (caps.get(service, "") for service in ("mds", "osd"))

@@ -27,11 +27,12 @@ def node_of(server_id: str, role: str) -> str:
 
 
 def render(server_id: str, port: int, role: str = "") -> str:
-    """Behind a virtual address, a server has a `role`.
+    """Return a server's ganesha.conf. Behind a virtual IP, `role` is ACTIVE or STANDBY.
 
-    Whichever is active has the same name. So to clients and to the MDS, a failover is a restart.
-    A standby must not mount, or the MDS would wait for it when it is lost. Nor may it answer a
-    client, whose files it would call stale. Neither may wait for the grace of a lost server.
+    The active server always has the same node name, so clients and the MDS see a failover as a
+    restart. A standby must not mount, or the MDS would wait for it when it is lost. Nor may it
+    answer a client, whose file handles it would call stale. Neither role may wait for the grace
+    period of a lost server.
     """
     cluster, node = cluster_of(server_id), node_of(server_id, role)
     exports = url(cluster, common_object(cluster))

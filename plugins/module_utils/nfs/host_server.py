@@ -88,7 +88,7 @@ ExecReload=/usr/bin/{engine} kill --signal=HUP {container}
 def can_serve_ceph(root: Path) -> bool:
     """Return whether Ganesha has its plugin for CephFS. The plugin is in a separate package."""
     patterns = ("lib*/ganesha/libfsalceph.so", "lib/*/ganesha/libfsalceph.so")
-    return any(any((root / "usr").glob(one)) for one in patterns)
+    return any(any((root / "usr").glob(pattern)) for pattern in patterns)
 
 
 def unit_path(place: Place) -> str:

@@ -26,8 +26,8 @@ The first is the current epoch. The second is the recovery epoch: during a grace
 clients from that epoch may reclaim their state. It is 0 outside a grace period.
 """
 _NEEDS_GRACE, _ENFORCING = 1, 2
-_MOST_SERVERS = 1024
-_MOST_BYTES = 1 << 24
+_MAX_SERVERS = 1024
+_MAX_BYTES = 1 << 24
 _EXPORT_LINE = re.compile(rb'^%url "?rados://[^/\n]+/[^/\n]+/(export-\d+)"?\n*', re.MULTILINE)
 _TRIES = 10
 _OTHER_VERSION = (errno.ERANGE, errno.EOVERFLOW)
@@ -85,7 +85,10 @@ class Namespace:
             self.reload()
 
     def prepare_removal(self, export_id: int) -> bytes:
-        """Return the list of exports. The mgr can only remove an export whose object exists."""
+        """Create the export's object if it is missing, and return the list of exports.
+
+        The mgr can only remove an export whose object exists.
+        """
         if self._read(f"export-{export_id}") is None:
             with self._writing(f"export-{export_id}", "create") as change:
                 change.write_full(b"")
@@ -97,12 +100,12 @@ class Namespace:
 
     def set_principal(self, principal: str) -> None:
         """Write the settings for Kerberos as Rook does. An empty `principal` removes them."""
-        block, found = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
-        if principal and found != block:
+        block, existing = ganesha_conf.kerberos_block(principal).encode(), self._read(_KERBEROS)
+        if principal and existing != block:
             with self._writing(_KERBEROS, "write") as change:
                 change.write_full(block)
         _retry(lambda: self._include_kerberos(wanted=bool(principal)))
-        if not principal and found is not None:
+        if not principal and existing is not None:
             with self._writing(_KERBEROS, "remove") as change:
                 change.remove()
 
@@ -138,18 +141,20 @@ class Namespace:
         with self._writing(_GRACE, f"remove {', '.join(leaving)} from") as change:
             change.assert_version(version)
             self._pool.remove_omap_keys(change, leaving)
-            if not any(flag & _NEEDS_GRACE for one, flag in flags.items() if one not in leaving):
+            if not any(
+                flag & _NEEDS_GRACE for server, flag in flags.items() if server not in leaving
+            ):
                 change.write_full(_EPOCHS.pack(_EPOCHS.unpack(epochs)[0], 0))
         self._notify(_GRACE)
 
     def servers(self) -> dict[str, int]:
         with self._rados.ReadOpCtx() as query:
-            found, __ = self._pool.get_omap_vals(query, "", "", _MOST_SERVERS)
+            entries, __ = self._pool.get_omap_vals(query, "", "", _MAX_SERVERS)
             try:
                 self._pool.operate_read_op(query, _GRACE)
             except self._rados.ObjectNotFound:
                 return {}
-            return {name: value[0] for name, value in found}
+            return {name: value[0] for name, value in entries}
 
     def _notify(self, name: str) -> None:
         if not self._check:
@@ -158,7 +163,7 @@ class Namespace:
 
     def _read(self, name: str) -> bytes | None:
         try:
-            return bytes(self._pool.read(name, _MOST_BYTES))
+            return bytes(self._pool.read(name, _MAX_BYTES))
         except self._rados.ObjectNotFound:
             return None
 
