@@ -63,12 +63,12 @@ def refusal_reason(entry: Mapping[str, Any], device_type: str, size: int) -> str
     return ""
 
 
-def raw(order: Order) -> list[str]:
-    command = ["raw", "prepare", "--bluestore", "--data", order.device]
-    return command + _device_class_arguments(order) + _id_arguments(order, 0)
+def raw(settings: Order) -> list[str]:
+    command = ["raw", "prepare", "--bluestore", "--data", settings.device]
+    return command + _device_class_arguments(settings) + _id_arguments(settings, 0)
 
 
-def volume(order: Order, number: int, uuid: str, volumes: Mapping[str, str]) -> list[str]:
+def volume(settings: Order, number: int, uuid: str, volumes: Mapping[str, str]) -> list[str]:
     """Return the `ceph-volume lvm prepare` arguments for one new OSD on a device.
 
     `number` is the index of this OSD among the device's new OSDs, starting at 0. `volumes`
@@ -77,16 +77,16 @@ def volume(order: Order, number: int, uuid: str, volumes: Mapping[str, str]) -> 
     command = ["lvm", "prepare", "--bluestore", "--osd-fsid", uuid]
     for kind, name in volumes.items():
         command += ["--data" if kind == "block" else f"--block.{kind}", name]
-    command += _device_class_arguments(order) + (["--dmcrypt"] if order.encrypted else [])
-    return command + _id_arguments(order, number)
+    command += _device_class_arguments(settings) + (["--dmcrypt"] if settings.encrypted else [])
+    return command + _id_arguments(settings, number)
 
 
-def _id_arguments(order: Order, number: int) -> list[str]:
-    return ["--osd-id", str(order.osd_ids[number])] if number < len(order.osd_ids) else []
+def _id_arguments(settings: Order, number: int) -> list[str]:
+    return ["--osd-id", str(settings.osd_ids[number])] if number < len(settings.osd_ids) else []
 
 
-def _device_class_arguments(order: Order) -> list[str]:
-    name = order.device_class
+def _device_class_arguments(settings: Order) -> list[str]:
+    name = settings.device_class
     return [*arguments.option("--crush-device-class", name)] if name else []
 
 

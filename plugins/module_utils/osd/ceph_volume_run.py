@@ -65,8 +65,8 @@ def prepare(
             lock_descriptors,
         )
     if code:
-        said = managed_file.read(str(output)).partition(_ROLLBACK)[0]
-        raise CephVolumeError(f"ceph-volume could not prepare it: {extract_error(said)}")
+        before_rollback = managed_file.read(str(output)).partition(_ROLLBACK)[0]
+        raise CephVolumeError(f"ceph-volume could not prepare it: {extract_error(before_rollback)}")
 
 
 def extract_error(output: str) -> str:

@@ -31,13 +31,16 @@ def check(device: str) -> None:
 
 
 def _other_namespaces(device: str) -> list[str]:
-    own = _NAMESPACE.fullmatch(Path(device).name)
-    names = {path.name for path in _SYS.glob(f"{own[1]}*")} - {own[0]} if own else set()
+    match = _NAMESPACE.fullmatch(Path(device).name)
+    names = {path.name for path in _SYS.glob(f"{match[1]}*")} - {match[0]} if match else set()
     return sorted(filter(_NAMESPACE.fullmatch, names))
 
 
 def _may_format_all(device: str) -> bool:
-    """Ask where ceph-volume runs, which may be in an image."""
+    """Return whether ceph-volume would format the device, and so all namespaces of its drive.
+
+    The check runs where ceph-volume runs, which may be in an image. If it fails, assume yes.
+    """
     script = (
         f"if ls {_FORMATTER} >&2 && command -v nvme >&2; "
         """then nvme id-ctrl --output-format=json "$0"; else echo '{"fna": 0}'; fi"""

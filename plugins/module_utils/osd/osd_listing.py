@@ -23,12 +23,12 @@ def collect(
     Each OSD includes the settings requested for its device, such as the device class. An OSD is
     marked as `new` if its device is in `prepared_devices`.
     """
-    found = devices.collect(_SECONDS)
-    on_volumes = prepare_orders.list_lvm_osds() if lvm_list.may_hold_osds(found) else []
-    listed = osds(found, on_volumes, parameters["fsid"])
+    block_devices = devices.collect(_SECONDS)
+    on_volumes = prepare_orders.list_lvm_osds() if lvm_list.may_hold_osds(block_devices) else []
+    listed = osds(block_devices, on_volumes, parameters["fsid"])
     new = {blank.resolve(path) for path in prepared_devices}
     wanted = {blank.resolve(entry["path"]): entry for entry in parameters["devices"]}
-    rotating = {blank.resolve(device.path) for device in found if device.rotational}
+    rotating = {blank.resolve(device.path) for device in block_devices if device.rotational}
     running = SUPERVISOR.running("osd", (str(osd["id"]) for osd in listed))
     for osd in listed:
         below = [blank.resolve(path) for path in (osd["path"], *osd.pop("below"))]
@@ -55,7 +55,7 @@ def _disk_type(devices: Iterable[str], *, rotates: bool) -> str:
 
 
 def osds(
-    found: Iterable[devices.Device], on_volumes: Sequence[lvm_list.LvmOsd], fsid: str
+    block_devices: Iterable[devices.Device], on_volumes: Sequence[lvm_list.LvmOsd], fsid: str
 ) -> list[dict[str, Any]]:
     """List the cluster's OSDs on devices and on logical volumes.
 
@@ -66,7 +66,7 @@ def osds(
         osd.uuid: {"id": osd.id, "uuid": osd.uuid, "path": osd.path, **_osd_layout(osd)}
         for osd in lvm_list.filter_by_cluster(on_volumes, fsid)
     }
-    for device in found:
+    for device in block_devices:
         osd = device.osd
         if osd and osd["fsid"] == fsid and osd["id"] >= 0 and not device.holders:
             path = device.by_id or device.path

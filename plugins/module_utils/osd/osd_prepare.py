@@ -88,7 +88,7 @@ class Osds:
     def known(self) -> dict[str, prepare_verdict.Known]:
         return {
             str(osd["uuid"]): prepare_verdict.Known(
-                int(osd["osd"]), _is_new(osd), _doubtful_start(osd)
+                int(osd["osd"]), _is_new(osd), _last_start_if_new(osd)
             )
             for osd in self._command("osd dump")["osds"]
         }
@@ -100,7 +100,7 @@ class Osds:
         """
         dump = self._command("osd dump")
         taken = {osd["osd"] for osd in dump["osds"] if "destroyed" not in osd["state"]}
-        return [one for one in ids if one not in taken], int(dump["epoch"])
+        return [osd_id for osd_id in ids if osd_id not in taken], int(dump["epoch"])
 
     def purge_new(self, osd_id: int) -> None:
         self._command("osd purge-new", id=osd_id, yes_i_really_mean_it=True)
@@ -117,7 +117,7 @@ def _is_new(osd: Mapping[str, Any]) -> bool:
     return "new" in osd["state"] and not osd["up"] and not osd["up_from"]
 
 
-def _doubtful_start(osd: Mapping[str, Any]) -> int:
+def _last_start_if_new(osd: Mapping[str, Any]) -> int:
     return int(osd["up_from"]) if "new" in osd["state"] and not osd["up"] else 0
 
 
@@ -143,16 +143,16 @@ def prepare_all(
     entries: Sequence[Mapping[str, Any]], parameters: Mapping[str, Any], osds: Osds, lock: int
 ) -> list[Attempt]:
     """Prepare the devices one after another. If one fails, continue with the next."""
-    orders = prepare_orders.Orders(parameters)
+    planner = prepare_orders.Orders(parameters)
     with _bootstrap_keyring(parameters["bootstrap_key"]):
         return [
-            Attempt(entry["path"], _check_and_prepare(entry, orders, osds, lock))
+            Attempt(entry["path"], _check_and_prepare(entry, planner, osds, lock))
             for entry in entries
         ]
 
 
 def _check_and_prepare(
-    entry: Mapping[str, Any], orders: prepare_orders.Orders, osds: Osds, lock: int
+    entry: Mapping[str, Any], planner: prepare_orders.Orders, osds: Osds, lock: int
 ) -> str:
     """Prepare one device for OSDs. Return an error message, or "" on success.
 
@@ -160,14 +160,19 @@ def _check_and_prepare(
     more right before ceph-volume writes to it.
     """
     try:
-        seen = blank.inspect_device(entry["path"])
+        inspection = blank.inspect_device(entry["path"])
         ids, epoch = osds.reusable(entry["osd_ids"]) if entry.get("osd_ids") else ([], 0)
-        plan = orders.plan({**entry, "osd_ids": ids}, seen)
+        plan = planner.plan({**entry, "osd_ids": ids}, inspection)
         with device_hold.verify_and_keep_open(plan.seen):
             record = prepare_records.write(
-                entry["path"], seen.device, seen.size, orders.fsid, plan.mode, epoch=epoch
+                entry["path"],
+                inspection.device,
+                inspection.size,
+                planner.fsid,
+                plan.mode,
+                epoch=epoch,
             )
-            failure = _prepare(plan, record, orders.fsid, lock)
+            failure = _prepare(plan, record, planner.fsid, lock)
         if failure:
             return f"{failure} ({prepare_recovery.recover_attempt(record, osds)})"
         prepare_records.delete(record)
@@ -196,7 +201,7 @@ def _command(
     if plan.mode == "raw":
         return ceph_volume_commands.raw(plan.order)
     osd = str(uuid.uuid4())
-    volumes = {one.kind: osd_volumes.provide(one, osd, record.output) for one in plan.shares}
+    volumes = {share.kind: osd_volumes.provide(share, osd, record.output) for share in plan.shares}
     return ceph_volume_commands.volume(plan.order, number, osd, volumes)
 
 

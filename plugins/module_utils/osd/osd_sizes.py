@@ -23,11 +23,11 @@ def compare(osd_id: str) -> tuple[bool, str]:
     error message if the OSD failed to grow at its last start, or else "".
     """
     try:
-        noted = json.loads((FOLDER / f"osd.{osd_id}.sizes").read_text("utf-8"))
-        more = [_size(device) - size for device, size in noted["sizes"].items()]
+        saved = json.loads((FOLDER / f"osd.{osd_id}.sizes").read_text("utf-8"))
+        growth = [_size(device) - size for device, size in saved["sizes"].items()]
     except (OSError, ValueError, KeyError):  # not started by us, or the device is gone
         return False, ""
-    return max(more, default=0) >= LEAST, str(noted.get("error", ""))
+    return max(growth, default=0) >= LEAST, str(saved.get("error", ""))
 
 
 def _size(device: str) -> int:

@@ -77,9 +77,9 @@ def check_room(share: Share, device_size: int, count: int) -> None:
     group = find_group(share.device)
     free = group.free * group.extent if group else device_size
     total = group.total * group.extent if group else device_size
-    each = share.size or total // share.slots
-    if free < each * (count - 1 + lvm_layout.ENOUGH):
-        needed = f"{count} x {each // _MIB} MiB"
+    volume_size = share.size or total // share.slots
+    if free < volume_size * (count - 1 + lvm_layout.ENOUGH):
+        needed = f"{count} x {volume_size // _MIB} MiB"
         raise HostError(f"it has {free // _MIB} MiB free, and the new volumes need {needed}")
 
 

@@ -48,10 +48,10 @@ class Plan:
 def list_lvm_osds() -> list[lvm_list.LvmOsd]:
     """List the OSDs on logical volumes. Raise HostError if they cannot be listed."""
     errors: list[str] = []
-    found = lvm_list.list_osds(_SECONDS, errors)
-    if errors and not found:
+    osds = lvm_list.list_osds(_SECONDS, errors)
+    if errors and not osds:
         raise HostError("; ".join(errors))
-    return found
+    return osds
 
 
 def osds_on_device(
@@ -88,36 +88,38 @@ class Orders:
         )
         self._slots: dict[str, int] = {}
 
-    def plan(self, entry: Mapping[str, Any], seen: blank.Look) -> Plan:
+    def plan(self, entry: Mapping[str, Any], inspection: blank.Look) -> Plan:
         """Check the device and plan how to prepare it.
 
         Raise HostError if something is wrong.
         """
-        wrong = ceph_volume_commands.refusal_reason(entry, seen.type, seen.size)
-        wrong = wrong or self._conflicts.get(seen.device, "")
-        if wrong:
-            raise HostError(wrong)
-        mode = ceph_volume_commands.choose_mode(entry, seen.type)
-        environment = _LOOP if seen.type == "loop" else {}
-        order = ceph_volume_commands.Order(
-            device=blank.mapper_path(seen.device),
+        problem = ceph_volume_commands.refusal_reason(entry, inspection.type, inspection.size)
+        problem = problem or self._conflicts.get(inspection.device, "")
+        if problem:
+            raise HostError(problem)
+        mode = ceph_volume_commands.choose_mode(entry, inspection.type)
+        environment = _LOOP if inspection.type == "loop" else {}
+        settings = ceph_volume_commands.Order(
+            device=blank.mapper_path(inspection.device),
             device_class=entry["device_class"],
             encrypted=bool(entry.get("encrypted")),
             osd_ids=tuple(entry.get("osd_ids") or ()),
         )
         if mode == "raw":
-            self._require_blank(seen)
-            nvme_format.check(seen.device)
-            return Plan(mode, 1, order, environment, (seen,))
+            self._require_blank(inspection)
+            nvme_format.check(inspection.device)
+            return Plan(mode, 1, settings, environment, (inspection,))
         osds = list_lvm_osds()
-        count, data = self._data_share(entry, seen, osds)
+        count, data = self._data_share(entry, inspection, osds)
         others = {
             kind: blank.inspect_device(path)
             for kind in _KEYS
             if (path := _device_path(entry, kind))
         }
-        shares = [self._share(kind, entry, look, osds, count) for kind, look in others.items()]
-        return Plan(mode, count, order, environment, (seen, *others.values()), (data, *shares))
+        shares = [self._share(kind, entry, other, osds, count) for kind, other in others.items()]
+        return Plan(
+            mode, count, settings, environment, (inspection, *others.values()), (data, *shares)
+        )
 
     def _require_blank(self, inspection: blank.Look) -> None:
         reason = blank.refusal_reason(inspection, allow_loop=self._allow_loop)
@@ -125,22 +127,22 @@ class Orders:
             raise HostError(reason)
 
     def _data_share(
-        self, entry: Mapping[str, Any], seen: blank.Look, osds: Sequence[lvm_list.LvmOsd]
+        self, entry: Mapping[str, Any], inspection: blank.Look, osds: Sequence[lvm_list.LvmOsd]
     ) -> tuple[int, osd_volumes.Share]:
         """Check the data device. Return the number of OSDs to create, and the space for each."""
-        there = osds_on_device(osds, seen.device, self.fsid)
-        if there:
-            _refuse_foreign_content(seen, len(there))
+        existing = osds_on_device(osds, inspection.device, self.fsid)
+        if existing:
+            _refuse_foreign_content(inspection, len(existing))
         else:
-            self._require_blank(seen)
-        count = _osd_count(entry) - len(there)
-        return count, _checked_share("block", seen, count, slots=_osd_count(entry))
+            self._require_blank(inspection)
+        count = _osd_count(entry) - len(existing)
+        return count, _checked_share("block", inspection, count, slots=_osd_count(entry))
 
     def _share(
         self,
         kind: str,
         entry: Mapping[str, Any],
-        seen: blank.Look,
+        inspection: blank.Look,
         osds: Sequence[lvm_list.LvmOsd],
         count: int,
     ) -> osd_volumes.Share:
@@ -149,58 +151,63 @@ class Orders:
         `count` is the number of new OSDs.
         """
         named = f"its {_NAMES[kind]} {entry[_KEYS[kind]]}"
-        there = osds_on_device(osds, seen.device, self.fsid, kind)
-        users = [one for one in self._entries if _device_path(one, kind) == seen.device]
+        existing = osds_on_device(osds, inspection.device, self.fsid, kind)
+        users = [other for other in self._entries if _device_path(other, kind) == inspection.device]
         try:
-            self._check_shared_device(kind, seen, len(there), users)
+            self._check_shared_device(kind, inspection, len(existing), users)
         except HostError as error:
             raise HostError(f"{named}: {error}") from None
-        slots = self._slots.setdefault(seen.device, self._count_slots(users, there))
+        slots = self._slots.setdefault(inspection.device, self._count_slots(users, existing))
         try:
-            return _checked_share(kind, seen, count, slots=slots, size=_size(entry, kind, seen))
+            return _checked_share(
+                kind, inspection, count, slots=slots, size=_size(entry, kind, inspection)
+            )
         except HostError as error:
             remedy = f"set a smaller {_REMEDIES[kind]}, or name another device"
             raise HostError(f"{named}: {error}; {remedy}") from None
 
     def _check_shared_device(
-        self, kind: str, seen: blank.Look, volumes: int, users: Sequence[Mapping[str, Any]]
+        self, kind: str, inspection: blank.Look, volumes: int, users: Sequence[Mapping[str, Any]]
     ) -> None:
         """Raise HostError if a device cannot be used as a metadata or WAL device.
 
         The device must hold no other data, and must not be requested for another purpose.
         """
-        part = {"part": "a partition", "lvm": "a logical volume"}.get(seen.type)
+        part = {"part": "a partition", "lvm": "a logical volume"}.get(inspection.type)
         if volumes and not part:
-            _refuse_foreign_content(seen, volumes)
+            _refuse_foreign_content(inspection, volumes)
         else:
-            self._require_blank(seen)
+            self._require_blank(inspection)
         if part and sum(map(_osd_count, users)) > 1:
             raise HostError(f"it is {part}, which can serve one OSD only")
-        if seen.device in {blank.resolve(one["path"]) for one in self._entries}:
+        if inspection.device in {blank.resolve(entry["path"]) for entry in self._entries}:
             raise HostError("it is wanted for data too")
-        others = (_device_path(one, key) for one in self._entries for key in _KEYS if key != kind)
-        if seen.device in others:
+        others = (
+            _device_path(entry, key) for entry in self._entries for key in _KEYS if key != kind
+        )
+        if inspection.device in others:
             raise HostError("it is wanted both as metadata device and as WAL device")
 
     def _count_slots(
-        self, users: Sequence[Mapping[str, Any]], there: Sequence[lvm_list.LvmOsd]
+        self, users: Sequence[Mapping[str, Any]], existing: Sequence[lvm_list.LvmOsd]
     ) -> int:
         """Return how many OSDs will share a metadata or WAL device.
 
         This counts the requested OSDs and all other OSDs that already use the device.
         """
         served = sum(
-            len(osds_on_device(there, blank.resolve(one["path"]), self.fsid)) for one in users
+            len(osds_on_device(existing, blank.resolve(entry["path"]), self.fsid))
+            for entry in users
         )
-        return sum(map(_osd_count, users)) + len(there) - served
+        return sum(map(_osd_count, users)) + len(existing) - served
 
 
 def _checked_share(
-    kind: str, seen: blank.Look, count: int, *, slots: int, size: int = 0
+    kind: str, inspection: blank.Look, count: int, *, slots: int, size: int = 0
 ) -> osd_volumes.Share:
-    volume = volume_name(seen.device) if seen.type == "lvm" else ""
-    share = osd_volumes.Share(kind, blank.mapper_path(seen.device), slots, size, volume)
-    osd_volumes.check_room(share, seen.size, count)
+    volume = volume_name(inspection.device) if inspection.type == "lvm" else ""
+    share = osd_volumes.Share(kind, blank.mapper_path(inspection.device), slots, size, volume)
+    osd_volumes.check_room(share, inspection.size, count)
     return share
 
 
@@ -208,12 +215,12 @@ def _osd_count(entry: Mapping[str, Any]) -> int:
     return int(entry.get("osds_per_device") or 1)
 
 
-def _size(entry: Mapping[str, Any], kind: str, seen: blank.Look) -> int:
+def _size(entry: Mapping[str, Any], kind: str, inspection: blank.Look) -> int:
     """Return the size of a DB or WAL volume in bytes, or 0 for an equal share of the device."""
     if kind == "wal":
         megabytes = entry.get("wal_size_mb") or 0
         size = ceph_volume_commands.wal_bytes(megabytes)
-        is_small_partition = seen.type == "part" and seen.size <= size
+        is_small_partition = inspection.type == "part" and inspection.size <= size
         return 0 if is_small_partition and not megabytes else size
     return ceph_volume_commands.database_bytes(entry.get("database_size_mb") or 0)
 
@@ -236,9 +243,9 @@ def _refuse_foreign_content(inspection: blank.Look, own_volume_count: int) -> No
         or len(inspection.children) != own_volume_count
         or set(inspection.signatures) - {"LVM2_member"}
     ):
-        held = ", ".join((*inspection.children, *inspection.signatures))
+        contents = ", ".join((*inspection.children, *inspection.signatures))
         raise HostError(
-            f"it holds more than this cluster's {pluralize(own_volume_count, 'OSD')}: {held}"
+            f"it holds more than this cluster's {pluralize(own_volume_count, 'OSD')}: {contents}"
         )
 
 

@@ -52,17 +52,17 @@ def recover_attempt(record: prepare_records.PrepareRecord, osd_map: Map) -> str:
     _wait_for_processes(uuids)
     known = {uuid: osd.since(record.epoch) for uuid, osd in _read_osd_map(uuids, osd_map).items()}
     if record.mode == "raw":
-        verdict = prepare_verdict.decide(uuids, inspect_device(record), known)
+        cleanup = prepare_verdict.decide(uuids, inspect_device(record), known)
     else:
-        verdict = prepare_volumes.destroy_unfinished(record, known)
-    for osd_id in verdict.purge:
+        cleanup = prepare_volumes.destroy_unfinished(record, known)
+    for osd_id in cleanup.purge:
         osd_map.purge_new(osd_id)
-    clear_folders(uuids, verdict.dead, record.device_now())
-    if verdict.wipe:
+    clear_folders(uuids, cleanup.dead, record.device_now())
+    if cleanup.wipe:
         wipe(record.device_now(), uuids)
-    if not verdict.keep:
+    if not cleanup.keep:
         prepare_records.delete(record)
-    return verdict.why
+    return cleanup.why
 
 
 def _read_osd_map(uuids: Collection[str], osd_map: Map) -> dict[str, prepare_verdict.Known]:
@@ -92,8 +92,8 @@ def inspect_device(record: prepare_records.PrepareRecord) -> prepare_verdict.Fou
     uuid, finished = _read_label_state(device)
     if uuid:
         return prepare_verdict.Found(uuid=uuid, finished=finished)
-    seen = blank.inspect_device(device)
-    return prepare_verdict.Found(blank=not blank.refusal_reason(seen, allow_loop=True))
+    inspection = blank.inspect_device(device)
+    return prepare_verdict.Found(blank=not blank.refusal_reason(inspection, allow_loop=True))
 
 
 def _size(device: str) -> int:
@@ -152,7 +152,7 @@ def clear_folders(uuids: Collection[str], failed_uuids: Collection[str], device:
     - For the OSDs in `failed_uuids`, also delete the folder.
     """
     for folder in _folders():
-        for _turn in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
+        for _mount in range(ceph_volume_run.count_tmpfs_mounts()[str(folder)]):
             if _belongs_to_attempt(folder, uuids, device):
                 with contextlib.suppress(HostError):
                     ceph_volume_run.unmount(str(folder))

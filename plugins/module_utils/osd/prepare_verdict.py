@@ -141,13 +141,13 @@ def decide_volumes(
 
     `mkfs_finished` says for each local OSD whether its mkfs completed (None: unknown).
     """
-    open_ = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
+    incomplete = [uuid for uuid in uuids if not _is_complete(uuid, mkfs_finished, osds_in_map)]
     destroy = tuple(
         uuid
-        for uuid in open_
+        for uuid in incomplete
         if uuid in mkfs_finished and (uuid in osds_in_map or mkfs_finished[uuid] is False)
     )
-    return destroy, _new_ids(open_, osds_in_map)
+    return destroy, _new_ids(incomplete, osds_in_map)
 
 
 def _is_complete(

@@ -45,8 +45,8 @@ def destroy_unfinished(
             record.volumes(), record.groups(), kept, read_volume_tags(), read_group_disks()
         ):
             program.run(argv, _SECONDS)
-    whole = len(finished.keys() & kept)
-    words = f"{whole} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
+    complete = len(finished.keys() & kept)
+    words = f"{complete} of {len(uuids)} OSDs are complete" if uuids else "it had made no OSD yet"
     return prepare_verdict.Verdict(purge=purge, dead=destroy, why=words)
 
 
@@ -112,11 +112,11 @@ def read_group_disks() -> dict[str, list[str]]:
 
 
 def parse_group_disks(text: str) -> dict[str, list[str]]:
-    found: dict[str, list[str]] = {}
+    disks_by_group: dict[str, list[str]] = {}
     for row in json.loads(text)["report"][0]["pv"]:
-        found.setdefault(row["vg_name"], []).append(row["pv_name"])
-    found.pop("", None)
-    return found
+        disks_by_group.setdefault(row["vg_name"], []).append(row["pv_name"])
+    disks_by_group.pop("", None)
+    return disks_by_group
 
 
 def cleanup_commands(
@@ -131,16 +131,16 @@ def cleanup_commands(
     They remove the logical volumes and volume groups that the preparation created. The volumes
     of `osds_to_keep` stay. A volume group is removed only if no volume remains in it.
     """
-    gone = [
+    to_remove = [
         name
         for name in created_volumes
         if name in existing_volumes
         and not _belongs_to_kept_osd(existing_volumes[name], osds_to_keep)
     ]
-    commands = [["lvremove", "--yes", name] for name in gone]
+    commands = [["lvremove", "--yes", name] for name in to_remove]
     for group in created_groups:
         inside = [name for name in existing_volumes if name.split("/")[0] == group]
-        if group in disks_by_group and all(name in gone for name in inside):
+        if group in disks_by_group and all(name in to_remove for name in inside):
             commands.append(["vgremove", "--yes", group])
             commands += [["pvremove", "--yes", disk] for disk in disks_by_group[group]]
     return commands
