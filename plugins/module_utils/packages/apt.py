@@ -46,7 +46,7 @@ class Apt:
     """The package manager of Debian and Ubuntu."""
 
     def __init__(self, cache: Path, source: repository.Repository | None, seconds: float) -> None:
-        self._cache, self._named, self._seconds = cache, source, seconds
+        self._cache, self._repository, self._seconds = cache, source, seconds
 
     def installed(self) -> dict[str, str]:
         """Return the version of each installed package that is built from Ceph's source."""
@@ -68,8 +68,8 @@ class Apt:
         (self._cache / "lists" / "partial").mkdir(parents=True, exist_ok=True)
         self._write("sources.list", "")
         self._write("preferences", "")
-        if self._named:
-            source = self._source(self._named)
+        if self._repository:
+            source = self._source(self._repository)
             self._read_alone(source)
             if not self._host_lists_named():  # apt refuses one repository with two keys
                 self._write("sources.list", source)
@@ -85,18 +85,18 @@ class Apt:
     def _read_alone(self, source: str) -> None:
         """Fetch the index of one repository, so that an error can only be its own."""
         (self._cache / "named.list").write_text(source)
-        if error := self._update(*self._only_named, "--no-list-cleanup"):
+        if error := self._update(*self._only_our_repository, "--no-list-cleanup"):
             raise repository.RepositoryError(error)
 
     def _host_lists_named(self) -> bool:
         """Return whether the host's own sources have the named repository, with whatever key."""
         form = "--format=$(REPO_URI) $(RELEASE) $(COMPONENT)"
         listing = ("apt-get", "indextargets", "--no-release-info", form, "Created-By: Packages")
-        ours = self._apt(*listing, *self._only_named).splitlines()
+        ours = self._apt(*listing, *self._only_our_repository).splitlines()
         return set(ours) <= set(self._apt(*listing).splitlines())
 
     @property
-    def _only_named(self) -> tuple[str, str]:
+    def _only_our_repository(self) -> tuple[str, str]:
         path = self._cache / "named.list"
         return f"--option=Dir::Etc::SourceList={path}", "--option=Dir::Etc::SourceParts=/dev/null"
 
@@ -157,7 +157,7 @@ class Apt:
         try:
             return self._apt(
                 *("apt-get", "install", "--yes", "--no-install-recommends", "--allow-downgrades"),
-                *(f"--option=DPkg::Options::={one}" for one in _KEEP_CONFIGURATION),
+                *(f"--option=DPkg::Options::={option}" for option in _KEEP_CONFIGURATION),
                 *options,
                 *(f"{name}={version}" for name, version in wanted.items()),
             )

@@ -30,8 +30,9 @@ _USABLE_PYTHON = "import sys, rados; sys.exit(sys.version_info < (3, 9))"
 
 
 def lacking_packages() -> list[str]:
-    """ceph-volume uses the host's LVM. Debian's engines only recommend the rest.
+    """List the packages that this host lacks for containers.
 
+    ceph-volume uses the host's LVM. Debian's container engines only recommend the other packages.
     Whether Docker's client has a package of its own shows once the daemon is installed.
     """
     has, is_debian = Programs().path_of, installation.manager_name() == "apt"
@@ -55,18 +56,18 @@ def repository(name: str) -> str:
 
 
 def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> dict[str, Any]:
-    """Pull and check the image `name`, or the one that it has meant when it had this `digest`."""
+    """Pull and check the image `name`. With a `digest`, pull exactly that image instead."""
     source = digest or (f"{repository(name)}@{name.partition('@')[2]}" if "@" in name else name)
     before = _inspect(source)
     if not before or not (digest or "@" in name):
         _download(source, login, seconds)
-    found, stored = _inspect(source), host_image.record()
-    pinned = source if "@" in source else f"{repository(source)}@{_digest(source, found)}"
-    if found["Id"] != before.get("Id"):
+    details, stored = _inspect(source), host_image.record()
+    pinned = source if "@" in source else f"{repository(source)}@{_digest(source, details)}"
+    if details["Id"] != before.get("Id"):
         store(known=sorted({*stored.get("known", ()), pinned}))
     wanted = _PROCESSORS.get(machine := os.uname().machine, machine)
-    if found["Architecture"] != wanted:
-        text = f"is for {found['Architecture']} processors, and this host has {wanted}"
+    if details["Architecture"] != wanted:
+        text = f"is for {details['Architecture']} processors, and this host has {wanted}"
         raise HostError(f"the image {name} {text}; {_REMEDY}")
     root = image_view.root_of(pinned, layout.engine())
     image = describe(name, pinned, root)
@@ -78,11 +79,16 @@ def pull(name: str, digest: str, login: Mapping[str, str], seconds: float) -> di
     return image
 
 
-def _digest(source: str, found: Mapping[str, Any]) -> str:
-    """Docker has one for each repository, and writes those of its own registry without that."""
-    known = (name.partition("@") for name in found.get("RepoDigests") or ())
-    own = (digest for name, __, digest in known if f"/{repository(source)}".endswith(f"/{name}"))
-    if digest := found.get("Digest") or next(own, ""):
+def _digest(source: str, details: Mapping[str, Any]) -> str:
+    """Return the digest of a pulled image, from the output of `image inspect`.
+
+    Docker has one digest for each repository, and omits the registry's name if it is Docker Hub.
+    """
+    known = (name.partition("@") for name in details.get("RepoDigests") or ())
+    matching = (
+        digest for name, __, digest in known if f"/{repository(source)}".endswith(f"/{name}")
+    )
+    if digest := details.get("Digest") or next(matching, ""):
         return str(digest)
     raise HostError(f"the image {source} has no digest; push it to a registry")
 
@@ -99,17 +105,17 @@ def _download(source: str, login: Mapping[str, str], seconds: float) -> None:
         try:
             program.run([*command, "--quiet", "--", source], seconds)
         except program.ProgramError as error:
-            said = program.last_output_lines(error.output).rpartition("\n")[2]
+            last_line = program.last_output_lines(error.output).rpartition("\n")[2]
             remedy = "check spec.cephVersion.image, and that this host reaches the registry"
-            if re.search("authentic|authoriz|denied", said):
+            if re.search("authentic|authoriz|denied", last_line):
                 remedy = "check the name, and username and password in ceph_secrets.registry"
-            raise HostError(f"the image {source} cannot be pulled; {remedy}. {said}") from None
+            raise HostError(f"the image {source} cannot be pulled; {remedy}. {last_line}") from None
 
 
 def _inspect(name: str) -> dict[str, Any]:
     with suppress(program.ProgramError):
-        said = program.run([layout.engine(), "image", "inspect", name], _SECONDS)
-        return dict(json.loads(said)[0])
+        output = program.run([layout.engine(), "image", "inspect", name], _SECONDS)
+        return dict(json.loads(output)[0])
     return {}
 
 
@@ -149,7 +155,7 @@ def _failure(root: Path, *command: str) -> str:
 
 
 def use(image: Mapping[str, Any]) -> None:
-    """Make it the host's image. Containers that have it under another name need no restart."""
+    """Make `image` the host's image. Containers that have it under another name need no restart."""
     stored, same = host_image.record(), _inspect(image["digest"])["Id"]
     names = {place.image for place in layout.containers() if place.image}
     is_take_over = "image" not in stored and image["name"] == host_image.name()
@@ -169,8 +175,8 @@ def store(**fields: object) -> None:
 def _used() -> set[str]:
     stored, places = host_image.record(), layout.containers()
     has_left = stored.get("packages") and not places
-    own = () if has_left else filter(None, map(stored.get, ("image", "pulled")))
-    return {*(image["digest"] for image in own), *(place.image for place in places)} - {""}
+    current = () if has_left else filter(None, map(stored.get, ("image", "pulled")))
+    return {*(image["digest"] for image in current), *(place.image for place in places)} - {""}
 
 
 def unused() -> list[str]:
@@ -179,13 +185,13 @@ def unused() -> list[str]:
 
 
 def remove_unused() -> None:
-    needed, going = {_inspect(name).get("Id") for name in _used()}, unused()
-    for name in going:
-        found = _inspect(name)
-        if found and found["Id"] not in needed:
-            tags = (tag for tag in found["RepoTags"] or () if repository(tag) == repository(name))
+    needed, to_remove = {_inspect(name).get("Id") for name in _used()}, unused()
+    for name in to_remove:
+        details = _inspect(name)
+        if details and details["Id"] not in needed:
+            tags = (tag for tag in details["RepoTags"] or () if repository(tag) == repository(name))
             with suppress(OSError):
                 image_view.unmount(name, layout.engine())
             with suppress(HostError):  # a container of somebody else keeps it
-                program.run([layout.engine(), "rmi", *tags, found["Id"]], _SECONDS)
-    store(known=[name for name in host_image.record().get("known", ()) if name not in going])
+                program.run([layout.engine(), "rmi", *tags, details["Id"]], _SECONDS)
+    store(known=[name for name in host_image.record().get("known", ()) if name not in to_remove])

@@ -150,17 +150,17 @@ def _versions(
     could replace all the installed Ceph packages to match it.
     """
     offered = manager.offered(sorted({*names, *installed}))
-    found: dict[str, dict[str, str]] = {}
+    by_version: dict[str, dict[str, str]] = {}
     for name, full in sorted(
         [*offered, *installed.items()], key=lambda row: row[1] not in installed.values()
     ):
-        found.setdefault(_ceph_version(full), {}).setdefault(name, full)
-    return {version: packages for version, packages in found.items() if version}
+        by_version.setdefault(_ceph_version(full), {}).setdefault(name, full)
+    return {version: packages for version, packages in by_version.items() if version}
 
 
 def _ceph_version(full: str) -> str:
-    found = _VERSION.match(full)
-    return found[1] if found else ""
+    match = _VERSION.match(full)
+    return match[1] if match else ""
 
 
 def ensure(
@@ -215,7 +215,10 @@ def add(names: Sequence[str]) -> None:
 
 
 def add_unstarted(names: Sequence[str], source: object, release: str) -> None:
-    """Install more packages, and leave Ceph as it is. Their own units would take our ports."""
+    """Install more packages, and leave Ceph as it is.
+
+    Their own units are not started, because they would take our ports.
+    """
     units = [f"{name}.service" for name in names if not name.startswith("ceph-")]
     with locked_package_manager(source, release, _QUERY_SECONDS) as manager:
         manager.refresh()
@@ -279,8 +282,8 @@ def _unknown_units() -> list[str]:
 
 
 def _disable(units: Sequence[str]) -> None:
-    found = systemctl.show(units)
-    systemctl.run("disable", [name for name, unit in found.items() if unit.loaded], "--now")
+    states = systemctl.show(units)
+    systemctl.run("disable", [name for name, unit in states.items() if unit.loaded], "--now")
 
 
 def _reload_units() -> None:

@@ -49,22 +49,22 @@ def parse(given: object, manager: str, release: str) -> Repository | None:
     if not given:
         return None
     values: dict[str, Any] = dict(given) if isinstance(given, dict) else {"url": given}
-    known = [one.name for one in fields(Repository)]
+    known = [field.name for field in fields(Repository)]
     if "url" not in values or not set(values) <= set(known):
         raise HostError(f"the repository needs a url, and its fields are {', '.join(known)}")
     if values["url"] == "upstream":
         values = {"key": UPSTREAM_KEY, **values, "url": UPSTREAM[manager]}
-    found = Repository(**values)
-    if "{release}" in str(found.url) and not release:
+    parsed = Repository(**values)
+    if "{release}" in str(parsed.url) and not release:
         raise HostError("the repository's URL depends on the release, and no release is named")
-    url, key = _url(str(found.url).replace("{release}", release)), found.key and _url(found.key)
+    url, key = _url(str(parsed.url).replace("{release}", release)), parsed.key and _url(parsed.key)
     if "{major}" in url:  # dnf's $releasever is 9.4 on a host that is locked to that minor release
         version = os_release("VERSION_ID", "write the repository's URL in full")
         url = url.replace("{major}", version.partition(".")[0])
     if key.startswith("http:"):
         raise HostError(f"anybody could replace the key {key} on its way; use https or a file")
     trusted = values.get("trusted", url.startswith("file:") and not key)
-    return replace(found, url=url, key=key, trusted=trusted is True)
+    return replace(parsed, url=url, key=key, trusted=trusted is True)
 
 
 def os_release(field: str, remedy: str) -> str:
