@@ -50,8 +50,10 @@ class CrushMap:
 
     @cached_property
     def classes(self) -> dict[int, str]:
-        real = (one for one in self.dump["devices"] if one["name"] == f"osd.{one['id']}")
-        return {one["id"]: one.get("class", "") for one in real}
+        real = (
+            device for device in self.dump["devices"] if device["name"] == f"osd.{device['id']}"
+        )
+        return {device["id"]: device.get("class", "") for device in real}
 
     @cached_property
     def parents(self) -> dict[int, Json]:
@@ -61,7 +63,7 @@ class CrushMap:
     @cached_property
     def weights(self) -> dict[int, int]:
         real = {bucket["id"]: bucket for bucket in self.parents.values()}
-        return {item["id"]: item["weight"] for one in real.values() for item in one["items"]}
+        return {item["id"]: item["weight"] for bucket in real.values() for item in bucket["items"]}
 
     @cached_property
     def ids(self) -> dict[str, int]:
@@ -81,18 +83,25 @@ class CrushMap:
 
     def domains(self, kind: str | int) -> dict[int, int]:
         """Map each OSD to its bucket of the type with this name or id."""
-        found = (one for one in self.buckets.values() if kind in (one["type_name"], one["type_id"]))
-        real = (one["id"] for one in found if "~" not in one["name"])
+        of_type = (
+            bucket
+            for bucket in self.buckets.values()
+            if kind in (bucket["type_name"], bucket["type_id"])
+        )
+        real = (bucket["id"] for bucket in of_type if "~" not in bucket["name"])
         return {osd: bucket for bucket in real for osd in self.osds_in(bucket)}
 
     def domains_below(self, item: int, kind: str) -> dict[int, int]:
-        """Like `domains`, but the HDDs and the SSDs of a host are in different shadows."""
+        """Map each OSD below `item` to its bucket of this type.
+
+        Unlike `domains`, this follows shadow buckets, so a host's HDDs and SSDs are separate.
+        """
         if item >= 0:
             return {}
         if self.buckets[item]["type_name"] == kind:
             return dict.fromkeys(self.osds_in(item), item)
         below = (self.domains_below(child["id"], kind) for child in self.buckets[item]["items"])
-        return {osd: bucket for own in below for osd, bucket in own.items()}
+        return {osd: bucket for domains in below for osd, bucket in domains.items()}
 
     def with_weight(self, osd: int, weight: float) -> CrushMap:
         return self._edited("--reweight-item", f"osd.{osd}", str(weight))

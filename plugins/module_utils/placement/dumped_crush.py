@@ -46,9 +46,12 @@ class DumpedCrush(CrushMap):
             f"device {osd} osd.{osd}{kind and ' class '}{kind}"
             for osd, kind in self.classes.items()
         )
-        yield from (f"type {one['type_id']} {one['name']}" for one in self.dump["types"])
-        real = (one for one in self.buckets.values() if "~" not in one["name"])
-        for bucket in sorted(real, key=lambda one: self._height(one["id"])):
+        yield from (
+            f"type {crush_type['type_id']} {crush_type['name']}"
+            for crush_type in self.dump["types"]
+        )
+        real = (bucket for bucket in self.buckets.values() if "~" not in bucket["name"])
+        for bucket in sorted(real, key=lambda bucket: self._height(bucket["id"])):
             yield from self._bucket(bucket)
         for rule in self.rules.values():
             yield from _rule(rule)

@@ -52,16 +52,18 @@ class Fill:
 class Forecast:
     """Compares the end of the edits with the end of what Ceph is moving already.
 
-    `sent` has the PGs of each pool that a gentle move has sent ahead.
+    `sent` has the PGs of each pool that throttled rebalancing has already remapped.
     """
 
     def __init__(self, maps: Maps, edits: Sequence[Json], sent: Seeds | None = None) -> None:
         self._maps, self._future = maps, Future(maps, edits)
-        now: Places = {pool: [one.up for one in maps.pools[pool].pgs] for pool in maps.pools}
-        self.places = now
+        current: Places = {pool: [pg.up for pg in maps.pools[pool].pgs] for pool in maps.pools}
+        self.places = current
         if edits:
-            self.places = {x: self._future.places(x, (sent or {}).get(x, ())) for x in maps.pools}
-        self._before = Fill(maps, maps.sizes, now)
+            self.places = {
+                pool: self._future.places(pool, (sent or {}).get(pool, ())) for pool in maps.pools
+            }
+        self._before = Fill(maps, maps.sizes, current)
         self._after = Fill(maps, self._future.sizes, self.places)
         self._receivers: set[int] = set()
         self._pools = [self._compare(number, pool) for number, pool in maps.pools.items()]
@@ -74,8 +76,10 @@ class Forecast:
                 continue
             missing = size - len(osds) + osds.count(HOLE)
             short += missing > 0
-            had = len(pg.up) - pg.up.count(HOLE)
-            lacking += (size - len(self._future.up_osds(osds))) - (pool.entry["size"] - had)
+            copies_before = len(pg.up) - pg.up.count(HOLE)
+            lacking += (size - len(self._future.up_osds(osds))) - (
+                pool.entry["size"] - copies_before
+            )
             if arrivals := self._future.up_osds(pool.arrivals(pg.up, osds)):
                 moved, read = moved + 1, read + pg.bytes
                 copied += pg.bytes * len(arrivals) // pool.needed
@@ -97,8 +101,8 @@ class Forecast:
     def overfull(self) -> list[int]:
         """List the OSDs that get data, and would pass `backfillfull`. The fullest comes first."""
         shares, limit = self._after.shares, self._maps.dump["backfillfull_ratio"]
-        found = (osd for osd in self._receivers if shares.get(osd, 0) >= limit)
-        return sorted(found, key=shares.__getitem__, reverse=True)
+        overfull = (osd for osd in self._receivers if shares.get(osd, 0) >= limit)
+        return sorted(overfull, key=shares.__getitem__, reverse=True)
 
     def harms(self) -> Iterator[str]:
         """Say what would be wrong afterwards, and worse than without the edits."""
@@ -132,7 +136,9 @@ class Forecast:
             is_in = self._future.reweights[osd] and osd in self._after.shares
             yield {
                 "id": osd,
-                "place": [f"{one['type_name']} {one['name']}" for one in crush.above(osd)[::-1]],
+                "place": [
+                    f"{bucket['type_name']} {bucket['name']}" for bucket in crush.above(osd)[::-1]
+                ],
                 "device_class": crush.classes.get(osd, ""),
                 "size": self._future.sizes.get(osd, 0),
                 "now": round(maps.used[osd] / maps.sizes[osd], 4) if osd in maps.sizes else None,
@@ -143,18 +149,20 @@ class Forecast:
 def answer(
     maps: Maps, edits: Sequence[Json], begun: Sequence[Json] = (), sent: Seeds | None = None
 ) -> dict[str, Any]:
-    """Return the figures, and the harm of each `key` whose edits should not be made.
+    """Return the forecast's figures, and the harm of each `key` whose edits should not be made.
 
     If all edits together do harm, they are tried in their order. So a drain that has no room does
-    not hold back a new disk. `begun` has the edits that a gentle move leads to.
+    not block a new disk. `begun` has the edits that throttled rebalancing has yet to make.
     """
-    whole, harms = Forecast(maps, [*begun, *edits], sent), {}
-    keys = dict.fromkeys(edit["key"] for edit in edits) if any(whole.harms()) else {}
+    forecast, harms = Forecast(maps, [*begun, *edits], sent), {}
+    keys = dict.fromkeys(edit["key"] for edit in edits) if any(forecast.harms()) else {}
     accepted: list[Json] = []
     for key in keys:
-        own = [edit for edit in edits if edit["key"] == key]
-        tried = Forecast(maps, [*accepted, *own], sent) if len(keys) > 1 or begun else whole
+        key_edits = [edit for edit in edits if edit["key"] == key]
+        tried = (
+            Forecast(maps, [*accepted, *key_edits], sent) if len(keys) > 1 or begun else forecast
+        )
         harms[key] = next(tried.harms(), "")
-        if not harms[key] or own[0].get("forced"):
-            accepted, whole = [*accepted, *own], tried
-    return {**whole.figures(), "harms": {key: harm for key, harm in harms.items() if harm}}
+        if not harms[key] or key_edits[0].get("forced"):
+            accepted, forecast = [*accepted, *key_edits], tried
+    return {**forecast.figures(), "harms": {key: harm for key, harm in harms.items() if harm}}

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     Json = Mapping[str, Any]
 
 _SEEDS_AT_ONCE = 16384
-_MOST_PROCESSES = 4  # this host has a mon
+_MAX_PROCESSES = 4  # this host has a mon
 
 
 class Future:
@@ -34,8 +34,13 @@ class Future:
         self.reweights = {number: osd["weight"] for number, osd in maps.osds.items()}
         self.down = {number for number, osd in maps.osds.items() if not osd["up"]}
         free = (osd for osd in count() if osd not in maps.osds)  # the mons take the lowest
-        edits = [{**x, "osd": next(free)} if "size" in x and "osd" not in x else x for x in edits]
-        if classes := {x["osd"]: x["device_class"] for x in edits if "device_class" in x}:
+        edits = [
+            {**edit, "osd": next(free)} if "size" in edit and "osd" not in edit else edit
+            for edit in edits
+        ]
+        if classes := {
+            edit["osd"]: edit["device_class"] for edit in edits if "device_class" in edit
+        }:
             self.crush = self.crush.with_classes(classes, maps.class_order)
         for edit in edits:
             if "pool" in edit:
@@ -61,7 +66,7 @@ class Future:
             self.sizes[osd] = (self.crush.weights.get(osd, 0) << 40) // ONE
 
     def _edit_pool(self, edit: Json) -> None:
-        entry = {one["pool_name"]: one for one in self.pools.values()}[edit["pool"]]
+        entry = {pool["pool_name"]: pool for pool in self.pools.values()}[edit["pool"]]
         entry["size"] = edit.get("copies", entry["size"])
         if name := edit.get("rule"):
             if name not in self._rule_ids() and edit.get("steps"):
@@ -73,7 +78,7 @@ class Future:
 
     @cached_property
     def _raw(self) -> dict[int, list[list[int]]]:
-        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few looks need it
+        from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - few facts need it
 
         if self.maps.crush.dump.get("choose_args", {}).keys() - {"-1"}:
             raise HostError("crushtool cannot test a pool that has a weight set of its own")
@@ -84,7 +89,7 @@ class Future:
             for first in range(0, entry["pg_placement_num"], _SEEDS_AT_ONCE)
         ]
         raw: dict[int, list[list[int]]] = {pool: [] for pool in self.pools}
-        with ThreadPoolExecutor(min(os.cpu_count() or 1, _MOST_PROCESSES)) as threads:
+        with ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROCESSES)) as threads:
             answers = threads.map(lambda job: self.crush.places(job[0], job[1], lowered), jobs)
             for (entry, __), places in zip(jobs, answers):
                 raw[entry["pool"]] += places

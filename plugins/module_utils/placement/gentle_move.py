@@ -1,8 +1,8 @@
-"""Paces rebalancing: upmaps let only a few PGs backfill at a time.
+"""Throttles rebalancing: upmaps let only a few PGs backfill at a time.
 
-A new OSD gets its full weight at once, and upmaps hold the PGs in their old places until their
-turn. An OSD that leaves stays in, until upmaps have sent all its PGs away. Ceph ignores an upmap
-as soon as one of its OSDs is out. So it restores lost replicas on all OSDs, also when nobody runs.
+A new OSD gets its full weight at once, and upmaps pin the PGs to their old OSDs until they may
+move. An OSD that leaves stays in, until upmaps have moved all its PGs away. Ceph ignores an upmap
+as soon as one of its OSDs is out. So it restores lost replicas on all OSDs, even between our runs.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ _OUR_VALUES = {_INITIAL_WEIGHT: "0.000000", _BALANCER: "false"}
 
 
 class Move:
-    """One turn of the move. With `check`, `done` lists the commands, but none is sent."""
+    """One step of throttled rebalancing. With `check`, `done` lists commands, but none is sent."""
 
     def __init__(self, client: CephClient, *, check: bool) -> None:
         self._client, self._check, self.maps = client, check, maps.read(client)
@@ -50,26 +50,28 @@ class Move:
         self.requested_state = stored.get(MOVE_REQUEST, {}).get("wish", "") if self._saved else ""
         self._has_requested_state = MOVE_REQUEST in stored
         self._requests = {
-            one["id"]: one
-            for key, one in stored.items()
-            if key.startswith("osd/") and one["goal"] != "keep"
-            if self.maps.osds.get(one["id"], {}).get("uuid") == one["uuid"]
+            request["id"]: request
+            for key, request in stored.items()
+            if key.startswith("osd/") and request["goal"] != "keep"
+            if self.maps.osds.get(request["id"], {}).get("uuid") == request["uuid"]
         }
         self._about_to_stop = [
-            one["host"]
-            for one in stored.values()
-            if one.get("goal") == "maintenance"
-            if any(self.maps.osds.get(osd, {}).get("up") for osd in one.get("osds", ()))
+            request["host"]
+            for request in stored.values()
+            if request.get("goal") == "maintenance"
+            if any(self.maps.osds.get(osd, {}).get("up") for osd in request.get("osds", ()))
         ]
-        options = (one for one in config_dump.read_options(client) if not one.get("mask"))
-        self._options = {f"{one['section']}/{one['name']}": one["value"] for one in options}
+        options = (option for option in config_dump.read_options(client) if not option.get("mask"))
+        self._options = {
+            f"{option['section']}/{option['name']}": option["value"] for option in options
+        }
         self.done: list[str] = []
         self._pending_osds = self._note_new_osds()
 
     def _note_new_osds(self) -> set[int]:
         """Record the weights that new OSDs will get. Return the OSDs that cannot take data yet."""
         record, weights, osds = self.record, self.maps.crush.weights, self.maps.osds
-        removed = {osd for osd, one in self._requests.items() if one["goal"] == "remove"}
+        removed = {osd for osd, request in self._requests.items() if request["goal"] == "remove"}
         known = unpacked(record.known) & osds.keys()
         known -= {osd for osd in removed if not osds[osd]["in"]}  # its id will be given again
         new = osds.keys() - known - self._requests.keys()
@@ -81,16 +83,20 @@ class Move:
         record.weights = {
             osd: weight for osd, weight in record.weights.items() if weights.get(int(osd), ONE) <= 1
         }
-        record.replaced = [x for x in record.replaced if x in osds and self._is_held(osds[x])]
-        gone = {str(x) for x in self._requests if not osds[x]["in"]}
-        for noted in (record.entering, record.entered):
-            for name in [x for x in noted if int(x) not in weights or x in gone]:
-                del noted[name]
+        record.replaced = [
+            osd for osd in record.replaced if osd in osds and self._is_kept_empty(osds[osd])
+        ]
+        marked_out = {str(osd) for osd in self._requests if not osds[osd]["in"]}
+        for fields in (record.entering, record.entered):
+            for name in [
+                osd_id for osd_id in fields if int(osd_id) not in weights or osd_id in marked_out
+            ]:
+                del fields[name]
         coming = {*map(int, record.weights), *record.replaced} - self._requests.keys()
         out = {osd for osd in coming if not osds[osd]["in"]}
         return (new - known) | out | {osd for osd in record.replaced if not osds[osd]["up"]}
 
-    def _is_held(self, osd: Json) -> bool:
+    def _is_kept_empty(self, osd: Json) -> bool:
         return bool({"destroyed", "new"} & {*osd["state"]}) or (
             osd["weight"] < _MIN_REWEIGHT and osd["osd"] not in self._requests
         )
@@ -113,16 +119,20 @@ class Move:
     def _leaving(self) -> list[Json]:
         osds = self.maps.osds
         return [
-            {"osd": osd, "reweight": 0, **({"weight": 0} if one["goal"] == "remove" else {})}
-            for osd, one in self._requests.items()
-            if osds[osd]["up"] and osds[osd]["in"] and not one["force"]
+            {"osd": osd, "reweight": 0, **({"weight": 0} if request["goal"] == "remove" else {})}
+            for osd, request in self._requests.items()
+            if osds[osd]["up"] and osds[osd]["in"] and not request["force"]
         ]
 
     @property
-    def _due_leaving(self) -> list[Json]:
+    def _ready_to_leave(self) -> list[Json]:
         """The edits for the OSDs that may leave now. After `undo`, only new OSDs may."""
         new = {*self.record.weights, *self.record.entered}
-        return [x for x in self._leaving if self.requested_state != "undo" or str(x["osd"]) in new]
+        return [
+            edit
+            for edit in self._leaving
+            if self.requested_state != "undo" or str(edit["osd"]) in new
+        ]
 
     @property
     def sent(self) -> dict[int, set[int]]:
@@ -143,13 +153,13 @@ class Move:
         self._save()
 
     def advance(self) -> dict[str, Any]:
-        """Do what is due, and return the progress."""
+        """Take the next step of the rebalancing, and return the progress."""
         self._require_upmaps()
-        coming, leaving = self._coming, self._due_leaving
+        coming, leaving = self._coming, self._ready_to_leave
         is_entering = bool(coming or self.record.entering or self.record.has_flag)
-        aim = _without(self.record.entered) if self.requested_state == "undo" else coming
+        target_edits = _without(self.record.entered) if self.requested_state == "undo" else coming
         present = Future(self.maps)
-        end = Future(self.maps, [*aim, *leaving]) if aim or leaving else present
+        end = Future(self.maps, [*target_edits, *leaving]) if target_edits or leaving else present
         pacing = Pacing(present, end, self.sent, _seeds(self.record.refused))
         is_time = move_record.is_within(self.record.hours, datetime.now(timezone.utc))
         self.record.most_bytes = max(self.record.most_bytes, pacing.bytes)
@@ -177,7 +187,7 @@ class Move:
         elif remaps:
             self._dispatch(remaps)
         elif not (pacing.waiting or pacing.moving):
-            self._apply(leaving, Future(self.maps, leaving) if aim else end)
+            self._apply(leaving, Future(self.maps, leaving) if target_edits else end)
             self._finish()
         elif not self._check:
             self._save()
@@ -188,13 +198,13 @@ class Move:
             raise CephError(errno.EPERM, why)
 
     def _take_in(self, coming: Sequence[Json]) -> None:
-        """Give new OSDs their weights, and hold the PGs.
+        """Give new OSDs their weights, and pin the PGs to their present OSDs with upmaps.
 
         The mons drop an upmap that changes nothing, so the weights must come first. For these
         seconds `norebalance` is set. It does not hold back a PG that lacks a replica.
         """
-        record, due = self.record, {str(edit["osd"]) for edit in coming}
-        weighed = {osd: field for osd, field in record.entering.items() if osd not in due}
+        record, coming_ids = self.record, {str(edit["osd"]) for edit in coming}
+        weighed = {osd: field for osd, field in record.entering.items() if osd not in coming_ids}
         after = Future(self.maps, coming)
         kept = list(holds(Future(self.maps, _without(weighed)), after))
         for edit in coming:
@@ -213,13 +223,16 @@ class Move:
         self._save()
 
     def _dispatch(self, remaps: Sequence[PgRemap]) -> None:
-        _note(self.record.sent, remaps)
-        self._send_all([_upmap("pg-upmap", one.name, one.osds) for one in remaps])
-        swaps = {one.name: sum(one.swaps, ()) for one in remaps if one.swaps is not None}
+        _add_pgs(self.record.sent, remaps)
+        self._send_all([_upmap("pg-upmap", remap.name, remap.osds) for remap in remaps])
+        swaps = {remap.name: sum(remap.swaps, ()) for remap in remaps if remap.swaps is not None}
         self._send_all([_upmap("pg-upmap-items", name, osds) for name, osds in swaps.items()])
         if not self._check:
             kept = {entry["pgid"] for entry in self._client.command("osd dump")["pg_upmap"]}
-            _note(self.record.refused, [one for one in remaps if one.osds and one.name not in kept])
+            _add_pgs(
+                self.record.refused,
+                [remap for remap in remaps if remap.osds and remap.name not in kept],
+            )
             self._save()
 
     def _apply(self, edits: Sequence[Json], end: Future) -> None:
@@ -299,21 +312,21 @@ class Move:
         if not self._check:
             self._client.command(prefix, content, **arguments)
 
-    def _send_all(self, orders: Sequence[tuple[str, Json]]) -> None:
+    def _send_all(self, batch: Sequence[tuple[str, Json]]) -> None:
         """Send commands in one batch, and ignore ENOENT and EINVAL.
 
         A PG may have merged meanwhile, or lack the OSDs for an upmap.
         """
-        if orders:
+        if batch:
             self._save()
-        self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in orders]
-        for answer in () if self._check else self._client.together(orders):
+        self.done += [commands.Command(prefix, dict(given)).shown for prefix, given in batch]
+        for answer in () if self._check else self._client.together(batch):
             if isinstance(answer, CephError) and answer.errno not in (errno.ENOENT, errno.EINVAL):
                 raise answer
 
 
 def upmap_refusal(dump: Json) -> str:
-    """Say why this cluster cannot have upmaps, or return "". Releases follow the alphabet."""
+    """Return why this cluster cannot have upmaps, or "". Release names sort alphabetically."""
     oldest = dump["require_min_compat_client"]
     if oldest >= "luminous" and oldest != "unknown":
         return ""
@@ -338,7 +351,7 @@ def _seeds(stored: Mapping[str, str]) -> dict[int, set[int]]:
     return {int(pool): unpacked(text) for pool, text in stored.items()}
 
 
-def _note(stored: dict[str, str], remaps: Sequence[PgRemap]) -> None:
+def _add_pgs(stored: dict[str, str], remaps: Sequence[PgRemap]) -> None:
     for pool in {remap.pool for remap in remaps}:
         new = (remap.seed for remap in remaps if remap.pool == pool)
         stored[str(pool)] = packed((*unpacked(stored.get(str(pool), "0")), *new))

@@ -27,18 +27,20 @@ OPTIONS = {
 
 _PGS_FOR_EACH_LEVEL = 300_000
 _PGS_LIKE_ONE_START = 3_000
-"""Each healing needs the places of all PGs, and a start of crushtool for each pool."""
+"""Each forecast of recovery must map all PGs, and start crushtool once for each pool."""
 
 
 class Losses:
-    """Judges losses by the replicas that exist now, so a degraded PG survives less."""
+    """Evaluates losses by the replicas that exist now, so a degraded PG survives less."""
 
     def __init__(self, maps: Maps, options: Mapping[str, str]) -> None:
         self._maps, self._options = maps, options
         self._down = {HOLE, *(number for number, osd in maps.osds.items() if not osd["up"])}
         self._pgs_on: dict[int, list[tuple[int, int]]] = defaultdict(list)
         self._undersized: list[tuple[int, int]] = []
-        self._codes = {x: erasure_codes.of_pool(maps.pools[x].entry, maps.dump) for x in maps.pools}
+        self._codes = {
+            pool: erasure_codes.of_pool(maps.pools[pool].entry, maps.dump) for pool in maps.pools
+        }
         self._sites = {
             number: maps.crush.domains(pool.entry["peering_crush_bucket_barrier"])
             for number, pool in maps.pools.items()
@@ -65,54 +67,59 @@ class Losses:
         healing, figures = self._healing(osds)
         return {**figures, "losses": [{"name": "", **self._damage(osds), "healing": healing}]}
 
-    def each(self, levels: Collection[str], most: int | None = None) -> dict[str, Any]:
+    def each(self, levels: Collection[str], limit: int | None = None) -> dict[str, Any]:
         """Answer for every single OSD or bucket of these types.
 
-        In a large cluster, only the losses that press hardest on their neighbours get `healing`.
-        `most` limits their number for each type.
+        In a large cluster, recovery (`healing`) is forecast only for the worst losses. `limit` is
+        their maximum number for each type.
         """
         crush, losses = self._maps.crush, []
         cost = sum(len(pool.pgs) + _PGS_LIKE_ONE_START for pool in self._maps.pools.values())
         for level in levels:
-            found = [
+            candidates = [
                 (item, {"name": name, **self._damage(set(crush.osds_in(item)))})
                 for name, item in crush.ids.items()
                 if "~" not in name
                 and level == (crush.buckets[item]["type_name"] if item < 0 else "osd")
             ]
-            found.sort(key=lambda pair: self._rank(*pair), reverse=True)
-            for item, loss in found[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))][:most]:
+            candidates.sort(key=lambda pair: self._rank(*pair), reverse=True)
+            for item, loss in candidates[: max(1, _PGS_FOR_EACH_LEVEL // (cost or 1))][:limit]:
                 loss["healing"] = self._healing(set(crush.osds_in(item)))[0]
-            losses += [loss for __, loss in found]
+            losses += [loss for __, loss in candidates]
         return {"losses": losses}
 
     def _rank(self, item: int, loss: Json) -> tuple[int, int, float]:
-        maps, own = self._maps, set(self._maps.crush.osds_in(item))
+        maps, lost_osds = self._maps, set(self._maps.crush.osds_in(item))
         parent = maps.crush.parents.get(item)
         used: Counter[str] = Counter()
         capacity: Counter[str] = Counter()
         for osd in maps.sizes.keys() & maps.crush.osds_in(parent["id"] if parent else item):
             used[maps.crush.classes[osd]] += maps.used[osd]
-            capacity[maps.crush.classes[osd]] += 0 if osd in own else maps.sizes[osd]
-        kinds = {maps.crush.classes[osd] for osd in own}
+            capacity[maps.crush.classes[osd]] += 0 if osd in lost_osds else maps.sizes[osd]
+        kinds = {maps.crush.classes[osd] for osd in lost_osds}
         pressure = max((used[kind] / (capacity[kind] or 1) for kind in kinds), default=0.0)
         return sum(loss["lost_pgs"].values()), sum(loss["inactive_pgs"].values()), pressure
 
     def _damage(self, osds: set[int]) -> dict[str, Any]:
-        gone = osds | self._down
+        unavailable = osds | self._down
         inactive: Counter[str] = Counter()
         lost: Counter[str] = Counter()
         may_stop, may_lose = set(), set()
         lost_bytes = recovering = 0
-        sites = {pool: {of[osd] for osd in of.keys() - gone} for pool, of in self._sites.items()}
-        for number, seed in {*self._undersized, *(x for osd in osds for x in self._pgs_on[osd])}:
+        sites = {
+            pool: {of[osd] for osd in of.keys() - unavailable} for pool, of in self._sites.items()
+        }
+        for number, seed in {
+            *self._undersized,
+            *(pg_id for osd in osds for pg_id in self._pgs_on[osd]),
+        }:
             pool, code = self._maps.pools[number], self._codes[number]
             pg = pool.pgs[seed]
             if pg.state == UNKNOWN.state:  # as after a split, or a change of the mgr
                 may_stop.add(pool.name)
                 may_lose.add(pool.name)
                 continue
-            shards = [shard for shard, osd in enumerate(pg.acting) if osd not in gone]
+            shards = [shard for shard, osd in enumerate(pg.acting) if osd not in unavailable]
             left = [pg.acting[shard] for shard in shards]
             recovering += "recover" in pg.state
             is_active = self._is_active(pool, left, sites.get(number)) and code.can_peer(shards)
@@ -149,16 +156,18 @@ class Losses:
 
         Return its summary, and the figures of all pools and OSDs.
         """
-        gone = self._maps.osds.keys() & (osds | self._down)
+        unavailable = self._maps.osds.keys() & (osds | self._down)
         try:
-            forecast = Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in gone])
+            forecast = Forecast(self._maps, [{"osd": osd, "reweight": 0} for osd in unavailable])
         except HostError as error:
             return {"unknown": str(error)}, {}
         figures = forecast.figures()
         staying = (osd for osd in figures["osds"] if osd["after"] is not None)
         return {
             "held_by": next(self._reasons_to_stay_in(osds), ""),
-            "short_pgs": {x["name"]: x["short_pgs"] for x in figures["pools"] if x["short_pgs"]},
+            "short_pgs": {
+                pool["name"]: pool["short_pgs"] for pool in figures["pools"] if pool["short_pgs"]
+            },
             "overfull": forecast.overfull(),
             "moved_bytes": sum(pool["moved_bytes"] for pool in figures["pools"]),
             "recovered_bytes": sum(pool["recovered_bytes"] for pool in figures["pools"]),
@@ -169,8 +178,10 @@ class Losses:
         dump, crush = self._maps.dump, self._maps.crush
         interval, subtree, ratio = (self._options[name] for name in OPTIONS)
         inside = {number for number, osd in self._maps.osds.items() if osd["in"]}
-        widest = {one["name"]: one["type_id"] for one in crush.dump["types"]}.get(subtree)
-        osds, gone = lost & inside, lost | self._down
+        widest = {
+            crush_type["name"]: crush_type["type_id"] for crush_type in crush.dump["types"]
+        }.get(subtree)
+        osds, unavailable = lost & inside, lost | self._down
         if not osds:
             return
         buckets = {bucket["id"]: bucket for osd in osds for bucket in crush.above(osd)}.values()
@@ -180,12 +191,19 @@ class Losses:
             *(dump["crush_node_flags"].get(bucket["name"], ()) for bucket in buckets),
             *(dump["device_class_flags"].get(crush.classes.get(osd), ()) for osd in osds),
         )
-        yield from (f"{x} is set" for x in flags if x in ("noout", "norecover", "nobackfill"))
+        yield from (
+            f"{flag} is set" for flag in flags if flag in ("noout", "norecover", "nobackfill")
+        )
         if not float(interval):
             yield "mon_osd_down_out_interval is 0"
-        for one in buckets:
-            if widest and one["type_id"] >= widest and gone.issuperset(crush.osds_in(one["id"])):
-                yield f"Ceph marks no whole {one['type_name']} out (mon_osd_down_out_subtree_limit)"
+        for node in buckets:
+            if (
+                widest
+                and node["type_id"] >= widest
+                and unavailable.issuperset(crush.osds_in(node["id"]))
+            ):
+                kind = node["type_name"]
+                yield f"Ceph marks no whole {kind} out (mon_osd_down_out_subtree_limit)"
         # The mons look at the ratio before they mark an OSD out, not after.
-        if (len(inside - gone) + 1) / len(self._maps.osds) < float(ratio):
+        if (len(inside - unavailable) + 1) / len(self._maps.osds) < float(ratio):
             yield f"Ceph keeps {float(ratio):.0%} of the OSDs in (mon_osd_min_in_ratio)"

@@ -62,8 +62,8 @@ class Pool:
     @cached_property
     def on_disk(self) -> float:
         """What a byte takes on each of its OSDs, with padding and compression."""
-        held = sum(one.bytes * (len(one.acting) - one.acting.count(HOLE)) for one in self.pgs)
-        return self.raw_bytes / held if self.raw_bytes and held else 1 / self.needed
+        stored = sum(pg.bytes * (len(pg.acting) - pg.acting.count(HOLE)) for pg in self.pgs)
+        return self.raw_bytes / stored if self.raw_bytes and stored else 1 / self.needed
 
     def arrivals(self, before: Sequence[int], after: Sequence[int]) -> list[int]:
         """List the OSDs that get data. A replica is the same anywhere, but each shard differs."""
@@ -104,11 +104,11 @@ def read(client: CephClient) -> Maps:
     pools = {}
     for entry in dump["pools"]:
         number = entry["pool"]
-        own = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
-        if raw.get(number) and any(pg.state == UNKNOWN.state for pg in own):
+        pool_pgs = [pgs.get(pg_name(number, seed), UNKNOWN) for seed in range(entry["pg_num"])]
+        if raw.get(number) and any(pg.state == UNKNOWN.state for pg in pool_pgs):
             raise CephError(errno.EAGAIN, f"PGs of pool {entry['pool_name']} have not reported")
         data_chunks = erasure_codes.of_pool(entry, dump).data
-        pools[number] = Pool(entry, data_chunks, own, is_counted * raw.get(number, 0))
+        pools[number] = Pool(entry, data_chunks, pool_pgs, is_counted * raw.get(number, 0))
     return Maps(
         dump=dump,
         crush=crush,

@@ -1,4 +1,4 @@
-"""What the mons store about a gentle move. Each change is noted here before it is made."""
+"""Defines the stored state of throttled rebalancing. Each change is stored before it is made."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Chooses the PGs that a gentle move sends next. This file changes nothing."""
+"""Chooses the PGs that throttled rebalancing moves next. This file changes nothing."""
 
 from __future__ import annotations
 
@@ -66,7 +66,9 @@ class Pacing:
                 self.bytes += pg.bytes * len(pool.arrivals(pg.acting, goal)) // pool.needed
                 self.recovered_bytes += pg.bytes
             if arrivals:
-                kept = [x for x in swaps.get(seed, ()) if upmaps.swapped(goal, [x]) == goal]
+                kept = [
+                    swap for swap in swaps.get(seed, ()) if upmaps.swapped(goal, [swap]) == goal
+                ]
                 is_stuck = "degraded" in pg.state and "toofull" in pg.state
                 needs_no_upmap = not pool.arrivals(without_upmap, goal)
                 remap = PgRemap(

@@ -1,4 +1,4 @@
-"""Answers the questions about the places of data. They are asked only when they matter."""
+"""Gathers facts about data placement: rebalancing progress and forecasts, each only on demand."""
 
 from __future__ import annotations
 
@@ -20,32 +20,33 @@ if TYPE_CHECKING:
 
 def sections(client: CephClient, question: Json | None, *, is_moving: bool) -> dict[str, Any]:
     """Return `move` while one is stored, and `forecast` if there is a question."""
-    found = {}
+    facts = {}
     if is_moving:
-        found["move"] = answer_or_error(lambda: gentle_move.Move(client, check=True).advance())
+        facts["move"] = answer_or_error(lambda: gentle_move.Move(client, check=True).advance())
     if question and "edits" in question:
-        found["forecast"] = answer_or_error(
+        facts["forecast"] = answer_or_error(
             lambda: _forecast(client, question, is_moving=is_moving)
         )
     elif question:
-        found["forecast"] = answer_or_error(lambda: _losses(client, question))
-    return found
+        facts["forecast"] = answer_or_error(lambda: _losses(client, question))
+    return facts
 
 
 def _losses(client: CephClient, question: Json) -> dict[str, Any]:
     options = {
-        x: str(client.command("config get", who="mon", key=x)).strip() for x in losses.OPTIONS
+        name: str(client.command("config get", who="mon", key=name)).strip()
+        for name in losses.OPTIONS
     }
     return losses.Losses(maps.read(client), options).answer(question)
 
 
 def _forecast(client: CephClient, question: Json, *, is_moving: bool) -> dict[str, Any]:
     move = gentle_move.Move(client, check=True) if is_moving else None
-    seen = move.maps if move else maps.read(client)
-    seen = replace(seen, dump={**seen.dump, **question.get("ratios", {})})
+    cluster_maps = move.maps if move else maps.read(client)
+    cluster_maps = replace(cluster_maps, dump={**cluster_maps.dump, **question.get("ratios", {})})
     begun, sent = (move.edits, move.sent) if move else ([], {})
-    answer = forecast.answer(seen, question["edits"], begun, sent)
-    return {**answer, "no_upmaps": gentle_move.upmap_refusal(seen.dump)}
+    answer = forecast.answer(cluster_maps, question["edits"], begun, sent)
+    return {**answer, "no_upmaps": gentle_move.upmap_refusal(cluster_maps.dump)}
 
 
 def answer_or_error(ask: Callable[[], dict[str, Any]]) -> dict[str, Any]:

@@ -24,12 +24,18 @@ def whole(dump: Json, pool: int) -> dict[int, list[int]]:
 def pairs(dump: Json, pool: int) -> dict[int, Pairs]:
     """Return the entries of `pg-upmap-items`, which swap single OSDs. The balancer writes them."""
     entries = _of_pool(dump["pg_upmap_items"], pool).items()
-    return {seed: [(x["from"], x["to"]) for x in entry["mappings"]] for seed, entry in entries}
+    return {
+        seed: [(pair["from"], pair["to"]) for pair in entry["mappings"]] for seed, entry in entries
+    }
 
 
 def _of_pool(entries: Sequence[Json], pool: int) -> dict[int, Json]:
     prefix = f"{pool}."
-    return {int(x["pgid"][len(prefix) :], 16): x for x in entries if x["pgid"].startswith(prefix)}
+    return {
+        int(entry["pgid"][len(prefix) :], 16): entry
+        for entry in entries
+        if entry["pgid"].startswith(prefix)
+    }
 
 
 def swapped(places: Sequence[int], swaps: Pairs) -> list[int]:
@@ -48,13 +54,20 @@ class Validator:
 
     def __init__(self, crush: CrushMap, pool: Json, out: Collection[int]) -> None:
         steps = named_steps(crush.rules[pool["crush_rule"]])
-        roots = sorted({one["item"] for one in steps if one["op"] == "take"}, reverse=True)
+        roots = sorted({step["item"] for step in steps if step["op"] == "take"}, reverse=True)
         taken = {osd for root in roots for osd in crush.osds_in(root)}
         self._usable = {osd for osd in taken if crush.weights[osd] and osd not in out}
         self._choices = [
-            (one, {k: v for x in roots for k, v in crush.domains_below(x, one["type"]).items()})
-            for one in steps
-            if "type" in one and "msr" not in one["op"]  # the mons do not check those
+            (
+                step,
+                {
+                    k: v
+                    for root in roots
+                    for k, v in crush.domains_below(root, step["type"]).items()
+                },
+            )
+            for step in steps
+            if "type" in step and "msr" not in step["op"]  # the mons do not check those
         ]
         self._size, self._out = pool["size"], frozenset(out)
 
