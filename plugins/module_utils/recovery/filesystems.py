@@ -22,15 +22,15 @@ def restore(
 
     The pools say which filesystems exist; a backup adds their ids and settings.
     """
-    by_pool = {one["mdsmap"]["metadata_pool"]: one for one in saved}
+    by_pool = {filesystem["mdsmap"]["metadata_pool"]: filesystem for filesystem in saved}
     tagged = [pool for pool in pools if _filesystem_of(pool, "metadata")]
     # Ceph gives a filesystem without an id the next one after all others.
     for pool in sorted(tagged, key=lambda pool: (pool["pool"] not in by_pool, pool["pool"])):
         name, old = _filesystem_of(pool, "metadata"), by_pool.get(pool["pool"], {})
         mdsmap = old.get("mdsmap", {})
         first = mdsmap.get("data_pools", [])[:1]
-        ordered = sorted(pools, key=lambda one: (one["pool"] not in first, one["pool"]))
-        data = [one["pool_name"] for one in ordered if _filesystem_of(one, "data") == name]
+        ordered = sorted(pools, key=lambda other: (other["pool"] not in first, other["pool"]))
+        data = [other["pool_name"] for other in ordered if _filesystem_of(other, "data") == name]
         if name in several_ranks or len(mdsmap.get("in", ())) > 1:
             # --recover knows only rank 0. A new rank 1 would overwrite the old one's journal.
             yield f"filesystem {name} had several active MDS, and is left to you; its pools stay"

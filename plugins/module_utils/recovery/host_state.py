@@ -1,4 +1,4 @@
-"""What a host with systemd still has of a cluster: mon stores, OSDs, keys, and a begun recovery."""
+"""Finds what a systemd host still has of a cluster: mon stores, OSDs, keys, a begun recovery."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 BEGUN = file_paths.RECOVERY
-"""It has the notes of a recovery that has not ended. It is on the host of the first mon."""
+"""The state file of an unfinished recovery, with its notes. It is on the host of the first mon."""
 MAPS = records.FOLDER / "osd-maps"
 _DISKS_AT_ONCE = 4
 
@@ -59,8 +59,8 @@ def osd_with(fsid: str, uuid: str) -> dict[str, Any]:
 
 
 def begun(fsid: str) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads(managed_file.read(str(BEGUN)) or "{}")
-    return found if found.get("fsid") == fsid else {}
+    state: dict[str, Any] = json.loads(managed_file.read(str(BEGUN)) or "{}")
+    return state if state.get("fsid") == fsid else {}
 
 
 def describe(fsid: str, passphrases: Mapping[str, str], scratch: Path) -> dict[str, Any]:

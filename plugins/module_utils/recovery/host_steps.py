@@ -120,7 +120,7 @@ class Steps:
                 with suppress(CephError):
                     pg_stat = client.command("pg stat", target="mgr")
                     states = pg_stat["pg_summary"]["num_pg_by_state"]
-                    return all("active" in one["name"].split("+") for one in states)
+                    return all("active" in state["name"].split("+") for state in states)
                 return False
 
             self.unserved = not _wait(are_pgs_active, self.params["wait"])
@@ -178,10 +178,13 @@ class Steps:
         wanted = self.params["networks"]
         if name == "public_network" and wanted is not None and not wanted.get(name):
             ranges = [
-                ipaddress.ip_network(one, strict=False) for one in value.replace(",", " ").split()
+                ipaddress.ip_network(network, strict=False)
+                for network in value.replace(",", " ").split()
             ]
             return (
-                value if any(ipaddress.ip_address(self._address) in one for one in ranges) else None
+                value
+                if any(ipaddress.ip_address(self._address) in network for network in ranges)
+                else None
             )
         return (wanted or {}).get(name) or value
 

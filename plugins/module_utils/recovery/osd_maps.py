@@ -79,7 +79,7 @@ def newest_epoch(info: Mapping[str, Any]) -> int:
 def export(osd: Mapping[str, Any], passphrase: str, folder: Path, archive: Path) -> None:
     """Write the maps of a stopped OSD into an archive. It has no key."""
     with _opened(osd, passphrase) as tool:
-        for _turn in range(2):  # after the first time, the store claims all maps from epoch 1
+        for _pass in range(2):  # after the first time, the store claims all maps from epoch 1
             program.run([*tool, "--op=update-mon-db", f"--mon-store-path={folder}"], stores.SECONDS)
     stores.edit(folder, "rm-prefix", "auth")  # entries without a key
     with tarfile.open(archive, "w") as packed:

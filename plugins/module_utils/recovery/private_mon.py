@@ -38,8 +38,8 @@ def free_address() -> str:
 def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
     """Run the mon of a store whose monmap has only `addrs`. It dies with this process."""
     log, asok = folder.with_suffix(".log"), folder.with_suffix(".asok")
-    own = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}")
-    words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *own]
+    mon_options = (f"--id={name}", f"--mon-data={folder}", f"--admin-socket={asok}")
+    words = ["setpriv", "--pdeathsig=KILL", "ceph-mon", *stores.OFFLINE, *_OPTIONS, *mon_options]
     with log.open("wb") as output:
         mon = subprocess.Popen(
             words,
@@ -53,8 +53,8 @@ def running(folder: Path, name: str, addrs: str) -> Iterator[CephClient]:
             lambda: leads(asok) or mon.poll() is not None, _SECONDS, _PAUSE
         )
         if not in_time or mon.poll() is not None:
-            said = program.last_output_lines(log.read_text(errors="replace"))
-            raise HostError(f"no mon starts with the store in {folder}: {said}")
+            last_lines = program.last_output_lines(log.read_text(errors="replace"))
+            raise HostError(f"no mon starts with the store in {folder}: {last_lines}")
         with CephClient("mon.", "/dev/null", str(folder / "keyring"), _SECONDS, addrs) as client:
             yield client
     finally:

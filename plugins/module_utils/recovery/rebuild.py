@@ -1,6 +1,6 @@
 """Makes a whole mon store from OSD maps, keys and a backup, in a folder that nothing uses.
 
-The OSD maps are the newest truth. A backup adds only what they lack.
+The OSD maps are the newest source. A backup adds only what they lack.
 """
 
 from __future__ import annotations
@@ -35,14 +35,14 @@ class Sources:
 
     - `epoch`: of the newest map that an OSD has
     - `backup`: its files; empty if there is none
-    - `held`: the users of the keyrings on hosts; that of an OSD has its `uuid`
+    - `host_users`: the users of the keyrings on hosts; that of an OSD has its `uuid`
     - `caps`, `several_ranks`: what the manifest says of users and filesystems
     """
 
     fsid: str
     epoch: int
     backup: Mapping[str, bytes] = field(repr=False)
-    held: Sequence[Mapping[str, Any]] = field(repr=False)
+    host_users: Sequence[Mapping[str, Any]] = field(repr=False)
     caps: Mapping[str, Mapping[str, str]]
     several_ranks: Collection[str]
     known_osds: Collection[str] | None = None
@@ -56,12 +56,12 @@ def sources_from(given: Mapping[str, Any], old_store: Path, scratch: Path) -> So
     backup = backup_archive.from_text(given["backup"]) if given["backup"] else {}
     if given["from_store"]:
         backup = _backup_of(old_store, given["mon"], scratch / "old")
-    held = [user for text in given["keys"] for user in json.loads(text)]
+    host_users = [user for text in given["keys"] for user in json.loads(text)]
     return Sources(
         given["fsid"],
         given["epoch"],
         backup,
-        held,
+        host_users,
         given["caps"],
         given["several_ranks"],
         given.get("known_osds"),
@@ -108,8 +108,8 @@ def _newest_osdmap(folder: Path, sources: Sources) -> Mapping[str, Any]:
     dumped = program.run(["osdmaptool", file, "--dump", "json"], stores.SECONDS)
     osdmap: Mapping[str, Any] = json.loads(dumped)
     if osdmap["fsid"] != sources.fsid or osdmap["epoch"] < sources.epoch:
-        found = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
-        raise HostError(f"the OSD maps end with {found}, not {sources.epoch} of {sources.fsid}")
+        actual = f"epoch {osdmap['epoch']} of cluster {osdmap['fsid']}"
+        raise HostError(f"the OSD maps end with {actual}, not {sources.epoch} of {sources.fsid}")
     up = [f"osd.{osd['osd']}" for osd in osdmap["osds"] if osd["up"]]
     if unseen := [name for name in up if name not in (sources.known_osds or up)]:
         raise HostError(
@@ -128,14 +128,14 @@ def _users(osdmap: Mapping[str, Any], sources: Sources) -> Mapping[str, Mapping[
 
     An OSD's key counts only if it is from the disk that has this id now.
     """
-    now, then = _uuids(osdmap), _uuids(sources.saved("osds"))
+    current, at_backup = _uuids(osdmap), _uuids(sources.saved("osds"))
     saved = (
         *sources.saved("users").get("auth_dump", ()),
         *users.parse(sources.backup.get("mon.keyring", b"").decode()),
     )
     return users.choose(
-        (user for user in saved if then.get(user["entity"]) == now.get(user["entity"])),
-        (user for user in sources.held if user.get("uuid") == now.get(user["entity"])),
+        (user for user in saved if at_backup.get(user["entity"]) == current.get(user["entity"])),
+        (user for user in sources.host_users if user.get("uuid") == current.get(user["entity"])),
         sources.caps,
         (f"osd.{osd['osd']}" for osd in osdmap["osds"] if "destroyed" not in osd.get("state", ())),
     )
@@ -176,16 +176,16 @@ def _made_since(
     osdmap: Mapping[str, Any], chosen: Mapping[str, Mapping[str, Any]], sources: Sources
 ) -> Iterator[str]:
     """Yield notes on users that are left out, and on what is newer than the backup."""
-    for entity in sorted({user["entity"] for user in sources.held} - chosen.keys()):
+    for entity in sorted({user["entity"] for user in sources.host_users} - chosen.keys()):
         remedy = f"`ceph auth add {quote(entity)} -i KEYRING mon CAPS osd CAPS` brings it back"
         yield f"user {entity} is left out, as nothing says what it may do. {remedy}"
     if not sources.backup:
         return
-    then = sources.saved("osds")
-    pools = {pool["pool"] for pool in then["pools"]}
+    saved_map = sources.saved("osds")
+    pools = {pool["pool"] for pool in saved_map["pools"]}
     keys = {user["key"] for user in sources.saved("users")["auth_dump"]} | {chosen["mon."]["key"]}
     newer = [
-        *(name for name, _uuid in sorted(_uuids(osdmap).items() - _uuids(then).items())),
+        *(name for name, _uuid in sorted(_uuids(osdmap).items() - _uuids(saved_map).items())),
         *(f"pool {pool['pool_name']}" for pool in osdmap["pools"] if pool["pool"] not in pools),
         *(f"the key of {entity}" for entity, user in chosen.items() if user["key"] not in keys),
     ]

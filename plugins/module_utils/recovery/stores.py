@@ -16,7 +16,10 @@ from ..mon import monmap
 SECONDS = 1800.0
 _YEAR_2020 = 1_577_836_800
 OFFLINE = ("--conf=/dev/null", "--no-mon-config", "--log-to-file=false", "--mon-data-avail-crit=0")
-"""ceph.conf may name a network that is gone, and a log of root would lock the mon out of it."""
+"""The options for offline use of ceph-mon.
+
+ceph.conf may name a network that is gone, and the mon could not write to a log that root created.
+"""
 
 
 def edit(folder: Path, *words: str) -> None:
@@ -60,8 +63,8 @@ def extract_monmap(folder: Path, file: str) -> monmap.MonView:
 
 
 def _run_mon(folder: Path, task: str) -> None:
-    own = ("--admin-socket=", "--id=any", f"--mon-data={folder}")
-    program.run(["ceph-mon", *OFFLINE, monmap.NO_COMPACTION, *own, task], SECONDS)
+    mon_options = ("--admin-socket=", "--id=any", f"--mon-data={folder}")
+    program.run(["ceph-mon", *OFFLINE, monmap.NO_COMPACTION, *mon_options, task], SECONDS)
 
 
 def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
@@ -75,7 +78,7 @@ def reduce_to_one(folder: Path, name: str, addrs: str) -> None:
         # Mons believe the monmap with the higher epoch, and a lost one may have seen more.
         # --inject-monmap gives its map the epoch that follows the last one of the store.
         _commit(folder, "monmap", max(old.epoch + 1, _unused_epoch()), Path(file).read_bytes())
-        program.run(["monmaptool", *(f"--rm={one.name}" for one in old.members), file], SECONDS)
+        program.run(["monmaptool", *(f"--rm={mon.name}" for mon in old.members), file], SECONDS)
         program.run(["monmaptool", "--addv", name, addrs, file], SECONDS)
         _run_mon(folder, f"--inject-monmap={file}")
 

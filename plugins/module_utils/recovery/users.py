@@ -45,7 +45,10 @@ _CAPS = {
         "osd": "allow rw tag cephfs metadata=*",
     },
 }
-"""A daemon's keyring has no caps. Other daemons get new users from the run that follows."""
+"""The usual caps by name, because a daemon's keyring has none.
+
+Daemons that are not listed get new users from the next run.
+"""
 _SECTION = re.compile(r"^[ \t]*\[([^]\n]+)\]", re.MULTILINE)
 _CAP = re.compile(r'^[ \t]*caps (\w+) ?= ?"(.*)"', re.MULTILINE)
 
@@ -62,15 +65,15 @@ def parse(text: str) -> Iterator[dict[str, Any]]:
 
 def choose(
     saved: Iterable[User],
-    held: Iterable[User],
+    on_hosts: Iterable[User],
     wanted_caps: Mapping[str, Mapping[str, str]],
     needed: Iterable[str] = (),
 ) -> dict[str, User]:
     """Give each user its newest key, or a new one if `needed`. Without caps, it is left out."""
-    saved, held = list(saved), list(held)
-    known = {user["entity"]: user["caps"] for user in (*held, *saved) if user["caps"]}
+    saved, on_hosts = list(saved), list(on_hosts)
+    known = {user["entity"]: user["caps"] for user in (*on_hosts, *saved) if user["caps"]}
     chosen: dict[str, User] = {}
-    for user in sorted((*saved, *held), key=lambda user: _creation_time(user["key"])):
+    for user in sorted((*saved, *on_hosts), key=lambda user: _creation_time(user["key"])):
         entity = user["entity"]
         if caps := wanted_caps.get(entity) or known.get(entity) or _usual_caps(entity):
             chosen[entity] = {"entity": entity, "key": user["key"], "caps": caps}
