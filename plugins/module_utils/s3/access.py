@@ -34,9 +34,9 @@ def user_keys(store: Mapping[str, Any], user: str) -> signing.Keys:
 
 def keys_in(user_info: Mapping[str, Any]) -> signing.Keys:
     """Return the first active key pair in the output of `radosgw-admin user info` or `create`."""
-    for one in user_info.get("keys") or ():
-        if one.get("active", True) and ":" not in one.get("user", ""):
-            return signing.Keys(one["access_key"], one["secret_key"])
+    for key in user_info.get("keys") or ():
+        if key.get("active", True) and ":" not in key.get("user", ""):
+            return signing.Keys(key["access_key"], key["secret_key"])
     raise S3Error(f"user {user_info.get('user_id')} has no S3 keys")
 
 
@@ -51,15 +51,15 @@ def find_endpoint(
     name, end = store["store"], time.monotonic() + seconds
     api = kubernetes_api.Api(namespace) if namespace else None
     while True:
-        found = _of_service(api, name) if api else _registered(ceph, store.get("zone") or name)
+        endpoints = _of_service(api, name) if api else _registered(ceph, store.get("zone") or name)
         problems = []
-        for endpoint in found:
+        for endpoint in endpoints:
             if not (problem := _probe(endpoint)):
                 return endpoint
             problems.append(f"{endpoint.url}: {problem}")
         if time.monotonic() >= end:
-            told = "; ".join(problems) or "none runs"
-            raise S3Error(f"no RGW of object store {name} answers ({told})")
+            details = "; ".join(problems) or "none runs"
+            raise S3Error(f"no RGW of object store {name} answers ({details})")
         time.sleep(_PAUSE)
 
 
@@ -71,17 +71,17 @@ class EndpointSearch:
 
     def __init__(self, ceph: CephClient, store: Mapping[str, Any], namespace: str) -> None:
         self._ceph, self._store, self._namespace = ceph, store, namespace
-        self._found: Endpoint | HostError | None = None
+        self._outcome: Endpoint | HostError | None = None
 
     def result(self) -> Endpoint:
-        if self._found is None:
+        if self._outcome is None:
             try:
-                self._found = find_endpoint(self._ceph, self._store, self._namespace)
+                self._outcome = find_endpoint(self._ceph, self._store, self._namespace)
             except HostError as error:
-                self._found = error
-        if isinstance(self._found, HostError):
-            raise self._found
-        return self._found
+                self._outcome = error
+        if isinstance(self._outcome, HostError):
+            raise self._outcome
+        return self._outcome
 
 
 def _probe(endpoint: Endpoint) -> str:
@@ -108,21 +108,21 @@ def _registered(ceph: CephClient, zone: str) -> list[Endpoint]:
 def in_service_map(dump: Mapping[str, Any], zone: str) -> list[Endpoint]:
     """List the endpoints of a zone's gateways in `ceph service dump`, with HTTPS first."""
     daemons = ((dump.get("services") or {}).get("rgw") or {}).get("daemons") or {}
-    found = (
+    endpoints = (
         endpoint
         for daemon in daemons.values()
         if isinstance(daemon, dict) and (daemon.get("metadata") or {}).get("zone_name") == zone
         for endpoint in _of_daemon(daemon)
     )
-    return _secure_first(list(dict.fromkeys(found)))
+    return _secure_first(list(dict.fromkeys(endpoints)))
 
 
 def _of_daemon(daemon: Mapping[str, Any]) -> Iterator[Endpoint]:
-    metadata, own = daemon["metadata"], _ADDRESS.match(str(daemon.get("addr")))
+    metadata, daemon_address = daemon["metadata"], _ADDRESS.match(str(daemon.get("addr")))
     frontends = " ".join(text for key, text in metadata.items() if key.startswith("frontend_conf"))
     for tls, port, bound, bound_port in _LISTENS.findall(frontends):
         number = int(port or bound_port or (443 if tls else 80))
-        address = bound if bound not in _EVERY_ADDRESS else own and own[1]
+        address = bound if bound not in _EVERY_ADDRESS else daemon_address and daemon_address[1]
         if tls and metadata.get("hostname"):  # a certificate usually has names, not addresses
             yield Endpoint(metadata["hostname"], number, tls=True)
         if address:
@@ -134,11 +134,11 @@ def _of_service(api: kubernetes_api.Api, store: str) -> list[Endpoint]:
     spec = (api.get("Service", name) or {}).get("spec") or {}
     address = spec.get("clusterIP")
     host = address if address not in (None, "", "None") else ""
-    ports = {one.get("name"): int(one["port"]) for one in spec.get("ports") or () if host}
-    found = [Endpoint(host, ports["http"])] if "http" in ports else []
+    ports = {port.get("name"): int(port["port"]) for port in spec.get("ports") or () if host}
+    endpoints = [Endpoint(host, ports["http"])] if "http" in ports else []
     if "https" in ports:
-        found.append(Endpoint(host, ports["https"], tls=True, trusted=_certificate(api, name)))
-    return _secure_first(found)
+        endpoints.append(Endpoint(host, ports["https"], tls=True, trusted=_certificate(api, name)))
+    return _secure_first(endpoints)
 
 
 def _certificate(api: kubernetes_api.Api, service: str) -> str:
@@ -158,4 +158,4 @@ def _certificate(api: kubernetes_api.Api, service: str) -> str:
 
 
 def _secure_first(endpoints: Sequence[Endpoint]) -> list[Endpoint]:
-    return sorted(endpoints, key=lambda one: not one.tls)
+    return sorted(endpoints, key=lambda endpoint: not endpoint.tls)

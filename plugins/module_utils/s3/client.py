@@ -111,7 +111,7 @@ class Client:
             raise S3Error(f"{where}: {str(error) or type(error).__name__}") from None
         if status < HTTPStatus.MULTIPLE_CHOICES:
             return body
-        code, message = _refusal(body)
+        code, message = _parse_error(body)
         text = f"{where}: {status} {code}{': ' if message else ''}{message}".rstrip()
         for key in filter(None, (self.keys.secret, self.keys.access)):
             text = text.replace(key, redact.HIDDEN)
@@ -154,7 +154,7 @@ def _checksum(body: bytes) -> dict[str, str]:
     return {"content-md5": base64.b64encode(digest).decode()} if body else {}
 
 
-def _refusal(body: bytes) -> tuple[str, str]:
+def _parse_error(body: bytes) -> tuple[str, str]:
     try:
         root = parse_xml(body)
     except S3Error:

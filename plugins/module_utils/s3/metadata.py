@@ -20,12 +20,12 @@ _VERSIONED, _VERSIONS_SUSPENDED, _OBJECT_LOCK = 0x2, 0x4, 0x20
 
 
 def zone_id(data: bytes) -> str:
-    """RGWNameToId."""
+    """Decode RGWNameToId."""
     return Reader(data).structure(1).text()
 
 
 def zone_places(data: bytes, name: str) -> dict[str, Place]:
-    """RGWZoneParams: where the zone keeps each type of thing."""
+    """Decode from RGWZoneParams where the zone keeps its users, buckets, topics and so on."""
     zone = Reader(data).structure(18)
     buckets, _control, _gc, log, *_others, users = (_place(zone) for __ in range(10))
     places = {"buckets": buckets, "log": log, "users": users}
@@ -41,7 +41,7 @@ def zone_places(data: bytes, name: str) -> dict[str, Place]:
 
 
 def zone_layout(data: bytes) -> dict[str, str]:
-    """RGWZoneParams: `POOL:NAMESPACE` of the `metadata`, and of each part of each placement."""
+    """Decode from RGWZoneParams the `POOL:NAMESPACE` of the metadata and of each placement."""
     zone = Reader(data).structure(18)
     layout = {"metadata": ":".join(_place(zone))}
     zone.skip(structures=11)  # nine pools, name, system key
@@ -51,13 +51,15 @@ def zone_layout(data: bytes) -> dict[str, str]:
 
 
 def _placement(outer: Reader) -> dict[str, str]:
-    """RGWZonePlacementInfo."""
+    """Decode RGWZonePlacementInfo."""
     placement = outer.structure(8)
     index, _standard, extra = placement.text(), placement.text(), placement.text()
     placement.number("I")  # type of the index
     placement.skip(texts=1)  # compression
     classes = placement.structure(1).mapping(lambda entry: entry.structure(1))
-    pools = {f"class {name}": ":".join(_place(one)) for name, one in classes.items() if one.flag()}
+    pools = {
+        f"class {name}": ":".join(_place(entry)) for name, entry in classes.items() if entry.flag()
+    }
     return {"index": index, "uploads": extra, **pools}
 
 
@@ -67,7 +69,7 @@ def _place(outer: Reader) -> Place:
 
 
 def user(data: bytes) -> dict[str, Any]:
-    """RGWUID and RGWUserInfo. `keys` has the secret of each active access key: never show it."""
+    """Decode RGWUID and RGWUserInfo. `keys` has the secret of each active key: never show it."""
     outer = Reader(data)
     outer.skip(texts=1)
     info = outer.structure(23)
@@ -121,21 +123,21 @@ def _quota(outer: Reader) -> dict[str, int]:
 
 
 def account(data: bytes) -> dict[str, Any]:
-    """RGWAccountInfo."""
+    """Decode RGWAccountInfo."""
     info = Reader(data).structure(2)
     info.skip(texts=2)  # id, tenant
     return {"name": info.text()}
 
 
 def bucket_ids(data: bytes) -> tuple[str, str]:
-    """RGWBucketEntryPoint: the bucket's marker, and the id of its present instance."""
+    """Decode RGWBucketEntryPoint into the bucket's marker and the id of its present instance."""
     names = Reader(data).structure(10).structure(10)
     names.skip(texts=1)
     return names.text(), names.text()
 
 
 def bucket(data: bytes) -> dict[str, Any]:
-    """RGWBucketInfo. `owner` is empty if an account owns the bucket."""
+    """Decode RGWBucketInfo. `owner` is empty if an account owns the bucket."""
     info = Reader(data).structure(24)
     info.skip(structures=1)  # names
     owner = info.text()
@@ -153,7 +155,7 @@ def bucket(data: bytes) -> dict[str, Any]:
 
 
 def _retention(info: Reader) -> str:
-    """The rest of RGWBucketInfo after its quota, up to the DefaultRetention in RGWObjectLock."""
+    """Decode RGWBucketInfo from after its quota, and return RGWObjectLock's DefaultRetention."""
     info.flag()  # requester pays
     info.skip(texts=1)  # tenant
     info.skip(structures=int(info.flag()))  # website
@@ -172,7 +174,7 @@ def _retention(info: Reader) -> str:
 
 
 def topic(outer: Reader) -> dict[str, Any]:
-    """rgw_pubsub_topic, in the form of `radosgw-admin topic get`. It may have a password."""
+    """Decode rgw_pubsub_topic as `radosgw-admin topic get` shows it. It may have a password."""
     info = outer.structure(4)
     info.skip(structures=1)  # owner
     name, target, _arn, opaque = info.text(), info.structure(7), info.text(), info.text()
@@ -189,13 +191,13 @@ def topic(outer: Reader) -> dict[str, Any]:
 
 
 def topics(data: bytes) -> dict[str, dict[str, Any]]:
-    """rgw_pubsub_topics: all topics in one object, as before Ceph 19."""
+    """Decode rgw_pubsub_topics: all topics in one object, as before Ceph 19."""
     every = Reader(data).structure(2)
     return every.mapping(lambda entry: topic(entry if every.version > 1 else entry.structure(1)))
 
 
 def notifications(data: bytes) -> list[dict[str, Any]]:
-    """rgw_pubsub_bucket_topics."""
+    """Decode rgw_pubsub_bucket_topics."""
     entries = Reader(data).structure(1).mapping(_notification)
     return [
         {**entry, "topic": key.removeprefix(f"{entry['name']}_")} for key, entry in entries.items()

@@ -17,38 +17,38 @@ _DEFAULT_EVENTS = {"s3:ObjectCreated:*", "s3:ObjectRemoved:*"}
 
 
 def configuration(wanted: Mapping[str, Any], topic_arn: str) -> ET.Element:
-    found = ET.Element("TopicConfiguration")
-    events = (("Event", one) for one in wanted["events"])
+    notification = ET.Element("TopicConfiguration")
+    events = (("Event", event) for event in wanted["events"])
     for tag, text in (("Id", wanted["name"]), ("Topic", topic_arn), *events):
-        ET.SubElement(found, tag).text = text
-    filters = ET.SubElement(found, "Filter")
+        ET.SubElement(notification, tag).text = text
+    filters = ET.SubElement(notification, "Filter")
     for option in filter(wanted.get, _FILTERS):
         group = ET.SubElement(filters, _FILTERS[option])
         for rule in wanted[option]:
             element = ET.SubElement(group, "FilterRule")
             ET.SubElement(element, "Name").text = rule["name"]
             ET.SubElement(element, "Value").text = rule["value"]
-    return found
+    return notification
 
 
-def body(one: ET.Element) -> bytes:
+def body(notification: ET.Element) -> bytes:
     """Return the body of the request that adds one notification to a bucket.
 
     Unlike Amazon S3, Ceph keeps the bucket's other notifications.
     """
     root = ET.Element("NotificationConfiguration", xmlns=_NAMESPACE)
-    root.append(one)
+    root.append(notification)
     return ET.tostring(root, encoding="unicode").encode()
 
 
 def find(answer: ET.Element, name: str) -> list[ET.Element]:
     """Find a bucket's notifications with the id `name`. Ceph keeps one for each topic."""
     every = answer.iter("TopicConfiguration")
-    return [one for one in every if one.findtext("Id") == name]
+    return [notification for notification in every if notification.findtext("Id") == name]
 
 
-def topic_of(one: ET.Element) -> str:
-    return (one.findtext("Topic") or "").rpartition(":")[2]
+def topic_of(notification: ET.Element) -> str:
+    return (notification.findtext("Topic") or "").rpartition(":")[2]
 
 
 def differences(wanted: ET.Element, existing: ET.Element) -> list[str]:
@@ -56,13 +56,13 @@ def differences(wanted: ET.Element, existing: ET.Element) -> list[str]:
     return [name for name in ours if ours[name] != theirs[name]]
 
 
-def _settings(one: ET.Element) -> dict[str, object]:
+def _settings(notification: ET.Element) -> dict[str, object]:
     filters = {
         option.replace("_", " "): {
             (rule.findtext("Name"), rule.findtext("Value"))
-            for rule in one.iterfind(f"Filter/{tag}/FilterRule")
+            for rule in notification.iterfind(f"Filter/{tag}/FilterRule")
         }
         for option, tag in _FILTERS.items()
     }
-    events = {event.text or "" for event in one.iter("Event")} or _DEFAULT_EVENTS
-    return {"topic": topic_of(one), "events": events, **filters}
+    events = {event.text or "" for event in notification.iter("Event")} or _DEFAULT_EVENTS
+    return {"topic": topic_of(notification), "events": events, **filters}

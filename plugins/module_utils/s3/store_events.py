@@ -64,10 +64,12 @@ class StoreEvents:
 
         The result may contain a password, so never show it to users.
         """
-        found = self._query_if_exists("topic", "get", f"--topic={name}")
-        if not found:
+        answer = self._query_if_exists("topic", "get", f"--topic={name}")
+        if not answer:
             return None
-        topic: Mapping[str, Any] = found.get("topic", found)  # older releases have it a level down
+        topic: Mapping[str, Any] = answer.get(
+            "topic", answer
+        )  # older releases have it a level down
         self._arns[name] = topic["arn"]
         return topic
 
@@ -90,8 +92,8 @@ class StoreEvents:
 
     def bucket_owner(self, bucket: str) -> str:
         """Return the owner of the bucket, or "" if the bucket does not exist."""
-        found = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
-        return str(found["data"]["owner"]) if found else ""
+        metadata = self._query_if_exists("metadata", "get", f"bucket:{bucket}")
+        return str(metadata["data"]["owner"]) if metadata else ""
 
     def namesakes(self, user: str, bucket: str, name: str) -> list[ET.Element]:
         answer = self._as_user(user).bucket("GET", bucket, {"notification": ""})
@@ -130,6 +132,6 @@ class StoreEvents:
         try:
             return dict(object_stores.query_for_user(self._store, words))
         except HostError as error:
-            if any(one in str(error) for one in _ABSENT):
+            if any(text in str(error) for text in _ABSENT):
                 return None
             raise

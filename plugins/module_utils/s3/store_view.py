@@ -1,6 +1,7 @@
-"""Looks at what our records name in the object stores. The result has no key and no password.
+"""Gathers facts about our users, accounts, buckets and topics in RGW, without keys or passwords.
 
-A thing is None if Ceph lacks it, and left out if it exists and another turn reads its settings.
+An entry is None if Ceph lacks it. It is left out if it exists but is not read this time: a large
+store is read in shares (see `turns`).
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 IN_ONE_TURN = 500
-"""Of how many users of a store a look reads the settings. It is the same for the other kinds."""
+"""How many of a store's users are read in one fact gathering. The same goes for other kinds."""
 SYNC_SECONDS = 300
 """The time that a change of a user gets to come back from the master zone."""
 _UNAVAILABLE_SECONDS = 1.0
@@ -38,7 +39,7 @@ _NAMES = {"realms_names": "realm", "zonegroups_names": "zone group", "zone_names
 
 @dataclass
 class _Recorded:
-    """What our records name in one store."""
+    """The users, buckets and so on that our config-key entries name in one store."""
 
     zone: str = ""
     awaits_sync: bool = False
@@ -140,7 +141,7 @@ def _read_store(
     unread: list[Failure] = []
 
     def read_alone(read: Callable[[str], Raw | None], name: str) -> dict[str, Raw | None]:
-        """What cannot be decoded is left out: it is unknown, like what is not in this turn."""
+        """Read one entry. If it cannot be decoded, leave it out, so that it counts as unknown."""
         try:
             return {name: read(name)}
         except ANY_ERROR as error:
@@ -151,12 +152,15 @@ def _read_store(
 
     def section(title: str, read: Callable[[str], Raw | None]) -> dict[str, Raw | None]:
         names = recorded.names[title]
-        due = turns.due(names, IN_ONE_TURN, thorough=thorough)
-        # If this turn reads them all, the list is needless. It may have millions of other names.
-        gone = names - zone.names(title) if len(due) < len(names) else ()
+        to_read = turns.due(names, IN_ONE_TURN, thorough=thorough)
+        # If all are read now, skip the listing. It may have millions of other names.
+        missing = names - zone.names(title) if len(to_read) < len(names) else ()
         with ThreadPoolExecutor(_AT_ONCE) as threads:
-            parts = threads.map(partial(read_alone, read), due)
-            return {**dict.fromkeys(gone), **{name: part[name] for part in parts for name in part}}
+            parts = threads.map(partial(read_alone, read), to_read)
+            return {
+                **dict.fromkeys(missing),
+                **{name: part[name] for part in parts for name in part},
+            }
 
     try:
         zone = zone_reader.ZoneReader(pools, recorded.zone or store)

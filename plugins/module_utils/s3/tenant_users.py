@@ -18,13 +18,16 @@ KIND = "UserNamespace"
 
 
 def check(user: Mapping[str, Any], present: Mapping[str, Any]) -> None:
-    """A tenant may take over only an ordinary user whose keys it has, as Rook leaves them."""
+    """Raise ForeignError unless a tenant may take over this existing user.
+
+    It must be an ordinary user whose keys are in the tenant's Secret, as Rook leaves them.
+    """
     secret = given_keys.in_secret(user["tenant"], user["proof"])
     pair = secret.get("AccessKey"), secret.get("SecretKey")
-    own = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
+    main_keys = [key for key in present["keys"] if key["user"] == user["name"]]  # not a subuser's
     special = present.get("account_id") or present["op_mask"] != object_users.EVERY
     special = special or any(present.get(flag) in (True, "true") for flag in ("admin", "system"))
-    if special or pair not in given_keys.of_user({"keys": own}).items():
+    if special or pair not in given_keys.of_user({"keys": main_keys}).items():
         raise made_objects.ForeignError("it exists and is somebody else's. Choose another name")
 
 

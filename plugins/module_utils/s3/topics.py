@@ -56,7 +56,7 @@ def creation(name: str, wanted: Mapping[str, str]) -> dict[str, str]:
     This request also replaces the settings of an existing topic.
     """
     parameters = {"Name": name}
-    for number, (key, value) in enumerate((one for one in wanted.items() if one[1]), start=1):
+    for number, (key, value) in enumerate((pair for pair in wanted.items() if pair[1]), start=1):
         parameters[f"Attributes.entry.{number}.key"] = key
         parameters[f"Attributes.entry.{number}.value"] = value
     return parameters
@@ -86,7 +86,9 @@ def without_secrets(existing: Mapping[str, Any]) -> dict[str, str]:
 
 def _present(existing: Mapping[str, Any]) -> dict[str, str]:
     target = existing.get("dest") or {}
-    pairs = (one.partition("=") for one in str(target.get("push_endpoint_args")).split("&"))
+    pairs = (
+        argument.partition("=") for argument in str(target.get("push_endpoint_args")).split("&")
+    )
     return {
         **_DEFAULTS,
         **{name: value for name, __, value in pairs},

@@ -38,7 +38,10 @@ class Pools:
         return {name[len(prefix) :] for name in every or () if name.startswith(prefix)}
 
     def _list(self, place: metadata.Place) -> list[str]:
-        """Python's binding ends a listing at an error as if it were whole. Only the time tells."""
+        """List the objects in a pool's namespace. Raise TimeoutError if the listing was cut off.
+
+        Python's binding ends a listing at an error as if it were whole. Only the delay shows it.
+        """
         limit = float(self._connection.conf_get("rados_osd_op_timeout"))
         names, answered = [], time.monotonic()
         for entry in self._open(place).list_objects():
@@ -48,9 +51,9 @@ class Pools:
             raise TimeoutError(errno.ETIMEDOUT, f"the pool {place[0]} could not be listed")
         return names
 
-    def read(self, place: metadata.Place, name: str, most: int = _USUAL_BYTES) -> bytes | None:
-        data = _unless_missing(lambda: bytes(self._open(place).read(name, most)))
-        return self.read(place, name, most * 16) if data and len(data) == most else data
+    def read(self, place: metadata.Place, name: str, max_bytes: int = _USUAL_BYTES) -> bytes | None:
+        data = _unless_missing(lambda: bytes(self._open(place).read(name, max_bytes)))
+        return self.read(place, name, max_bytes * 16) if data and len(data) == max_bytes else data
 
     def attributes(self, place: metadata.Place, name: str) -> dict[str, bytes]:
         return _unless_missing(lambda: dict(self._open(place).get_xattrs(name))) or {}
@@ -73,7 +76,7 @@ def _unless_missing(read: Callable[[], _Value]) -> _Value | None:
 
 
 class ZoneReader:
-    """Each method for one thing returns None if the zone does not have it."""
+    """Reads one zone's metadata. A method for one user, bucket or the like may return None."""
 
     def __init__(self, pools: Pools, zone: str) -> None:
         named = pools.read(ROOT, f"zone_names.{zone}")
