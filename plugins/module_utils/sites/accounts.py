@@ -27,28 +27,28 @@ def plan(account: Raw, record: made_objects.OwnerMark) -> list[Words]:
 
     Raise ForeignError if the account belongs to somebody else.
     """
-    found, root = _read(account)
-    words = list(_commands(account, found, root))
-    refused = [] if account["take_over"] else [" ".join(one) for one in words]
-    if account["record"] and found:
-        record.claim(exists=True, differences=refused)
+    existing, root = _read(account)
+    commands = list(_commands(account, existing, root))
+    differences = [] if account["take_over"] else [" ".join(command) for command in commands]
+    if account["record"] and existing:
+        record.claim(exists=True, differences=differences)
         if account["root_display_name"] and not record.taken:
-            words += object_users.key_commands(account["root_user"], root)
+            commands += object_users.key_commands(account["root_user"], root)
     elif account["record"]:
         record.write(f"{NEW_MARK}/{account['record'].partition('/')[2]}")
-    return words
+    return commands
 
 
-def _commands(account: Raw, found: Raw | None, root: Raw | None) -> Iterator[Words]:
-    own, uid = f"--account-id={account['id']}", f"--uid={account['root_user']}"
+def _commands(account: Raw, existing: Raw | None, root: Raw | None) -> Iterator[Words]:
+    id_option, uid = f"--account-id={account['id']}", f"--uid={account['root_user']}"
     title = account["display_name"] or account["name"]
-    if not found or found["name"] != title:
-        yield ("account", "modify" if found else "create", own, f"--account-name={title}")
+    if not existing or existing["name"] != title:
+        yield ("account", "modify" if existing else "create", id_option, f"--account-name={title}")
     shown = f"--display-name={account['root_display_name']}"
     if not account["root_display_name"]:
         yield from [("user", "rm", uid)] if root else ()
     elif not root:
-        yield ("user", "create", uid, shown, own, "--account-root")
+        yield ("user", "create", uid, shown, id_option, "--account-root")
     elif root["display_name"] != account["root_display_name"]:
         yield ("user", "modify", uid, shown)
 
@@ -59,30 +59,33 @@ def removal(account: Raw, leaving: Collection[str]) -> list[Words]:
     The root user and the users in `leaving` cause no error. The same Ansible task removes them,
     but in check mode they still exist.
     """
-    found, root = _read(account)
-    own = f"--account-id={account['id']}"
-    for noun in ("bucket", "user") if found else ():
-        answer = user_commands.query(account, (noun, "list", own))
+    existing, root = _read(account)
+    id_option = f"--account-id={account['id']}"
+    for noun in ("bucket", "user") if existing else ():
+        answer = user_commands.query(account, (noun, "list", id_option))
         listed = answer.get("keys", answer.get("buckets")) if isinstance(answer, dict) else answer
-        going = {account["root_user"], *leaving} if noun == "user" else set()
-        if left := [str(one) for one in listed or () if one not in going]:
+        also_removed = {account["root_user"], *leaving} if noun == "user" else set()
+        if left := [str(name) for name in listed or () if name not in also_removed]:
             names = pool_removal.abbreviate_names(left)
             raise NotEmptyError(f"{noun}s: [{names}]")
     words: list[Words] = [("user", "rm", f"--uid={account['root_user']}")] if root else []
-    return [*words, ("account", "rm", own)] if found else words
+    return [*words, ("account", "rm", id_option)] if existing else words
 
 
 def _read(account: Raw) -> tuple[Raw | None, Raw | None]:
     """Read the account and its root user. The result has keys, so never show it."""
-    found = _find(account, ("account", "get", f"--account-id={account['id']}"))
+    existing = _find(account, ("account", "get", f"--account-id={account['id']}"))
     root = _find(account, ("user", "info", f"--uid={account['root_user']}"))
     if root and _account_of(account, root) != account["id"]:
         raise HostError(f"the user {account['root_user']} exists, and is not its root user")
-    return found, root
+    return existing, root
 
 
 def _account_of(account: Raw, root: Raw) -> str:
-    """An older admin API leaves the account out. This zone's own copy of the user has it."""
+    """Return the id of the root user's account.
+
+    An older admin API leaves the account out. Then this zone's own copy of the user is read.
+    """
     if "account_id" not in root:
         root = user_commands.read_user({**account, "name": account["root_user"]})
     if "account_id" not in root:
@@ -95,9 +98,9 @@ def _account_of(account: Raw, root: Raw) -> str:
 
 def _find(account: Raw, words: Words) -> Raw | None:
     try:
-        found: Raw = user_commands.query(account, words)
+        answer: Raw = user_commands.query(account, words)
     except HostError as error:
         if object_users.UNKNOWN in str(error) or ": rc 2: " in str(error):
             return None
         raise
-    return found
+    return answer

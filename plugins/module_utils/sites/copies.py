@@ -40,17 +40,17 @@ class Version:
         return self.id == other.id and (self.etag == other.etag or self.written > other.written)
 
 
-def only_here(own: Iterable[Version], peers: Sequence[Iterable[Version]]) -> Iterator[Version]:
+def only_here(local: Iterable[Version], peers: Sequence[Iterable[Version]]) -> Iterator[Version]:
     """Yield the versions that no peer has. All listings are sorted by name."""
-    missing = iter(own)
+    missing = iter(local)
     for listing in peers:
         missing = _without(missing, iter(listing))
     return missing
 
 
-def _without(own: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Version]:
+def _without(local: Iterator[Version], theirs: Iterator[Version]) -> Iterator[Version]:
     ahead = None
-    for name, versions in groupby(own, attrgetter("name")):
+    for name, versions in groupby(local, attrgetter("name")):
         copies = {}
         while (ahead := ahead or next(theirs, None)) and ahead.name <= name:
             if ahead.name == name:
@@ -78,7 +78,10 @@ def list_here(admin: Admin, bucket: str) -> Iterator[Version]:
 
 
 def _parse_index(entries: Iterable[Mapping[str, Any]]) -> Iterator[Version]:
-    """In the index, Ceph's own entries begin with `_`, and a user's `_` is doubled there."""
+    """Yield the object versions among the entries of a bucket index.
+
+    In the index, Ceph's own entries begin with `_`, and a user's leading `_` is doubled.
+    """
     for entry in entries:
         name, meta = entry["name"], entry["meta"]
         internal = name.startswith("_") and not name.startswith("__")

@@ -1,7 +1,7 @@
 """Reaches the admin API of an object store whose gateways run elsewhere.
 
-Its addresses and keys are stored beside our records, so a user or a claim can be removed when the
-manifest no longer has them.
+Its addresses and keys are stored in the config-key store, so a user or an OBC can be removed when
+the manifest no longer has them.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _TRIAL_SECONDS = 10.0
 
 
 def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]:
-    """Connect to the place of our records: the mons, or a Secret if the cluster is external."""
+    """Connect to our config-key entries: at the mons, or in a Secret if the cluster is external."""
     if namespace := os.environ.get("CEPH_ORCHESTRATOR_RECORDS_IN"):
         return nullcontext(cast("CephClient", RecordSecret(kubernetes_api.Api(namespace))))
     return cluster.connect(parameters)
@@ -42,13 +42,13 @@ def connect(parameters: Mapping[str, Any]) -> AbstractContextManager[CephClient]
 def keep(
     ceph: CephClient, store: Mapping[str, Any], secrets: Mapping[str, Any], *, check: bool
 ) -> None:
-    """Try the new addresses and keys before they replace the old."""
+    """Store the addresses and keys of an external store, after testing that they work."""
     given = {use: given_keys.value(source, "", secrets) for use, source in store["login"].items()}
     trusted = "\n".join(access.CERTIFICATE.findall(given.get("trusted", "")))
-    way = {**given, "trusted": trusted, "urls": store["urls"]}
-    _reach(way)
+    connection = {**given, "trusted": trusted, "urls": store["urls"]}
+    _reach(connection)
     if not check:
-        config_keys.put(ceph, f"{_PREFIX}{store['name']}", way)
+        config_keys.put(ceph, f"{_PREFIX}{store['name']}", connection)
         made_objects.write_record(ceph, EXTERNAL_STORE, store["name"], store["record"])
 
 
@@ -60,16 +60,16 @@ def forget(ceph: CephClient, store: str) -> None:
 @cache
 def gateway(store: str) -> client.Client:
     with connect({"fsid": "", "timeout": cluster.ARGUMENTS["timeout"]["default"]}) as ceph:
-        way = config_keys.get(ceph, f"{_PREFIX}{store}")
-    if not way:
+        connection = config_keys.get(ceph, f"{_PREFIX}{store}")
+    if not connection:
         raise HostError(f"no external RGW of object store {store} has answered yet")
-    return _reach(way)
+    return _reach(connection)
 
 
-def _reach(way: Mapping[str, Any]) -> client.Client:
-    problems, keys = [], Keys(way["access"], way["secret"])
-    for url in way["urls"]:
-        endpoint = replace(master_zone.parse_url(url), trusted=way["trusted"])
+def _reach(connection: Mapping[str, Any]) -> client.Client:
+    problems, keys = [], Keys(connection["access"], connection["secret"])
+    for url in connection["urls"]:
+        endpoint = replace(master_zone.parse_url(url), trusted=connection["trusted"])
         trial = client.Client(endpoint, keys, _TRIAL_SECONDS)
         try:
             trial.bucket("GET", "admin/user", {"list": "", "max-entries": "1"})

@@ -31,8 +31,8 @@ def reach(zone: Mapping[str, Any], keys: Keys, seconds: float) -> Client:
     for endpoint, problem in problems.items():
         if not problem:
             return Client(endpoint, keys)
-    told = ", ".join(f"{problem} at {endpoint.url}" for endpoint, problem in problems.items())
-    raise S3Error(f"zone {zone['name']} {told or 'has no endpoint'}")
+    details = ", ".join(f"{problem} at {endpoint.url}" for endpoint, problem in problems.items())
+    raise S3Error(f"zone {zone['name']} {details or 'has no endpoint'}")
 
 
 def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[str]) -> None:
@@ -55,7 +55,10 @@ def try_endpoints(period: Period, zone: Mapping[str, Any], endpoints: Sequence[s
 
 
 def _problem(gateway: Client, zone: Mapping[str, Any]) -> str:
-    """Ask the gateway for its zone: after a failover, a DNS name often leads to another site."""
+    """Return what is wrong with the gateway, or "" if it serves `zone`.
+
+    After a failover, a DNS name often leads to another site. So the gateway is asked for its zone.
+    """
     try:
         served = json.loads(gateway.bucket("GET", "admin/config", {"type": "zone"}))
         return "" if served["id"] == zone["id"] else f"is replaced by zone {served['name']}"

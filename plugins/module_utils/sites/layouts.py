@@ -27,7 +27,7 @@ def in_zone(zone: Raw, layout: Raw, *, used: bool) -> dict[str, Any]:
     root = str(zone["domain_root"])
     if used and (pools or root.endswith(f":{zone['name']}.meta.root")):
         _refuse_move(root, pools.get("domain_root") or "pools of its own")
-    placements = {one["key"]: one["val"] for one in zone["placement_pools"]}
+    placements = {placement["key"]: placement["val"] for placement in zone["placement_pools"]}
     for name, wanted in (layout.get("placements") or {}).items():
         placements[name] = _placement(placements.get(name, {}) if used else {}, wanted)
     listed = [{"key": name, "val": placements[name]} for name in sorted(placements)]
@@ -58,12 +58,14 @@ def in_group(group: Raw, layout: Raw, zone: str) -> dict[str, Any]:
 
     The default placement is taken from `layout` only if `zone` is the group's master zone.
     """
-    targets = {one["name"]: one for one in group["placement_targets"]}
+    targets = {target["name"]: target for target in group["placement_targets"]}
     for name, wanted in (layout.get("placements") or {}).items():
         target = targets.get(name) or {"name": name, "tags": [], "storage_classes": []}
         classes = sorted({*target["storage_classes"], *wanted["classes"]})
         targets[name] = {**target, "storage_classes": classes}
-    leads = any(one["name"] == zone and one["id"] == group["master_zone"] for one in group["zones"])
-    default = (leads and layout.get("default")) or group["default_placement"]
+    is_master = any(
+        member["name"] == zone and member["id"] == group["master_zone"] for member in group["zones"]
+    )
+    default = (is_master and layout.get("default")) or group["default_placement"]
     listed = [targets[name] for name in sorted(targets)]
     return {**group, "placement_targets": listed, "default_placement": default}

@@ -43,8 +43,8 @@ def reach(urls: Sequence[str], keys: Keys, remedy: str = _REMEDY) -> MasterZone:
         if not (problem := _connection_problem(endpoint)):
             return MasterZone(client.Client(endpoint, keys))
         problems.append(f"{url}: {problem}")
-    told = ", ".join(problems) or "it has no endpoint"
-    raise client.S3Error(f"the master zone does not answer ({told}). {remedy}")
+    details = ", ".join(problems) or "it has no endpoint"
+    raise client.S3Error(f"the master zone does not answer ({details}). {remedy}")
 
 
 def parse_url(url: str) -> client.Endpoint:

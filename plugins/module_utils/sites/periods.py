@@ -16,7 +16,9 @@ if TYPE_CHECKING:
 
 def member(group: Raw | None, zone: str) -> Raw | None:
     """Return the entry of a zone in a zone group."""
-    return next((one for one in (group or {}).get("zones") or () if one["name"] == zone), None)
+    return next(
+        (entry for entry in (group or {}).get("zones") or () if entry["name"] == zone), None
+    )
 
 
 def is_master(group: Raw) -> bool:
@@ -47,10 +49,10 @@ class Period:
 
         Empty if the realm has no master zone.
         """
-        return next((one for one in self.zones if one["id"] == self.raw.get("master_zone")), {})
+        return next((zone for zone in self.zones if zone["id"] == self.raw.get("master_zone")), {})
 
     def group(self, name: str) -> Raw:
-        return next((one for one in self.groups if one["name"] == name), {})
+        return next((group for group in self.groups if group["name"] == name), {})
 
     def is_master(self, zone: str) -> bool:
         return self.master.get("name") == zone
@@ -64,7 +66,7 @@ class Period:
 
         `zone` can be the master of its zone group, or of the whole realm.
         """
-        group = next((one for one in self.groups if member(one, zone)), {})
-        leads = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
-        zones = self.zones if self.is_master(zone) else group["zones"] if leads else ()
-        return [str(one["name"]) for one in zones if one["name"] != zone]
+        group = next((candidate for candidate in self.groups if member(candidate, zone)), {})
+        is_group_master = (member(group, zone) or {}).get("id", "") == group.get("master_zone")
+        zones = self.zones if self.is_master(zone) else group["zones"] if is_group_master else ()
+        return [str(other["name"]) for other in zones if other["name"] != zone]

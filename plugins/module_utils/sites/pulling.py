@@ -29,8 +29,8 @@ _POLL_SECONDS = 0.05
 def fetch_realm(master: MasterZone, name: str) -> dict[str, Any]:
     where = master.gateway.endpoint.url
     try:
-        found = json.loads(master.request("GET", "realm", {"name": name}))
-        return {key: found[key] for key in (*found, "id", "current_period")}
+        realm = json.loads(master.request("GET", "realm", {"name": name}))
+        return {key: realm[key] for key in (*realm, "id", "current_period")}
     except S3Error as error:
         if error.status == HTTPStatus.NOT_FOUND:
             raise HostError(

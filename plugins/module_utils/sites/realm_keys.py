@@ -46,7 +46,7 @@ def in_use(admin: Admin) -> Keys | None:
     """Return the keys that the realm uses: the system key of its first zone in this cluster."""
     local = admin.names("zone")
     for group in Period(admin.find("period", "get") or {}).groups if local else ():
-        for name in (one["name"] for one in group["zones"] if one["name"] in local):
+        for name in (zone["name"] for zone in group["zones"] if zone["name"] in local):
             if keys := parse(admin.at(group["name"], name).query("zone", "get").get("system_key")):
                 return keys
     return None
@@ -68,10 +68,12 @@ def current(client: CephClient, admin: Admin) -> Keys | None:
 def by_realm(client: CephClient, realms: Sequence[str]) -> dict[str, dict[str, str]]:
     """Map the name of each realm to its keys. Skip realms whose keys are not stored in the mons."""
     try:
-        found = {name: current(client, Admin(name)) for name in realms if stored(client, name)}
+        keys_by_realm = {
+            name: current(client, Admin(name)) for name in realms if stored(client, name)
+        }
     except HostError as error:
         raise CephError(errno.EIO, str(error)) from error
-    return {name: as_document(keys) for name, keys in found.items() if keys}
+    return {name: as_document(keys) for name, keys in keys_by_realm.items() if keys}
 
 
 def store(client: CephClient, admin: Admin, keys: Keys) -> None:
@@ -88,20 +90,20 @@ def forget(client: CephClient, realm: str) -> None:
 def ensure_system_user(admin: Admin, keys: Keys) -> None:
     """Give the realm's system user these keys. Its older keys stay, because peers may use them."""
     uid = f"{admin.realm}-system-user"
-    found = admin.find("metadata", "get", f"user:{uid}")
-    older = list(found["data"]["keys"]) if found else []
+    user = admin.find("metadata", "get", f"user:{uid}")
+    older = list(user["data"]["keys"]) if user else []
     if keys in map(parse, older) or (
-        not found and has_owner(admin, admin.query("zone", "get"), keys)
+        not user and has_owner(admin, admin.query("zone", "get"), keys)
     ):
         return
-    if not found:
+    if not user:
         admin.change("user", "create", f"--uid={uid}", f"--display-name={uid}", "--system")
         if admin.check:
             return
-        found = admin.query("metadata", "get", f"user:{uid}")
-    kept = [one for one in older if one["access_key"] != keys.access]
-    data = {**found["data"], "keys": [*kept, {"user": uid, **as_document(keys)}]}
-    admin.change("metadata", "put", f"user:{uid}", document={**found, "data": data})
+        user = admin.query("metadata", "get", f"user:{uid}")
+    kept = [key for key in older if key["access_key"] != keys.access]
+    data = {**user["data"], "keys": [*kept, {"user": uid, **as_document(keys)}]}
+    admin.change("metadata", "put", f"user:{uid}", document={**user, "data": data})
 
 
 def has_owner(admin: Admin, zone: Mapping[str, Any], keys: Keys) -> bool:

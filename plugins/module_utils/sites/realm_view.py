@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     Raw = Mapping[str, Any]
 
 _AT_ONCE = 4
-_ODD = (KeyError, TypeError, ValueError, AttributeError)
+_MALFORMED_ANSWER = (KeyError, TypeError, ValueError, AttributeError)
 
 
 def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float) -> dict[str, Any]:
@@ -33,7 +33,7 @@ def query(client: CephClient, records: Raw, osd_map: Raw | None, seconds: float)
         names = [name for kind, __, name in made if kind == REALM]
         pools = {pool["pool_name"] for pool in (osd_map or {})["pools"]}
         keys = {name: realm_keys.stored(client, name) for name in names}
-    except (CephError, *_ODD):
+    except (CephError, *_MALFORMED_ANSWER):
         return {}
     if RGW_ROOT_POOL not in pools:
         return {}  # radosgw-admin would create it

@@ -1,4 +1,4 @@
-"""Creates or pulls a realm, and creates its zone groups."""
+"""Creates an RGW realm or pulls it from its master zone, and creates its zone groups."""
 
 from __future__ import annotations
 
@@ -16,41 +16,60 @@ if TYPE_CHECKING:
     from .records import Records
 
 _EPOCH_OF_FIRST_MASTER = 2
+"""The realm's epoch once it has its first master zone. Each change of the master raises it."""
 
 
 def ensure_realm(
     admin: Admin, records: Records, entry: Mapping[str, Any], given: Keys | None
 ) -> None:
-    """Create or pull the realm, and store its keys. `given` are the keys that the user chose."""
-    work, found = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
-    if not found and work.was_finished and restoring.realm(admin, records.groups_of(admin.realm)):
-        found = admin.find("realm", "get")
-    used = realm_keys.in_use(admin) if found else None
-    keys = given or used or realm_keys.stored(records.client, admin.realm)
-    promoted = entry["pull"] and found and work.was_finished and _was_promoted(admin)
-    master = None if promoted else _master_to_pull(entry, keys, found)
-    default = entry["default"] and not (found and _is_default(admin, found))
-    differences = {"other keys": used and keys != used, "the default realm": default}
-    work.claim(exists=bool(found), differences=[text for text, so in differences.items() if so])
-    if master and (not found or work.unfinished):
+    """Create the realm, or pull it if the manifest has `spec.pull`, and store its keys.
+
+    - `entry`: the realm's settings from the manifest
+    - `given`: the keys that the user chose, if any
+
+    A realm that we had set up and that somebody deleted is restored with its former id. After a
+    failover to this cluster, the former master zone is not contacted.
+    """
+    recorder, existing = SiteRecorder(records, REALM, entry), admin.find("realm", "get")
+    if (
+        not existing
+        and recorder.was_finished
+        and restoring.realm(admin, records.groups_of(admin.realm))
+    ):
+        existing = admin.find("realm", "get")
+    keys_in_use = realm_keys.in_use(admin) if existing else None
+    keys = given or keys_in_use or realm_keys.stored(records.client, admin.realm)
+    is_promoted = entry["pull"] and existing and recorder.was_finished and _was_promoted(admin)
+    # After a failover to this cluster, the master at `spec.pull` may be gone for good.
+    master = None if is_promoted else _master_to_pull(entry, keys, existing)
+    must_become_default = entry["default"] and not (existing and _is_default(admin, existing))
+    differences = {
+        "other keys": keys_in_use and keys != keys_in_use,
+        "the default realm": must_become_default,
+    }
+    recorder.claim(
+        exists=bool(existing),
+        differences=[text for text, differs in differences.items() if differs],
+    )
+    if master and (not existing or recorder.unfinished):
         pulling.pull(admin, master)
-    elif not found:
+    elif not existing:
         admin.change("realm", "create")
-    if default:
+    if must_become_default:
         admin.change("realm", "default")
     realm_keys.store(records.client, admin, keys or realm_keys.generate())
-    work.finish()
+    recorder.finish()
 
 
 def _was_promoted(admin: Admin) -> bool:
-    """Return whether a zone of this cluster has replaced the master, which may be gone for good."""
+    """Return whether a zone of this cluster has replaced the realm's first master zone."""
     period = periods.Period(admin.query("period", "get"))
-    replaced = period.raw["realm_epoch"] > _EPOCH_OF_FIRST_MASTER
-    return bool(replaced) and period.master.get("name") in admin.names("zone")
+    master_changed = period.raw["realm_epoch"] > _EPOCH_OF_FIRST_MASTER
+    return bool(master_changed) and period.master.get("name") in admin.names("zone")
 
 
 def _master_to_pull(
-    entry: Mapping[str, Any], keys: Keys | None, local: Mapping[str, Any] | None
+    entry: Mapping[str, Any], keys: Keys | None, existing: Mapping[str, Any] | None
 ) -> master_zone.MasterZone | None:
     """Return a client for the master zone, to pull the realm from there.
 
@@ -63,7 +82,7 @@ def _master_to_pull(
         raise HostError("it cannot be pulled without its keys")
     remedy = "Check host and port in spec.pull.endpoint, and that an RGW runs there"
     master = master_zone.reach([entry["pull"]], keys, remedy)
-    if pulling.fetch_realm(master, entry["name"])["id"] != (local or {}).get("id") and local:
+    if pulling.fetch_realm(master, entry["name"])["id"] != (existing or {}).get("id") and existing:
         raise HostError(
             f"this cluster has another realm of this name than {entry['pull']} has. Remove "
             "spec.pull, or delete the realm here first"
@@ -76,24 +95,28 @@ def _is_default(admin: Admin, realm: Mapping[str, Any]) -> bool:
 
 
 def ensure_group(admin: Admin, records: Records, entry: Mapping[str, Any]) -> None:
-    """Create the zone group if it is missing. A realm's first zone group becomes its master."""
+    """Create the zone group if it is missing. A realm's first zone group becomes its master.
+
+    A zone group that we had set up and that somebody deleted is restored from the period.
+    """
     realm = admin.find("realm", "get")
     if not realm and admin.check:
         return admin.note("zonegroup", "create")
     if not realm:
         raise HostError(f"its realm {admin.realm} is not there")
-    work, found = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
-    if not found and work.was_finished and restoring.group(admin):
-        found = admin.find("zonegroup", "get")
-    if found and found["realm_id"] != realm["id"]:
+    recorder, existing = SiteRecorder(records, GROUP, entry), admin.find("zonegroup", "get")
+    if not existing and recorder.was_finished and restoring.group(admin):
+        existing = admin.find("zonegroup", "get")
+    if existing and existing["realm_id"] != realm["id"]:
         raise HostError(f"a zone group of this name exists outside the realm {admin.realm}")
+    # Pulling a realm also brings its zone groups. These must not count as somebody else's.
     came_with_realm = records.is_ours(REALM, admin.realm)
-    if not (found and came_with_realm):
-        work.claim(exists=bool(found))
-    if not found:
-        first = not any(map(periods.is_master, groups_of(admin, realm["id"])))
-        admin.change("zonegroup", "create", *(["--master"] if first else []))
-    return work.finish()
+    if not (existing and came_with_realm):
+        recorder.claim(exists=bool(existing))
+    if not existing:
+        is_first = not any(map(periods.is_master, groups_of(admin, realm["id"])))
+        admin.change("zonegroup", "create", *(["--master"] if is_first else []))
+    return recorder.finish()
 
 
 def groups_of(admin: Admin, realm_id: str) -> Iterator[Mapping[str, Any]]:

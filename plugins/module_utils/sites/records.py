@@ -56,10 +56,10 @@ class Records:
         return self._children(GROUP, realm)
 
     def _children(self, kind: str, parent: str) -> list[str]:
-        found = made_objects.parse_records(made_objects.dump_records(self.client))
+        entries = made_objects.parse_records(made_objects.dump_records(self.client))
         return [
             key.partition("/")[2]
-            for key, text in found.items()
+            for key, text in entries.items()
             if key.startswith(f"{kind}/") and text.endswith(f"/{parent}-{self.root}")
         ]
 

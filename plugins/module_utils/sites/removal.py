@@ -27,7 +27,7 @@ _OUR_OWNERS = (f"{REALM}=", "CephObjectStore=")
 
 def read_pools(client: CephClient) -> dict[str, Raw]:
     rules = client.command("osd crush rule dump")
-    return {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
+    return {pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})}
 
 
 def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets: bool) -> None:
@@ -42,7 +42,7 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
             f"{admin.zone} is the master of the zones {', '.join(others)}. Promote one of "
             "them, or delete them first"
         )
-    members = [one["name"] for one in period.group(admin.zonegroup).get("zones") or ()]
+    members = [zone["name"] for zone in period.group(admin.zonegroup).get("zones") or ()]
     alone = members == [admin.zone] or not period.zones
     if buckets and alone and (left := _buckets(admin, existing_pools)):
         raise NotEmptyError(f"buckets: [{pool_removal.abbreviate_names(left)}]")
@@ -51,21 +51,23 @@ def refuse_if_needed(admin: Admin, existing_pools: Mapping[str, Raw], *, buckets
 def _buckets(admin: Admin, existing_pools: Mapping[str, Raw]) -> list[str]:
     root = (admin.find("zone", "get") or {}).get("domain_root", f"{admin.zone}.rgw.meta:root")
     pool, __, namespace = root.partition(":")
-    there = pool in existing_pools
-    return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if there else []
+    has_pool = pool in existing_pools
+    return sorted(object_store_removal.buckets_from_rados(pool, namespace)) if has_pool else []
 
 
 def remove_zone(admin: Admin, records: Records, entry: Raw) -> None:
     """Take the zone out of the period, delete it, and then delete the given pools."""
-    there = read_pools(records.client)
-    refuse_if_needed(admin, there, buckets=False)
+    existing_pools = read_pools(records.client)
+    refuse_if_needed(admin, existing_pools, buckets=False)
     if entry["pools"]:
         given_up = set(entry["lose_buckets"])
-        losses.refuse(admin, [name for name in _buckets(admin, there) if name not in given_up])
+        losses.refuse(
+            admin, [name for name in _buckets(admin, existing_pools) if name not in given_up]
+        )
     if zone := admin.find("zone", "get"):
         _leave(admin, zone)
         admin.change("zone", "delete")
-    _remove_pools(admin, records.client, entry["pools"], there)
+    _remove_pools(admin, records.client, entry["pools"], existing_pools)
     records.forget(ZONE, admin.zone)
 
 
@@ -119,7 +121,7 @@ def remove_group(admin: Admin, records: Records, leaving: Collection[str]) -> No
     group = admin.find("zonegroup", "get")
     if group:
         _refuse_local_zones(admin, [group], leaving)
-        if not {one["name"] for one in group["zones"]} - set(leaving):
+        if not {zone["name"] for zone in group["zones"]} - set(leaving):
             admin.change("zonegroup", "delete")
     records.forget(GROUP, admin.zonegroup)
 
@@ -131,8 +133,8 @@ def _refuse_local_zones(admin: Admin, groups: Collection[Raw], leaving: Collecti
     interrupted removal can leave a zone listed only there.
     """
     period, local = Period(admin.find("period", "get") or {}), set(admin.names("zone"))
-    both = (*groups, *(period.group(one["name"]) for one in groups))
-    members = {one["name"] for group in both for one in group.get("zones") or ()}
+    both = (*groups, *(period.group(group["name"]) for group in groups))
+    members = {zone["name"] for group in both for zone in group.get("zones") or ()}
     if names := sorted((members & local) - set(leaving)):
         raise HostError(f"it has the zones {', '.join(names)} in this cluster. Delete them first")
 
@@ -153,9 +155,11 @@ def remove_realm(admin: Admin, records: Records, leaving: Collection[str]) -> No
 
 def _remove_unused_root(admin: Admin, client: CephClient) -> None:
     """Delete the pool `.rgw.root` if we created it and no object store uses it any more."""
-    there, root = read_pools(client), RGW_ROOT_POOL
-    owner = str(there[root].get("owner") or "")
+    existing_pools, root = read_pools(client), RGW_ROOT_POOL
+    owner = str(existing_pools[root].get("owner") or "")
     ours = owner.startswith(_OUR_OWNERS) and "taken" not in owner.split("=")[2:]
-    alone = [name for name, pool in there.items() if "rgw" in pool["applications"]] == [root]
+    alone = [name for name, pool in existing_pools.items() if "rgw" in pool["applications"]] == [
+        root
+    ]
     if ours and alone and not any(map(admin.names, ("realm", "zonegroup", "zone"))):
-        _remove_pools(admin, client, [root], there)
+        _remove_pools(admin, client, [root], existing_pools)

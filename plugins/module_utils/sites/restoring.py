@@ -19,15 +19,18 @@ if TYPE_CHECKING:
 
 
 def realm(admin: Admin, groups: Sequence[str]) -> bool:
-    """`groups` are the realm's zone groups. A period has only the id of its realm, not the name."""
+    """Restore the realm from its newest period. Return whether there was one.
+
+    A period has only its realm's id, not the name. So the id is read from the zone `groups`.
+    """
     cluster = replace(admin, realm="")
     ids = {(cluster.at(name).find("zonegroup", "get") or {}).get("realm_id") for name in groups}
     committed = (name for name in cluster.names("period") if not name.endswith(":staging"))
     stored = (cluster.find("period", "get", f"--period={name}") for name in committed)
-    own = [period for period in stored if period and period["realm_id"] in ids]
-    if not own:
+    realm_periods = [period for period in stored if period and period["realm_id"] in ids]
+    if not realm_periods:
         return False
-    period = max(own, key=lambda period: period["realm_epoch"])
+    period = max(realm_periods, key=lambda period: period["realm_epoch"])
     current = {"current_period": period["id"], "epoch": period["realm_epoch"]}
     document = {"id": period["realm_id"], "name": admin.realm, **current}
     pulling.install(admin, document, json.dumps(period).encode())
@@ -43,7 +46,10 @@ def group(admin: Admin) -> bool:
 
 
 def zone(admin: Admin) -> bool:
-    """The zone gets Ceph's usual pools and no keys. The caller must set both."""
+    """Restore the zone with its former id. Return whether the period has it.
+
+    The zone gets Ceph's default pools and no keys. The caller must set both.
+    """
     committed = periods.Period(admin.query("period", "get")).group(admin.zonegroup)
     member = periods.member(committed, admin.zone)
     if member:

@@ -38,18 +38,20 @@ def describe(admin: Admin, period: periods.Period, keys: Keys) -> list[dict[str,
     zones[admin.zone] = periods.member(period.group(admin.zonegroup), admin.zone) or {}
     with ThreadPoolExecutor(len(zones)) as threads:
         answers = dict(zip(zones, threads.map(lambda zone: _probe(zone, keys), zones.values())))
-    own = answers.pop(admin.zone)
-    silent = [
+    local_gateway = answers.pop(admin.zone)
+    unreachable = [
         {
             "zone": name,
             "state": "unreachable",
             "error": answer,
-            "copied_until": "" if isinstance(own, str) else _last_change(own, zones[name]),
+            "copied_until": ""
+            if isinstance(local_gateway, str)
+            else _last_change(local_gateway, zones[name]),
         }
         for name, answer in answers.items()
         if isinstance(answer, str)
     ]
-    return silent or _ask_ceph(admin, [(zone["name"], metadata) for zone, metadata in sources])
+    return unreachable or _ask_ceph(admin, [(zone["name"], metadata) for zone, metadata in sources])
 
 
 def _probe(zone: Raw, keys: Keys) -> Client | str:
@@ -60,11 +62,11 @@ def _probe(zone: Raw, keys: Keys) -> Client | str:
         return str(error)
 
 
-def _last_change(own: Client, source: Raw) -> str:
+def _last_change(local_gateway: Client, source: Raw) -> str:
     """Ask our gateway for the time of the last change that it got from a zone, or return ""."""
     query = {"type": "data", "status": "", "source-zone": source["id"]}
     try:
-        shards = json.loads(own.bucket("GET", "admin/log", query))["markers"]
+        shards = json.loads(local_gateway.bucket("GET", "admin/log", query))["markers"]
         newest = max(str(shard["val"]["timestamp"]) for shard in shards)
     except (HostError, KeyError, TypeError, ValueError):
         return ""

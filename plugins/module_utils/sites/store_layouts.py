@@ -19,15 +19,18 @@ if TYPE_CHECKING:
 def ensure(
     admin: Admin, records: Records, store: Mapping[str, Any], pools: Collection[str]
 ) -> None:
-    """The zone gets its pools before the first commit, which would create Ceph's default pools."""
-    found, layout = object_stores.observe(admin.zone), store["layout"]
-    work = SiteRecorder(records, STORE_LAYOUT, store)
-    work.claim(exists=admin.zone in found.realms or work.was_finished)
-    due = list(object_stores.commands(store, found))
-    for words in (words for words in due if words != object_stores.COMMIT):
+    """Create or update the store's realm, zone group and zone, with the shared pools.
+
+    The zone gets its pools before the first commit, which would create Ceph's default pools.
+    """
+    existing, layout = object_stores.observe(admin.zone), store["layout"]
+    recorder = SiteRecorder(records, STORE_LAYOUT, store)
+    recorder.claim(exists=admin.zone in existing.realms or recorder.was_finished)
+    commands = list(object_stores.commands(store, existing))
+    for words in (words for words in commands if words != object_stores.COMMIT):
         restores = words == object_stores.RESTORE_GROUP
-        admin.change(*words, document=found.committed if restores else None)
-    if due and admin.check:
+        admin.change(*words, document=existing.committed if restores else None)
+    if commands and admin.check:
         return
     zone, group = admin.query("zone", "get"), admin.query("zonegroup", "get")
     used = zone["domain_root"].partition(":")[0] in pools
@@ -35,9 +38,9 @@ def ensure(
         "zone": layouts.in_zone(zone, layout, used=used),
         "zonegroup": layouts.in_group(group, layout, admin.zone),
     }
-    if due or work.unfinished or wanted != {"zone": zone, "zonegroup": group}:
-        work.begin()
+    if commands or recorder.unfinished or wanted != {"zone": zone, "zonegroup": group}:
+        recorder.begin()
         for noun, document in wanted.items():
             admin.change(noun, "set", document=document)
         admin.change(*object_stores.COMMIT)
-    work.finish()
+    recorder.finish()

@@ -35,7 +35,7 @@ def keep(client: CephClient, parameters: Mapping[str, Any], *, check: bool) -> l
             for kind in (ZONE_STORE, object_users.SENT_TO_MASTER):
                 made_objects.delete_record(client, kind, name)
     wanted, removed = (
-        [one for one in parameters[key] if one["zone"]] for key in ("stores", "removed")
+        [store for store in parameters[key] if store["zone"]] for key in ("stores", "removed")
     )
     pools = removal.read_pools(client) if wanted or removed else {}
     if RGW_ROOT_POOL not in pools:

@@ -26,11 +26,11 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
     group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if admin.check and not (group and zone):
         return admin.note("zone", "create")
-    work = SiteRecorder(records, ZONE, entry)
-    if not zone and work.was_finished and _restore(admin, records, entry, given):
+    recorder = SiteRecorder(records, ZONE, entry)
+    if not zone and recorder.was_finished and _restore(admin, records, entry, given):
         group, zone = admin.find("zonegroup", "get"), admin.find("zone", "get")
     if not zone:
-        work.begin()  # its pools are there, and a deletion finds them only with a record
+        recorder.begin()  # its pools exist, and a deletion finds them only through our marker
     if not group:
         raise HostError(f"its zone group {admin.zonegroup} is not there")
     period = Period(admin.query("period", "get"))
@@ -41,17 +41,17 @@ def ensure_zone(admin: Admin, records: Records, entry: Raw, given: Keys | None) 
         raise HostError(f"its realm {admin.realm} has no keys")
     differences = list(_differences(entry, zone or {}, period.group(admin.zonegroup), keys))
     if zone:
-        work.claim(exists=True, differences=differences)
+        recorder.claim(exists=True, differences=differences)
     if zone and entry["try_endpoints"]:
         gateways.try_endpoints(period, zone, entry["endpoints"])
     if zone and period.is_master(admin.zone):
         realm_keys.ensure_system_user(admin, keys)  # before the zone signs with new keys
-    if differences or work.unfinished:
+    if differences or recorder.unfinished:
         # If the master refuses, nothing has begun, so the earlier manifest needs no master.
         group = _newest_group(admin, entry, zone, group, period, keys)
-        work.begin()
+        recorder.begin()
         _apply(admin, entry, zone, group, period, keys)
-    return work.finish()
+    return recorder.finish()
 
 
 def _restore(admin: Admin, records: Records, entry: Raw, given: Keys | None) -> bool:
@@ -69,7 +69,7 @@ def has_joined(admin: Admin) -> bool:
     """
     zone = admin.find("zone", "get") or {}
     return any(
-        one["id"] == zone.get("id") for one in Period(admin.find("period", "get") or {}).zones
+        member["id"] == zone.get("id") for member in Period(admin.find("period", "get") or {}).zones
     )
 
 
@@ -119,7 +119,7 @@ def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
     admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
 ) -> Raw:
     """Return the zone group as the master zone has it."""
-    if period.master and not _leads_realm(admin, group):
+    if period.master and not _is_realm_master(admin, group):
         refresh(admin, period, keys, entry["pull"])
         group = admin.query("zonegroup", "get")
         _refuse_other_place(admin, period, zone, group)
@@ -129,15 +129,15 @@ def _newest_group(  # noqa: PLR0913, PLR0917 - as for _apply
 def _apply(  # noqa: PLR0913, PLR0917 - what was read, so that nothing is read twice
     admin: Admin, entry: Raw, zone: Raw | None, group: Raw, period: Period, keys: Keys
 ) -> None:
-    leads = _leads_realm(admin, group)
+    is_master = _is_realm_master(admin, group)
     _join(admin, group, entry["endpoints"], exists=bool(zone))
-    used = any(one["id"] == (zone or {}).get("id") for one in period.zones)
+    used = any(member["id"] == (zone or {}).get("id") for member in period.zones)
     _configure(admin, entry["layout"], keys, used=used)
     # The new zone may replace the realm's only zone, which was deleted. Then we force the commit.
     # Otherwise Ceph would wait forever for a sync with the deleted zone.
-    replaces = leads and len(period.zones) == 1 and len(group["zones"]) <= 1
+    replaces = is_master and len(period.zones) == 1 and len(group["zones"]) <= 1
     admin.change("period", "update", "--commit", *(["--yes-i-really-mean-it"] if replaces else []))
-    if leads:
+    if is_master:
         realm_keys.ensure_system_user(admin, keys)
 
 
@@ -158,14 +158,14 @@ def _configure(admin: Admin, layout: Raw, keys: Keys, *, used: bool) -> None:
         admin.change("zonegroup", "set", document=wanted)
 
 
-def _leads_group(zone: str, group: Raw) -> bool:
+def _is_group_master(zone: str, group: Raw) -> bool:
     """Return whether the zone is the master of the zone group, or becomes its master."""
     known = periods.member(group, zone) or {}
     return not group["zones"] or group["master_zone"] == known.get("id")
 
 
-def _leads_realm(admin: Admin, group: Raw) -> bool:
-    return periods.is_master(group) and _leads_group(admin.zone, group)
+def _is_realm_master(admin: Admin, group: Raw) -> bool:
+    return periods.is_master(group) and _is_group_master(admin.zone, group)
 
 
 def refresh(admin: Admin, period: Period, keys: Keys, other_url: str = "") -> None:
@@ -183,12 +183,12 @@ def _join(admin: Admin, group: Raw, endpoints: Sequence[str], *, exists: bool) -
 
     If this zone is the group's master, the zone group gets the same endpoints.
     """
-    known, leads = periods.member(group, admin.zone), _leads_group(admin.zone, group)
-    told = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
+    known, is_master = periods.member(group, admin.zone), _is_group_master(admin.zone, group)
+    endpoint_options = [f"--endpoints={','.join(endpoints)}"] if endpoints else []
     if not known:
         verb = ("zonegroup", "add") if exists else ("zone", "create")
-        admin.change(*verb, *told, *(["--master"] if leads else []))
+        admin.change(*verb, *endpoint_options, *(["--master"] if is_master else []))
     elif _lacks(known, endpoints):
-        admin.change("zone", "modify", *told)
-    if leads and _lacks(group, endpoints):
-        admin.change("zonegroup", "modify", *told)
+        admin.change("zone", "modify", *endpoint_options)
+    if is_master and _lacks(group, endpoints):
+        admin.change("zonegroup", "modify", *endpoint_options)
