@@ -25,7 +25,7 @@ _SECONDS = 5.0
 
 
 class Units:
-    """systemd keeps the daemons alive, be they from packages or containers."""
+    """Finds and controls the systemd units of daemons, whether from packages or containers."""
 
     def unit(self, kind: str, daemon_id: str) -> str:
         return layout.of(kind, daemon_id).unit
@@ -64,11 +64,14 @@ class Programs:
 
     def path_of(self, name: str) -> str:
         folders = (self.root / folder.lstrip("/") for folder in _PATH.split(":"))
-        found = filter(None, (self._in_folder(folder, name) for folder in folders))
-        return next((path for path in found if os.path.realpath(path) != image_view.PROGRAM), "")
+        paths = filter(None, (self._in_folder(folder, name) for folder in folders))
+        return next((path for path in paths if os.path.realpath(path) != image_view.PROGRAM), "")
 
     def _in_folder(self, folder: Path, name: str) -> str | None:
-        """A link in an image, as ceph-osd of Ceph 21 is, may lead nowhere on the host."""
+        """Return the program's path if it is in the folder.
+
+        In an image, a symlink counts even if it leads nowhere on the host, as ceph-osd of Ceph 21.
+        """
         is_link = self.image and (folder / name).is_symlink()
         return str(folder / name) if is_link else shutil.which(name, path=folder)
 
@@ -84,9 +87,9 @@ class Programs:
         script = self.path_of("ceph")
         if script:
             with Path(script).open("rb") as text:
-                found = _NICE.search(text.read(_HEAD))
-            if found:
-                return found.group(1).decode("ascii", "replace")
+                match = _NICE.search(text.read(_HEAD))
+            if match:
+                return match.group(1).decode("ascii", "replace")
         try:
             return "" if self.image else _version_from_binary()
         except (OSError, child.ChildGoneError) as error:
@@ -98,8 +101,8 @@ def _version_from_binary() -> str:
     for program in ("ceph-osd", "ceph-mon", "ceph-mgr"):
         path = shutil.which(program, path=_PATH)
         if path:
-            found = _PRINTED.search(child.run_with_timeout([path, "--version"], _SECONDS)[1])
-            return found.group(1) if found else ""
+            match = _PRINTED.search(child.run_with_timeout([path, "--version"], _SECONDS)[1])
+            return match.group(1) if match else ""
     return ""
 
 

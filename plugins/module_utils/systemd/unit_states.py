@@ -70,8 +70,8 @@ class Unit:
 
     def processes(self) -> list[str]:
         """List the daemon's processes. A container has a cgroup beside that of podman's monitor."""
-        if layout.is_container_unit(self.name) and (own := _in_docker_once().get(self.name)):
-            return own
+        if layout.is_container_unit(self.name) and (pids := _in_docker_once().get(self.name)):
+            return pids
         group = layout.text_of(Path(f"/proc/{self.pid}/cgroup")).strip().rpartition("0::/")[2]
         beside = Path("/sys/fs/cgroup", group).parent.glob("libpod-payload-*/**/cgroup.procs")
         return " ".join(map(layout.text_of, beside)).split() or [self.pid]
@@ -104,7 +104,7 @@ def enabled_names() -> set[str]:
 
 def show(names: Iterable[str]) -> dict[str, Unit]:
     """Return the states of the given units, and of all Ceph units that systemd has loaded."""
-    patterns = [one.unit(daemon_types.ANY) for one in daemon_types.TYPES.values()]
+    patterns = [kind.unit(daemon_types.ANY) for kind in daemon_types.TYPES.values()]
     patterns += [f"ceph-{fsid}@*.service"] if (fsid := layout.fsid()) else []
     return parse(_run_systemctl_show([*sorted(names), *patterns]))
 
@@ -136,7 +136,11 @@ def _parse_properties(block: str) -> dict[str, str]:
 
 def parse(text: str) -> dict[str, Unit]:
     listed = map(_parse_properties, text.split("\n\n"))
-    return {one["Id"]: as_unit(one) for one in listed if layout.parse_unit_name(one.get("Id", ""))}
+    return {
+        values["Id"]: as_unit(values)
+        for values in listed
+        if layout.parse_unit_name(values.get("Id", ""))
+    }
 
 
 def as_unit(values: dict[str, str]) -> Unit:
