@@ -150,11 +150,11 @@ class AnsibleEnvironment:
         retries = self.config.number(
             "ANSIBLE_SSH_RETRIES", ("connection", "retries"), (_SSH, "retries")
         )
-        found = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
+        limits = {"ANSIBLE_SSH_RETRIES": str(MOST_RETRIES)} if retries > MOST_RETRIES else {}
         given = self.config.get("ANSIBLE_SSH_ARGS", (_SSH, "ssh_args"))
         if bounds := self._ssh_limit_options(given):  # ssh takes the first value of an option
-            found["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or SSH_ARGS}"
-        return found
+            limits["ANSIBLE_SSH_ARGS"] = f"{bounds}{given or SSH_ARGS}"
+        return limits
 
     def _ssh_limit_options(self, ssh_args: str) -> str:
         common = self.config.get("ANSIBLE_SSH_COMMON_ARGS", (_SSH, "ssh_common_args"))
@@ -171,10 +171,10 @@ class AnsibleEnvironment:
     def collections(self, own_directory: Path) -> str:
         """Return Ansible's search path for collections, with our own directory first."""
         variable = "ANSIBLE_COLLECTIONS_PATH"
-        said = self.config.get(variable, ("defaults", "collections_path"))
+        configured = self.config.get(variable, ("defaults", "collections_path"))
         start = self.config.start(variable, self.here)
-        theirs = [str(start / config_file.expand_path(one)) for one in said.split(":")]
-        return ":".join((str(own_directory), *(theirs if said else _COLLECTIONS)))
+        user_paths = [str(start / config_file.expand_path(path)) for path in configured.split(":")]
+        return ":".join((str(own_directory), *(user_paths if configured else _COLLECTIONS)))
 
 
 def load_environment(environment: Mapping[str, str]) -> AnsibleEnvironment:

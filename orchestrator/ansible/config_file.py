@@ -56,7 +56,8 @@ class Config:
 def find(environment: Mapping[str, str], working_dir: Path) -> Config:
     """Read the ansible.cfg that Ansible itself would choose. Raises ConfigError if it is broken."""
     path = next(
-        (one for one in _candidate_paths(environment, working_dir) if os.access(one, os.R_OK)), None
+        (path for path in _candidate_paths(environment, working_dir) if os.access(path, os.R_OK)),
+        None,
     )
     return Config(path, environment, _read_options(path, working_dir) if path else {})
 

@@ -1,7 +1,7 @@
-"""Starts Ansible for a command's first look while the command still loads and reads its manifest.
+"""Starts Ansible for the first fact gathering while a command still loads and reads its manifest.
 
-Each of the two takes about a second. Ansible stops before its first task until the command asks
-for this very look, so bad input still touches no host.
+Each of the two takes about a second. Ansible waits before its first task until the command asks
+for the same facts, so bad input still touches no host.
 """
 
 import os
@@ -21,8 +21,8 @@ from orchestrator.ansible.launching import holding
 class HeadStart(Launch):
     """A launch whose process starts with the first `with` statement, and ends with it."""
 
-    def __init__(self, setup: Setup, order: Order) -> None:
-        super().__init__(setup, order)
+    def __init__(self, setup: Setup, request: Order) -> None:
+        super().__init__(setup, request)
         self._lock = threading.Lock()
         self._early_events: list[dict[str, Any]] = []
         self._on_event = self._early_events.append
@@ -66,11 +66,11 @@ class HeadStart(Launch):
 
 @contextmanager
 def first_look(inventories: Sequence[Path], *, thorough: bool) -> Iterator[HeadStart | None]:
-    """Yield the look that has started, or None if it cannot. It ends with the block."""
-    order = launch.look_order({"facts_thorough": True} if thorough else {})
+    """Start the fact gathering, and yield it, or None if it cannot start. The block ends it."""
+    request = launch.look_order({"facts_thorough": True} if thorough else {})
     with ExitStack() as stack:
         started = None
         with suppress(OSError, InventoryError):  # the usual start meets it again, and reports it
             if launch.has_launcher():
-                started = stack.enter_context(HeadStart(Setup.of(inventories), order))
+                started = stack.enter_context(HeadStart(Setup.of(inventories), request))
         yield started

@@ -73,7 +73,7 @@ class Order:
 
 
 def look_order(extra: Mapping[str, Any]) -> Order:
-    """Return the order to gather facts from all hosts."""
+    """Return the parameters of the run that gathers facts from all hosts."""
     return Order(
         playbook=LOOK,
         extra=extra,
@@ -254,5 +254,5 @@ def _program_path(name: str) -> str:
 
     The directory of the running Python interpreter takes precedence over PATH.
     """
-    own = Path(sys.executable).parent / name
-    return str(own) if own.exists() else name
+    beside_python = Path(sys.executable).parent / name
+    return str(beside_python) if beside_python.exists() else name

@@ -21,15 +21,17 @@ playbooks also take the lock on the hosts.
 """
 
 
-def hosts_to_lock(found: Variables, facts: Facts) -> tuple[HostName, ...]:
+def hosts_to_lock(variables: Variables, facts: Facts) -> tuple[HostName, ...]:
     """Return the hosts on which a run takes the cluster lock.
 
     The admin host is always included. Usually this is enough, because the lock is also saved in the
     mon store. The mon hosts are added if there is no quorum, or if the run may break the quorum.
     """
-    mons = found.playbook in MAY_LOSE_THE_QUORUM or found.changes_mons or facts.cluster is None
-    admin = HostName(found.extra["ceph_admin_host"])
-    holding = map(HostName, found.extra.get("mon_targets", found.targets))
+    mons = (
+        variables.playbook in MAY_LOSE_THE_QUORUM or variables.changes_mons or facts.cluster is None
+    )
+    admin = HostName(variables.extra["ceph_admin_host"])
+    holding = map(HostName, variables.extra.get("mon_targets", variables.targets))
     return tuple(dict.fromkeys((admin, *(holding if mons else ()))))
 
 
@@ -61,20 +63,22 @@ def add_lock_variables(
 
 
 def _locked_hosts(facts: Facts, owner: Owner) -> tuple[HostName, ...]:
-    return tuple(x for x, host in facts.hosts.items() if host.lock and host.lock.id == owner.id)
+    return tuple(
+        name for name, host in facts.hosts.items() if host.lock and host.lock.id == owner.id
+    )
 
 
 def left_behind(plan: Plan, facts: Facts, owner: Owner) -> Variables | None:
     """Return the variables of a lock that an interrupted run of this owner has left, if any."""
     if not (facts.cluster and plan.admin_host):
         return None
-    if not _locked_hosts(facts, owner) and all(x.id != owner.id for x in facts.cluster.locks):
+    if not _locked_hosts(facts, owner) and all(lock.id != owner.id for lock in facts.cluster.locks):
         return None
     extra = {"ceph_fsid": str(plan.fsid), "ceph_admin_host": str(plan.admin_host)}
     bare = Variables(playbook="unlock.yml", targets=(), hosts={}, extra=extra)
-    found = add_lock_variables(bare, facts, owner, last=True)
-    held = {"lock_renewal_hosts": found.extra["lock_release_hosts"]}
-    return replace(found, extra={**found.extra, **held})
+    variables = add_lock_variables(bare, facts, owner, last=True)
+    locked_hosts = {"lock_renewal_hosts": variables.extra["lock_release_hosts"]}
+    return replace(variables, extra={**variables.extra, **locked_hosts})
 
 
 def merge_locked_hosts(current: Variables, previous: Variables | None) -> Variables:

@@ -63,13 +63,13 @@ class Processes:
         - If the orchestrator is killed, the next orchestrator process stops the run and removes
           the directory.
         """
-        found = self._register_run(token or new_token(run), private)
+        registered = self._register_run(token or new_token(run), private)
         try:
-            yield found
+            yield registered
         except BaseException:
-            found.end()
+            registered.end()
             raise
-        found.forget()
+        registered.forget()
 
     def keep(self, private: Path) -> "Run":
         """Register a long-lived private directory, so that it is removed after a crash.
@@ -80,9 +80,9 @@ class Processes:
 
     def _register_run(self, token: str, private: Path | None = None) -> "Run":
         """Register a run on disk. If the disk is full, the run continues unregistered."""
-        found = Run(self._folder / token)
-        mine = find_process(os.getpid())
-        note = {"boot": _boot_id(), "parent": asdict(mine) if mine else None}
+        run = Run(self._folder / token)
+        this_process = find_process(os.getpid())
+        note = {"boot": _boot_id(), "parent": asdict(this_process) if this_process else None}
         note |= {"private": str(private)} if private else {}
         # Another command would take a folder without its note for abandoned, and remove it.
         hidden = self._folder / f".{token}"
@@ -90,8 +90,8 @@ class Processes:
             make_private_directory(hidden)
             (hidden / "parent.json").write_text(json.dumps(note))
         with suppress(OSError):
-            hidden.rename(found.folder)
-        return found
+            hidden.rename(run.folder)
+        return run
 
     def _runs(self) -> list["Run"]:
         return [Run(path) for path in self._folder.glob("[!.]*") if path.is_dir()]
@@ -130,10 +130,10 @@ class Run:
         return ["/bin/sh", "-c", _NOTE_AND_BECOME, str(self.folder / "main"), *command]
 
     def abandoned(self) -> bool:
-        note = _read_record(self.folder / "parent.json")
+        note = _read_json_object(self.folder / "parent.json")
         parent = note.get("parent") or {}
-        found = find_process(int(parent.get("pid", 0)))
-        return found is None or note.get("boot") != _boot_id() or asdict(found) != parent
+        process = find_process(int(parent.get("pid", 0)))
+        return process is None or note.get("boot") != _boot_id() or asdict(process) != parent
 
     def end(self, *, private: bool = False) -> int:
         """Kill the run's processes and unregister the run. Returns the number of processes.
@@ -158,7 +158,7 @@ class Run:
         The directory is removed only if its name starts with PRIVATE. This protects other
         directories if somebody has edited parent.json.
         """
-        path = Path(str(_read_record(self.folder / "parent.json").get("private", "")))
+        path = Path(str(_read_json_object(self.folder / "parent.json").get("private", "")))
         if path.name.startswith(PRIVATE):
             shutil.rmtree(path, ignore_errors=True)
 
@@ -183,7 +183,7 @@ class Run:
 
         Returns None if the machine has rebooted since the run started.
         """
-        if _read_record(self.folder / "parent.json").get("boot") != _boot_id():
+        if _read_json_object(self.folder / "parent.json").get("boot") != _boot_id():
             return None
         text = _read_bytes_or_empty(self.folder / "main").decode(errors="replace")
         return _parse_proc_stat(text)
@@ -230,12 +230,12 @@ def _boot_id() -> str:
     return _read_bytes_or_empty(BOOT).decode().strip()
 
 
-def _read_record(path: Path) -> Mapping[str, Any]:
+def _read_json_object(path: Path) -> Mapping[str, Any]:
     try:
-        found = json.loads(path.read_text())
+        document = json.loads(path.read_text())
     except (OSError, ValueError):
         return {}
-    return found if isinstance(found, dict) else {}
+    return document if isinstance(document, dict) else {}
 
 
 def _read_bytes_or_empty(path: Path) -> bytes:

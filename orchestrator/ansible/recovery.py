@@ -1,4 +1,4 @@
-"""Runs the look and the steps of a recovery. Each host gets only the secrets that it needs."""
+"""Runs the scan and the steps of a recovery. Each host gets only the secrets that it needs."""
 
 import json
 import os
@@ -40,23 +40,24 @@ class RecoveryRunner:
     def look(self, read: str) -> tuple[dict[HostName, HostScan], Outcome]:
         step = RecoveryStep(StepKind.LOOK, {host: {"read": read} for host in self._hosts})
         outcome = self.run(Recovery(), step)
-        found = TypeAdapter(dict[HostName, HostScan]).validate_python(outcome.recovery)
-        return {host: found[host] for host in self._hosts if host in found}, outcome
+        scans = TypeAdapter(dict[HostName, HostScan]).validate_python(outcome.recovery)
+        return {host: scans[host] for host in self._hosts if host in scans}, outcome
 
     def run(self, plan: Recovery, step: RecoveryStep, owner: Owner | None = None) -> Outcome:
         """Run one step.
 
         With an `owner`, the step takes the lock on the first mon's host, and keeps it.
         """
-        found = self._variables(plan, step)
+        variables = self._variables(plan, step)
         if owner:
-            found = self._locked(found, owner)
+            variables = self._locked(variables, owner)
         with _in_memory({host: self._secrets(step.kind, host) for host in step.hosts}) as path:
             hosts = {
-                name: {**own, "ceph_secret_options": path} for name, own in found.hosts.items()
+                name: {**host_variables, "ceph_secret_options": path}
+                for name, host_variables in variables.hosts.items()
             }
             try:
-                return self.apply(replace(found, hosts=hosts))
+                return self.apply(replace(variables, hosts=hosts))
             finally:
                 if step.kind is StepKind.REBUILD:
                     self.file.unlink(missing_ok=True)
@@ -64,15 +65,17 @@ class RecoveryRunner:
     def unlocking(self, plan: Recovery, owner: Owner) -> Variables:
         return locking.unlock_variables(self._locked(self._variables(plan, plan.steps[0]), owner))
 
-    def _locked(self, found: Variables, owner: Owner) -> Variables:
-        alone = replace(found, extra={**found.extra, "mon_targets": []})
+    def _locked(self, variables: Variables, owner: Owner) -> Variables:
+        alone = replace(variables, extra={**variables.extra, "mon_targets": []})
         return locking.add_lock_variables(
             alone, replace(self.facts, cluster=None), owner, last=False
         )
 
     def _variables(self, plan: Recovery, step: RecoveryStep) -> Variables:
         holders = self._hosts if step.kind is StepKind.REBUILD else []
-        sources = (host for one in plan.steps if one.kind is StepKind.EXPORT for host in one.hosts)
+        sources = (
+            host for other in plan.steps if other.kind is StepKind.EXPORT for host in other.hosts
+        )
         return Variables(
             playbook="recover.yml",
             targets=tuple(step.hosts),
@@ -95,8 +98,8 @@ class RecoveryRunner:
 
     def _secrets(self, kind: StepKind, host: HostName) -> Mapping[str, object]:
         if kind in {StepKind.LOOK, StepKind.EXPORT}:
-            own = {osd.uuid for osd in self.facts.hosts[host].osds_lvm} & self.passphrases.keys()
-            return {"passphrases": {uuid: self.passphrases[uuid] for uuid in own}}
+            uuids = {osd.uuid for osd in self.facts.hosts[host].osds_lvm} & self.passphrases.keys()
+            return {"passphrases": {uuid: self.passphrases[uuid] for uuid in uuids}}
         return {"backup": self.backup} if kind is StepKind.REBUILD else {}
 
 

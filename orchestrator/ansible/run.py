@@ -63,7 +63,7 @@ class Runner:
 
     About once a second, it calls `canceled()` to check for cancellation. If the artifacts of a run
     can't be written, it calls `on_trouble()` with the error message. The first run uses
-    `head_start` if that has the same order.
+    `head_start` if that was started with the same parameters.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -84,10 +84,10 @@ class Runner:
         self._head_start = head_start
         self._overrides: dict[str, Any] = {} if reads_secrets else {"ceph_secrets": {}}
         self._artifacts = artifacts
-        self._neutral: dict[str, dict[str, Any]] = {}
+        self._restored_defaults: dict[str, dict[str, Any]] = {}
         self.variables: dict[str, dict[str, Any]] = {}  # by host, once the inventory is listed
         self._late = LateHosts()
-        self._speaker: HostName | None = None
+        self._reporting_host: HostName | None = None
         self._listing: Listing | None = None
         self._processes = Processes(artifacts.with_name("processes"))
         self._callbacks = Callbacks(on_progress=on_progress, canceled=canceled)
@@ -112,8 +112,9 @@ class Runner:
         variables = listing.get("_meta", {}).get("hostvars", {})
         self.variables = variables
         self._setup = replace(self._setup, keys=self._repaired_ssh_keys(variables))
-        self._neutral = {
-            name: role_defaults.defaults_to_restore(own) for name, own in variables.items()
+        self._restored_defaults = {
+            name: role_defaults.defaults_to_restore(host_variables)
+            for name, host_variables in variables.items()
         }
         try:
             return _parse_inventory_hosts(listing, done.errors)
@@ -140,17 +141,17 @@ class Runner:
             asked["facts_thorough"] = True
         if query.placement_question:
             asked["facts_question"] = query.placement_question
-            told = self._speaker and self._ask_for_ceph_state(self._speaker, asked)
-            if told and (told.canceled or reporting_host(told)):
-                return told
-        order, keys = launch.look_order(asked | self._late.variables()), self._setup.keys
-        outcome = self.run(order)
+            answer = self._reporting_host and self._ask_for_ceph_state(self._reporting_host, asked)
+            if answer and (answer.canceled or reporting_host(answer)):
+                return answer
+        request, keys = launch.look_order(asked | self._late.variables()), self._setup.keys
+        outcome = self.run(request)
         if outcome.unreachable and not outcome.canceled:
             with suppress(InventoryError):  # `members` reports it
                 self._read_inventory()
             hosts = (failure.host for failure in outcome.unreachable)
             if any(self._setup.keys.get(host) != keys.get(host) for host in hosts):
-                outcome = self.run(order)  # now these hosts have a corrected key
+                outcome = self.run(request)  # now these hosts have a corrected key
         self._late.note(outcome)
         return self._ensure_ceph_state(outcome, asked)
 
@@ -162,15 +163,15 @@ class Runner:
         """
         host = fallback_reporting_host(outcome)
         if host and not outcome.canceled:
-            told = self._ask_for_ceph_state(host, extra)
-            outcome = replace(outcome, reports={**outcome.reports, **told.reports})
-        self._speaker = reporting_host(outcome)
+            answer = self._ask_for_ceph_state(host, extra)
+            outcome = replace(outcome, reports={**outcome.reports, **answer.reports})
+        self._reporting_host = reporting_host(outcome)
         return outcome
 
     def _ask_for_ceph_state(self, host: HostName, extra: Mapping[str, Any]) -> Outcome:
         asked = {name: value for name, value in extra.items() if name.startswith("facts_")}
-        order = Order(playbook=LOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1)
-        return self.run(order)
+        request = Order(playbook=LOOK, extra={**asked, "facts_speaks": True}, limit=[host], forks=1)
+        return self.run(request)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step on its hosts.
@@ -206,15 +207,15 @@ class Runner:
         """
         with secret_pipe.open_pipe() as pipe:
             extra = {**variables, "credentials_host": str(host), "credentials_pipe": str(pipe.path)}
-            order = Order(
+            request = Order(
                 playbook="credentials.yml", extra=extra, limit=[host], targets=[host], forks=1
             )
-            return self.run(order), pipe.read()
+            return self.run(request), pipe.read()
 
     def _run_on_step_hosts(
         self, variables: Variables, callbacks: Callbacks, *, check: bool = False
     ) -> Outcome:
-        order = Order(
+        request = Order(
             playbook=variables.playbook,
             extra=variables.extra,
             overlay=inventory.step_inventory(variables),
@@ -223,7 +224,7 @@ class Runner:
             forks=fork_count(variables),
             check=check,
         )
-        return self.run(order, callbacks)
+        return self.run(request, callbacks)
 
     def _renew_lock(self, variables: Variables, ended: Callable[[], bool]) -> tuple[Lock, ...]:
         """Renew the cluster lock once. The renewal is cancelled when `ended()` returns True.
@@ -232,14 +233,14 @@ class Runner:
         has one `Lock` object, which describes the new holder.
         """
         hosts = variables.extra["lock_renewal_hosts"]
-        order = Order(
+        request = Order(
             playbook="lock.yml",
             extra={**variables.extra, "lock_hosts": hosts, "lock_renew": True},
             overlay=inventory.step_inventory(variables),
             limit=hosts,
             forks=FEWEST_FORKS,
         )
-        outcome = self.run(order, silent_callbacks(ended))
+        outcome = self.run(request, silent_callbacks(ended))
         if outcome.ok or outcome.canceled:  # there are many such runs, and nobody reads their files
             shutil.rmtree(self._artifacts / outcome.run, ignore_errors=True)
         return (outcome.holder,) if outcome.holder else ()
@@ -248,30 +249,32 @@ class Runner:
         process = self._launch(order)
         awaited = dict.fromkeys(order.targets, "")
         fold = Fold(run=process.name, playbook=order.playbook, check=order.check, awaited=awaited)
-        kept = Artifacts(self._artifacts / process.name)
+        run_artifacts = Artifacts(self._artifacts / process.name)
         started = time.monotonic()
         try:
-            rc, canceled = self._run_playbook(process, callbacks or self._callbacks, fold, kept)
-            said = kept.output()
+            rc, canceled = self._run_playbook(
+                process, callbacks or self._callbacks, fold, run_artifacts
+            )
+            output = run_artifacts.output()
         except OSError as error:  # `fold` has all events before the error
             rc, canceled = 1, False
-            said = artifacts.write_error_message(private.base_directory(), error)
-        if kept.problem:
-            self._on_trouble(kept.problem)
+            output = artifacts.write_error_message(private.base_directory(), error)
+        if run_artifacts.problem:
+            self._on_trouble(run_artifacts.problem)
         return fold.outcome(
-            rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=said
+            rc=rc, canceled=canceled, seconds=time.monotonic() - started, output=output
         )
 
-    def _launch(self, order: Order) -> Launch:
-        order = replace(
-            order,
-            extra={**order.extra, **self._overrides},
-            overlay=variable_files.add_host_defaults(self._neutral, order.overlay),
+    def _launch(self, request: Order) -> Launch:
+        request = replace(
+            request,
+            extra={**request.extra, **self._overrides},
+            overlay=variable_files.add_host_defaults(self._restored_defaults, request.overlay),
         )
         early, self._head_start = self._head_start, None
-        if early and (early.setup, early.order) == (self._setup, order):
+        if early and (early.setup, early.order) == (self._setup, request):
             return early
-        return Launch(self._setup, order)
+        return Launch(self._setup, request)
 
     def _run_playbook(
         self, process: Launch, callbacks: Callbacks, collector: Fold, run_artifacts: Artifacts
@@ -279,15 +282,15 @@ class Runner:
         """Run a playbook. Returns Ansible's exit code, and whether the run was cancelled."""
         with (
             process,
-            self._processes.noted(process.name, process.folder, process.token) as noted,
-            report_in_background(callbacks.on_progress) as tell,
+            self._processes.noted(process.name, process.folder, process.token) as registered,
+            report_in_background(callbacks.on_progress) as report,
         ):
             artifacts.rotate(self._artifacts, self._processes.at_work())
             run_artifacts.begin(process.command)
-            on_event = _event_handler(collector, run_artifacts, tell)
-            status, code = process.run(noted, on_event, callbacks.canceled)
+            on_event = _event_handler(collector, run_artifacts, report)
+            status, code = process.run(registered, on_event, callbacks.canceled)
             if status == "canceled":
-                noted.end()
+                registered.end()
             run_artifacts.end(status, code)
             if process.order.lists_inventory:
                 self._listing = process.listing()

@@ -15,7 +15,8 @@ def step_variables(step: AdoptionStep) -> dict[str, Any]:
         "adoption_state": "released" if step.releases else "adopted",
         "adoption_intents": {StoredRequests.adoption.key: step.record} if step.record else {},
         "adoption_settings": [
-            {"section": one.section, "name": one.name, "value": one.value} for one in step.settings
+            {"section": setting.section, "name": setting.name, "value": setting.value}
+            for setting in step.settings
         ],
         "adoption_mons_changed": step.mons_changed,
         "adoption_removed_users": list(step.removed_users),
@@ -24,6 +25,6 @@ def step_variables(step: AdoptionStep) -> dict[str, Any]:
 
 def host_variables(step: AdoptionStep) -> dict[HostName, dict[str, Any]]:
     return {
-        one.host: {"adoption_options": one.options, "adoption_running": one.running}
-        for one in step.hosts
+        host.host: {"adoption_options": host.options, "adoption_running": host.running}
+        for host in step.hosts
     }

@@ -42,7 +42,7 @@ All other types are removed by the general role `daemon`.
 def variables_by_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[str, Any]]:  # noqa: PLR0911 - one for each kind of step
     match step:
         case PackageStep():
-            return {host: packages.installation(order) for host, order in step.hosts.items()}
+            return {host: packages.installation(request) for host, request in step.hosts.items()}
         case MonStep():
             return _group_by_host("mon_daemons", _mons(step))
         case AdoptionStep():
@@ -90,13 +90,13 @@ def _location_argument(location: str) -> dict[str, Any]:
 
 
 def _mgrs(step: MgrStep) -> dict[HostName, dict[str, Any]]:
-    found = _group_by_host(
+    variables = _group_by_host(
         "mgr_daemons", [(target.host, _daemon(target)) for target in step.targets]
     )
     for target in step.targets:
         if target.closed_ports:
-            found[target.host].setdefault("mgr_ports", []).extend(target.closed_ports)
-    return found
+            variables[target.host].setdefault("mgr_ports", []).extend(target.closed_ports)
+    return variables
 
 
 def _osds(host: OsdHost) -> dict[str, Any]:
@@ -116,7 +116,7 @@ def _osds(host: OsdHost) -> dict[str, Any]:
 
 
 def _rekeyed_osds(host: OsdHost) -> list[dict[str, Any]]:
-    return [{"id": osd, "restart": in_vain} for osd, in_vain in host.rekeyed.items()]
+    return [{"id": osd, "restart": needs_restart} for osd, needs_restart in host.rekeyed.items()]
 
 
 def _cleanup_variables(host: CleanHost) -> CleanupVariables:
@@ -129,14 +129,14 @@ def _cleanup_variables(host: CleanHost) -> CleanupVariables:
 
 
 def _removal_variables(step: AbsentStep, facts: Facts) -> dict[HostName, dict[str, Any]]:
-    found: dict[HostName, dict[str, Any]] = {}
-    for one in step.daemons:
-        name, entry = _removal_entry(one)
-        found.setdefault(one.host, {}).setdefault(name, []).append(entry)
-    for host, own in found.items():
+    by_host: dict[HostName, dict[str, Any]] = {}
+    for daemon in step.daemons:
+        name, entry = _removal_entry(daemon)
+        by_host.setdefault(daemon.host, {}).setdefault(name, []).append(entry)
+    for host, variables in by_host.items():
         if _must_remove_keys(host, step.daemons, facts):
-            own["mon_keys_removed"] = True
-    return found
+            variables["mon_keys_removed"] = True
+    return by_host
 
 
 def _removal_entry(daemon: RemovedDaemon) -> tuple[str, RemovedId]:
@@ -161,31 +161,31 @@ def _must_remove_keys(name: HostName, removed: Sequence[RemovedDaemon], facts: F
 
     This is the case if all mons of the host are removed together with their data.
     """
-    gone = {
-        one.id
-        for one in removed
-        if one.host == name and one.type is DaemonType.MON and one.data is not Remains.KEEP
+    removed_mons = {
+        daemon.id
+        for daemon in removed
+        if daemon.host == name and daemon.type is DaemonType.MON and daemon.data is not Remains.KEEP
     }
     host = facts.hosts.get(name)
-    held = {mon.id for mon in host.daemons_of(DaemonType.MON)} if host else set()
-    return bool(gone) and held <= gone
+    existing_mons = {mon.id for mon in host.daemons_of(DaemonType.MON)} if host else set()
+    return bool(removed_mons) and existing_mons <= removed_mons
 
 
 def _daemon(target: PlacedDaemon) -> dict[str, Any]:
     limits = target.resources.limits
-    own = {"id": target.id, "record": target.record}
-    return {**own, "resources": limits} if limits else own
+    entry = {"id": target.id, "record": target.record}
+    return {**entry, "resources": limits} if limits else entry
 
 
 def _device_class_variables(host: OsdHost) -> dict[str, Any]:
     return {
         "osd_resources": {
             name: {
-                "record": one.record,
-                "resources": one.resources.limits,
-                "environment": dict(one.environment),
+                "record": device_class.record,
+                "resources": device_class.resources.limits,
+                "environment": dict(device_class.environment),
             }
-            for name, one in host.classes.items()
+            for name, device_class in host.classes.items()
         },
         "osd_known_classes": {str(osd): name for osd, name in host.device_classes.items()},
     }
@@ -204,7 +204,7 @@ def _device(device: WantedDevice) -> dict[str, Any]:
 def _group_by_host(
     name: str, entries: Sequence[tuple[HostName, dict[str, Any]]]
 ) -> dict[HostName, dict[str, Any]]:
-    found: dict[HostName, dict[str, Any]] = {}
+    by_host: dict[HostName, dict[str, Any]] = {}
     for host, entry in entries:
-        found.setdefault(host, {name: []})[name].append(entry)
-    return found
+        by_host.setdefault(host, {name: []})[name].append(entry)
+    return by_host

@@ -73,16 +73,16 @@ def _remedy(name: str, value: object) -> str:
     return "" if good else f"write {form}"
 
 
-def installation(order: Order) -> dict[str, Any]:
+def installation(request: Order) -> dict[str, Any]:
     return {
-        "packages_names": list(order.names),
-        "packages_version": order.version,
-        "packages_release": order.release,
-        **({"packages_others": list(order.others)} if order.others else {}),
+        "packages_names": list(request.names),
+        "packages_version": request.version,
+        "packages_release": request.release,
+        **({"packages_others": list(request.others)} if request.others else {}),
     }
 
 
-def query(order: Order) -> dict[str, Any]:
-    others = {"others": list(order.others)} if order.others else {}
-    asked = {"names": list(order.names), "release": order.release, "resolve": order.tag}
+def query(request: Order) -> dict[str, Any]:
+    others = {"others": list(request.others)} if request.others else {}
+    asked = {"names": list(request.names), "release": request.release, "resolve": request.tag}
     return {"facts_package_query": {**asked, **others}}

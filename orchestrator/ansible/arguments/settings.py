@@ -22,8 +22,10 @@ def new_cluster_variables(step: MonStep) -> dict[str, Any]:
     Settings with `owned=False` are only initial values. Users may change them later.
     """
     return {
-        "mon_initial_settings": [_plain_setting(one) for one in step.settings if not one.owned],
-        "config_settings": [_setting(one) for one in step.settings if one.owned],
+        "mon_initial_settings": [
+            _plain_setting(setting) for setting in step.settings if not setting.owned
+        ],
+        "config_settings": [_setting(setting) for setting in step.settings if setting.owned],
         **_drop_empty(
             {"config_muted": list(step.mutes), "config_full_ratios": dict(step.full_ratios)}
         ),
@@ -31,11 +33,11 @@ def new_cluster_variables(step: MonStep) -> dict[str, Any]:
 
 
 def config_variables(step: ConfigStep) -> dict[str, Any]:
-    hidden = [one for one in step.settings if _is_secret_setting(one)]
-    named = {
-        "config_secret_settings": [_setting(one) for one in hidden],
-        "config_removed": [asdict(one) for one in step.removed],
-        "config_released": [asdict(one) for one in step.released],
+    secret_settings = [setting for setting in step.settings if _is_secret_setting(setting)]
+    optional = {
+        "config_secret_settings": [_setting(setting) for setting in secret_settings],
+        "config_removed": [asdict(option) for option in step.removed],
+        "config_released": [asdict(option) for option in step.released],
         "config_muted": list(step.mutes),
         "config_unmuted": list(step.unmutes),
         "config_full_ratios": dict(step.full_ratios),
@@ -48,20 +50,22 @@ def config_variables(step: ConfigStep) -> dict[str, Any]:
         "config_osd_weights": [
             {"id": int(osd), "weight": f"{weight:g}"} for osd, weight in step.weights.items()
         ],
-        "config_users": [{"entity": one.entity, "caps": dict(one.caps)} for one in step.users],
+        "config_users": [{"entity": user.entity, "caps": dict(user.caps)} for user in step.users],
         "config_restarted_modules": list(step.restarts),
     }
     return {
-        "config_settings": [_setting(one) for one in step.settings if not _is_secret_setting(one)],
+        "config_settings": [
+            _setting(setting) for setting in step.settings if not _is_secret_setting(setting)
+        ],
         "config_removed_users": list(step.removed_users),
-        **_drop_empty(named),
+        **_drop_empty(optional),
     }
 
 
 def mgr_variables(step: MgrStep) -> dict[str, Any]:
     dashboard = asdict(step.dashboard) if step.dashboard else {}
     return {
-        "mgr_modules": [_module(one) for one in step.modules],
+        "mgr_modules": [_module(module) for module in step.modules],
         "mgr_active_timeout": 0,
         **_drop_empty({"mgr_dashboard": _drop_empty_keep_false(dashboard)}),
     }

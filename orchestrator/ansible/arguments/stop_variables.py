@@ -9,7 +9,7 @@ from orchestrator.shared.removal_arguments import DaemonName
 
 
 class OkToStopVariables(TypedDict, total=False):
-    """The daemons about which Ceph is asked right before they restart."""
+    """The daemons for which Ceph's ok-to-stop is checked right before they restart."""
 
     mon_need_consent: list[str]
     osd_restarts_need_consent: bool
@@ -17,7 +17,7 @@ class OkToStopVariables(TypedDict, total=False):
 
 
 class AbsentVariables(TypedDict):
-    """What leaves the monmap and Ceph's users before the daemons stop."""
+    """The mons to remove from the monmap and the users to delete, before the daemons stop."""
 
     mon_unmapped: list[str]
     mgr_removed_users: list[str]

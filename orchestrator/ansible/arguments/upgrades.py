@@ -18,15 +18,15 @@ def variables(step: Step, facts: Facts) -> dict[str, Any]:
     The variables list the daemons to upgrade. One variable holds the name of a key in the mon
     store. The playbook saves the duration of the upgrade there.
     """
-    upgraded = (one for one in step.changes if one.action is Action.UPGRADE)
-    changes = [one for one in upgraded if one.subject.noun in ORDER]
+    upgraded = (change for change in step.changes if change.action is Action.UPGRADE)
+    changes = [change for change in upgraded if change.subject.noun in ORDER]
     if not changes:
         return {}
     version = facts.hosts[changes[0].host or step.admin_host].ceph_version
     name = f"{version}/{changes[0].subject.noun}"
     times = facts.requests.upgrade_times.get(name)
     return {
-        "upgrade_daemons": [str(one.subject) for one in changes],
+        "upgrade_daemons": [str(change.subject) for change in changes],
         "upgrade_version": version,
         "upgrade_times_name": StoredRequests.upgrade_times.key(name),
         "upgrade_times": dict(times.document) if times else {},
@@ -39,10 +39,12 @@ def _restart_variables(step: Step, facts: Facts) -> dict[str, Any]:
     by_host: dict[str, list[str]] = {}
     for change in step.changes:
         by_host.setdefault(str(change.host), []).append(str(change.subject))
-    asking = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
+    hosts_to_check = step.hosts if isinstance(step, OsdStep) and step.need_consent else ()
     return {
         "upgrade_daemons_by_host": by_host,
-        **OkToStopVariables(upgrade_consent_osds=[osd for host in asking for osd in host.restarts]),
+        **OkToStopVariables(
+            upgrade_consent_osds=[osd for host in hosts_to_check for osd in host.restarts]
+        ),
         **({} if isinstance(step, OsdStep) else _variables_for_next_part(step, facts)),
     }
 
@@ -75,4 +77,8 @@ def _variables_for_next_part(step: Step, facts: Facts) -> dict[str, Any]:
 
 
 def _outdated(kind: DaemonType, version: str, facts: Facts) -> list[tuple[Host, Daemon]]:
-    return [(host, one) for host, one in facts.daemons(kind) if one.version not in {"", version}]
+    return [
+        (host, daemon)
+        for host, daemon in facts.daemons(kind)
+        if daemon.version not in {"", version}
+    ]

@@ -58,8 +58,10 @@ def write_default_inventory(folder: Path, ssh_variables: Mapping[str, str]) -> s
 
 def variables_by_host(overlay: Overlay | None) -> dict[str, dict[str, Any]]:
     """Return the variables of each host in a run's extra inventory."""
-    whole = (overlay or {}).get("all") or {}
-    return {name: dict(own or {}) for name, own in (whole.get("hosts") or {}).items()}
+    all_group = (overlay or {}).get("all") or {}
+    return {
+        name: dict(variables or {}) for name, variables in (all_group.get("hosts") or {}).items()
+    }
 
 
 def add_host_defaults(
@@ -71,18 +73,18 @@ def add_host_defaults(
     """
     if not overlay:
         return overlay
-    found = {
-        name: {**defaults_by_host.get(name, {}), **own}
-        for name, own in variables_by_host(overlay).items()
+    hosts = {
+        name: {**defaults_by_host.get(name, {}), **variables}
+        for name, variables in variables_by_host(overlay).items()
     }
-    return {**overlay, "all": {**overlay["all"], "hosts": found}}
+    return {**overlay, "all": {**overlay["all"], "hosts": hosts}}
 
 
 def _write_host_vars(folder: Path, host_vars: Mapping[str, Mapping[str, Any]]) -> None:
     folder.mkdir(mode=0o700)
-    for name, own in host_vars.items():
-        if own and "/" not in name:
-            (folder / name).write_text(yaml.safe_dump(dict(own)))
+    for name, variables in host_vars.items():
+        if variables and "/" not in name:
+            (folder / name).write_text(yaml.safe_dump(dict(variables)))
 
 
 def playbook_options(limit: Sequence[str] | None, limit_file: Path, *, check: bool) -> list[str]:

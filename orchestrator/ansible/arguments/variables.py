@@ -86,31 +86,36 @@ def for_step(step: Step, facts: Facts, fsid: Fsid) -> Variables:
     if isinstance(step, CreationStep):
         return _creation_variables(step, facts, fsid)
     targets = _targets(step)
-    served = {one.host: _service_variables(one.services) for one in step.services}
-    speaker = _ceph_reporting_host(step, facts)
-    reported = (*targets, *served, *(speaker or _mon_hosts(step, facts)))
-    own = _merge_host_variables(
-        _merge_host_variables(host_variables.variables_by_host(step, facts), served), speaker
+    service_variables = {host.host: _service_variables(host.services) for host in step.services}
+    reporting_host = _ceph_reporting_host(step, facts)
+    all_hosts = (*targets, *service_variables, *(reporting_host or _mon_hosts(step, facts)))
+    by_host = _merge_host_variables(
+        _merge_host_variables(host_variables.variables_by_host(step, facts), service_variables),
+        reporting_host,
     )
     return Variables(
         playbook=playbook(step),
         targets=targets,
-        hosts={name: own.get(name, {}) for name in dict.fromkeys(reported)},
+        hosts={name: by_host.get(name, {}) for name in dict.fromkeys(all_hosts)},
         extra={
             **_common_variables(step, fsid),
             **_step_variables(step),
-            **_mon_consent_variables(step, facts),
+            **_mon_ok_to_stop_variables(step, facts),
             **upgrades.variables(step, facts),
             **({"ceph_renewed": list(step.renewed)} if step.renewed else {}),
-            **({"service_hosts": [str(name) for name in served]} if served else {}),
+            **(
+                {"service_hosts": [str(name) for name in service_variables]}
+                if service_variables
+                else {}
+            ),
         },
         changes_mons=isinstance(step, MonStep),
     )
 
 
-def for_package_queries(orders: Mapping[HostName, Order]) -> Variables:
+def for_package_queries(requests: Mapping[HostName, Order]) -> Variables:
     """Return the Ansible variables to gather facts and query package repositories."""
-    hosts = {name: packages.query(order) for name, order in orders.items()}
+    hosts = {name: packages.query(request) for name, request in requests.items()}
     return Variables(playbook="facts.yml", targets=tuple(hosts), hosts=hosts, extra={})
 
 
@@ -119,29 +124,29 @@ def _creation_variables(step: CreationStep, facts: Facts, fsid: Fsid) -> Variabl
 
     This is safe, because no two parts use the same variable.
     """
-    found = [(part, for_step(part, facts, fsid)) for part in step.parts]
+    parts = [(part, for_step(part, facts, fsid)) for part in step.parts]
     targets = {name: list[str]() for name in TARGETS_OF.values()}
     hosts: dict[HostName, dict[str, Any]] = {}
     extra: dict[str, Any] = {}
-    for part, one in found:
-        targets[TARGETS_OF[type(part)]] = [str(name) for name in one.targets]
-        hosts = _merge_host_variables(hosts, one.hosts)
-        extra |= one.extra
+    for part, variables in parts:
+        targets[TARGETS_OF[type(part)]] = [str(name) for name in variables.targets]
+        hosts = _merge_host_variables(hosts, variables.hosts)
+        extra |= variables.extra
     return Variables(
         playbook=playbook(step),
-        targets=tuple(dict.fromkeys(name for _, one in found for name in one.targets)),
+        targets=tuple(dict.fromkeys(name for _, variables in parts for name in variables.targets)),
         hosts=hosts,
         extra={**extra, **targets},
     )
 
 
 def _service_variables(services: Sequence[WantedService]) -> dict[str, Any]:
-    own: dict[str, Any] = {"host_services": [one.name for one in services]}
-    for one in services:
-        own[f"{one.name}_state"] = "present" if one.present else "absent"
-        given = {**({"record": one.record} if one.present else {}), **one.settings}
-        own |= {f"{one.name}_{key}": value for key, value in given.items()}
-    return own
+    variables: dict[str, Any] = {"host_services": [service.name for service in services]}
+    for service in services:
+        variables[f"{service.name}_state"] = "present" if service.present else "absent"
+        given = {**({"record": service.record} if service.present else {}), **service.settings}
+        variables |= {f"{service.name}_{key}": value for key, value in given.items()}
+    return variables
 
 
 def _merge_host_variables(
@@ -215,9 +220,9 @@ def _ceph_reporting_host(step: PlainStep, facts: Facts) -> dict[HostName, dict[s
         return {}
     leading = (host for host, mon in facts.daemons(DaemonType.MON) if mon.mon_state == LEADER)
     return {
-        one.name: {"facts_speaks": True}
-        for one in leading
-        if one.reachable and one.platform.runs_tasks_on_hosts
+        host.name: {"facts_speaks": True}
+        for host in leading
+        if host.reachable and host.platform.runs_tasks_on_hosts
     }
 
 
@@ -266,9 +271,9 @@ def _step_variables(step: PlainStep) -> dict[str, Any]:  # noqa: PLR0911 - one f
             return settings.mgr_variables(step)
         case OsdStep():
             return {
-                # Without a device to prepare, only that look finds an unfinished preparation.
+                # With no device to prepare, only this check finds an unfinished preparation.
                 "osd_look_first": any(change.action is Action.REPAIR for change in step.changes),
-                **_restart_consent_variables(step),
+                **_osd_ok_to_stop_variables(step),
                 **osd_query_variables(step.next.query),
             }
         case HostStep() | PackageStep():
@@ -295,13 +300,13 @@ def _losses(step: ObjectStep) -> dict[str, Any]:
     return {"objects_lost": {"records": records, "days": losses.DAYS}} if records else {}
 
 
-def _mon_consent_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
-    """Without a quorum nobody can be asked."""
+def _mon_ok_to_stop_variables(step: PlainStep, facts: Facts) -> OkToStopVariables:
+    """Return the mons that need ok-to-stop. Without a quorum, Ceph cannot answer for any."""
     mons = step.needing_ok_to_stop if isinstance(step, MonStep) and facts.cluster else []
     return {"mon_need_consent": mons} if mons else {}
 
 
-def _restart_consent_variables(step: OsdStep) -> OkToStopVariables:
+def _osd_ok_to_stop_variables(step: OsdStep) -> OkToStopVariables:
     restarts = any(host.restarts for host in step.hosts)
     return {"osd_restarts_need_consent": step.need_consent} if restarts else {}
 

@@ -89,11 +89,11 @@ def skipped_keys_message(stderr: str) -> str:
     For example, Ansible skips all hosts below a misspelled `hosts`. Without this message, the plan
     would act as if the user had removed these hosts.
     """
-    found = [f"{key} in group {group}" for key, group in _SKIPPED.findall(stderr)]
-    if not found:
+    skipped = [f"{key} in group {group}" for key, group in _SKIPPED.findall(stderr)]
+    if not skipped:
         return ""
     return (
-        f"the inventory has keys that Ansible skips: {', '.join(found)}; "
+        f"the inventory has keys that Ansible skips: {', '.join(skipped)}; "
         "remedy: a group has only vars, children and hosts: correct or remove the others"
     )
 
@@ -107,7 +107,7 @@ def _parse_failure_message(path: str, stderr: str, lines_of: Lines) -> str:
         return f"{path}: {cause}; remedy: let its name end in .{path.rpartition('.')[2].lower()}"
     if not path.endswith(_YAML) and "".join(lines_of(path)[:1]).startswith("\N{BYTE ORDER MARK}"):
         return f"{path}:1: begins with a byte order mark; remedy: save it as UTF-8 without BOM"
-    lines = (one["line"] for one in _ORIGIN.finditer(stderr) if one["path"] == path)
+    lines = (origin["line"] for origin in _ORIGIN.finditer(stderr) if origin["path"] == path)
     line = next(lines, "")
     if line and (trace := traces.find_syntax_error_cause(lines_of(path), int(line))):
         number, message, remedy = trace
@@ -133,5 +133,5 @@ def _relevant_plugin_error(path: str, stderr: str) -> str:
 
 
 def _plugin_errors(stderr: str) -> Iterator[tuple[str, str]]:
-    for one in _REASON.finditer(stderr):
-        yield one["plugin"], one["reason"].strip()
+    for match in _REASON.finditer(stderr):
+        yield match["plugin"], match["reason"].strip()

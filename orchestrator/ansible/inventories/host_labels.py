@@ -56,7 +56,7 @@ def taints(variables: Mapping[str, Any]) -> tuple[Taint, ...]:
         raise LabelError(
             f"ceph_taints is {given!r}; write a list, such as [dedicated=db:NoSchedule]"
         )
-    return tuple(_parse_taint(one) for one in given)
+    return tuple(_parse_taint(taint) for taint in given)
 
 
 def _parse_taint(raw_taint: object) -> Taint:
@@ -78,8 +78,8 @@ def _parse_taint(raw_taint: object) -> Taint:
 def _taint_fields(raw_taint: object) -> Iterator[tuple[str, object]]:
     if isinstance(raw_taint, Mapping):
         yield from raw_taint.items()
-    elif found := _TAINT.fullmatch(str(raw_taint)):
-        yield from found.groupdict().items()
+    elif match := _TAINT.fullmatch(str(raw_taint)):
+        yield from match.groupdict().items()
 
 
 def _validate_key(variable: str, key: object) -> str:

@@ -54,8 +54,8 @@ def parse_hosts(listing: Mapping[str, Any]) -> tuple[Member, ...]:
         raise InventoryError(NO_HOST)
     _reject_unprintable_names(names)
     _reject_case_duplicates(names)
-    for name, own in variables.items():
-        _reject_ciphertext(name, own)
+    for name, host_variables in variables.items():
+        _reject_ciphertext(name, host_variables)
     return tuple(
         Member(
             name=HostName(name),
@@ -83,7 +83,7 @@ def _read_checked(
 
 
 def _firewall(variables: Mapping[str, Any]) -> object:
-    """Return `ceph_firewall`. The roles would refuse a wrong value only in the middle of a run."""
+    """Validate and return `ceph_firewall`. The roles would refuse a wrong value only mid-run."""
     value = variables.get("ceph_firewall", "unmanaged")
     if value not in ("managed", "unmanaged", None) and "{{" not in str(value):
         raise packages.VariableError(
@@ -107,10 +107,12 @@ def _groups_of(
     ceph-ansible lets users rename its groups, for example with `mon_group_name: monitors`. We
     then return this group twice: as "monitors", and as "monitors (ceph-ansible's mon_group_name)".
     """
-    own = sorted(group for group, hosts in groups.items() if name in hosts)
+    host_groups = sorted(group for group, hosts in groups.items() if name in hosts)
     given = {kind: str(variables.get(f"{kind}_group_name", GROUPS[kind])) for kind in GROUPS}
-    renamed = (kind for kind, group in given.items() if group in own and group != GROUPS[kind])
-    return (*own, *(alias(kind, given[kind]) for kind in renamed))
+    renamed = (
+        kind for kind, group in given.items() if group in host_groups and group != GROUPS[kind]
+    )
+    return (*host_groups, *(alias(kind, given[kind]) for kind in renamed))
 
 
 def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
@@ -118,10 +120,10 @@ def _hosts(listing: Mapping[str, Any], group: str, seen: set[str]) -> set[str]:
         return set()
     seen.add(group)
     entry = listing.get(group, {})
-    found = set(entry.get("hosts", ()))
+    hosts = set(entry.get("hosts", ()))
     for child in entry.get("children", ()):
-        found |= _hosts(listing, child, seen)
-    return found
+        hosts |= _hosts(listing, child, seen)
+    return hosts
 
 
 def _reject_unprintable_names(names: Iterable[str]) -> None:
@@ -138,9 +140,10 @@ def _reject_unprintable_names(names: Iterable[str]) -> None:
 
 
 def _reject_ciphertext(host: str, variables: Mapping[str, Any]) -> None:
-    """Refuse such a value of a variable that we use. An entry of `ceph_secrets` fails alone.
+    """Raise InventoryError if a variable that we use has a value that is still encrypted.
 
-    What a template or the tag `!vault` gives, only Ansible knows.
+    `ceph_secrets` is not checked here, so that a bad entry fails only what needs it. Templates
+    and `!vault` values are skipped, because only Ansible can resolve them.
     """
     for name, value in variables.items():
         is_used = name.startswith(("ansible_", "ceph_")) and name != "ceph_secrets"
@@ -169,8 +172,8 @@ def _address(name: str, variables: Mapping[str, Any]) -> str:
         name,
     ):
         with contextlib.suppress(ValueError):
-            if not (found := ipaddress.ip_address(text)).is_unspecified:
-                return str(found)
+            if not (address := ipaddress.ip_address(text)).is_unspecified:
+                return str(address)
     return ""
 
 
@@ -180,10 +183,10 @@ def _resolve_template(value: object, variables: Mapping[str, Any]) -> str:
     `ansible-inventory` doesn't replace such templates.
     """
     for _ in range(_DEEPEST):
-        found = _VARIABLE.fullmatch(str(value))
-        if found is None:
+        match = _VARIABLE.fullmatch(str(value))
+        if match is None:
             break
-        value = variables.get(found[1], "")
+        value = variables.get(match[1], "")
     return str(value)
 
 

@@ -32,9 +32,11 @@ def repair_keys(
     `inventory_dir` is the folder of the inventory. A key with a passphrase is accepted only if an
     ssh-agent is running, because the agent may hold the key.
     """
-    found = {host: _key_path(own, inventory_dir) for host, own in variables_by_host.items()}
-    texts = {path: _repaired_key(path, environment) for path in {*found.values()} if path}
-    return {host: texts[path] for host, path in found.items() if path and texts[path]}
+    key_paths = {
+        host: _key_path(variables, inventory_dir) for host, variables in variables_by_host.items()
+    }
+    texts = {path: _repaired_key(path, environment) for path in {*key_paths.values()} if path}
+    return {host: texts[path] for host, path in key_paths.items() if path and texts[path]}
 
 
 def write_key_files(
@@ -47,8 +49,8 @@ def write_key_files(
     """
     if not keys:
         return overlay
-    whole = dict((overlay or {}).get("all") or {})
-    hosts = {name: dict(own) for name, own in (whole.get("hosts") or {}).items()}
+    all_group = dict((overlay or {}).get("all") or {})
+    hosts = {name: dict(variables) for name, variables in (all_group.get("hosts") or {}).items()}
     wanted = keys if not overlay else {name: keys[name] for name in keys if name in hosts}
     folder = private_dir / "keys"
     folder.mkdir(mode=0o700)
@@ -57,7 +59,7 @@ def write_key_files(
         path.touch(mode=0o600)
         path.write_text(text)
         hosts.setdefault(name, {})[VARIABLES[0]] = str(path)
-    return {"all": {**whole, "hosts": hosts}}
+    return {"all": {**all_group, "hosts": hosts}}
 
 
 def _key_path(host_variables: Mapping[str, Any], folder: Path) -> Path | None:

@@ -1,4 +1,4 @@
-"""Has a backup made in the operator's pod, so that no key leaves Kubernetes in the clear."""
+"""Makes a backup inside the operator's pod, so that no key leaves Kubernetes unencrypted."""
 
 from collections.abc import Mapping
 from pathlib import Path

@@ -29,7 +29,7 @@ class ClientPod:
         weakref.finalize(self, _remove, api)
 
     def name(self, cluster: Raw, image: str) -> str:
-        """Return the running pod. A long command outlives a pod, and then gets another one."""
+        """Return the name of the running pod. Start one if there is none, or if it has ended."""
         if running := _running(self._api.pods(_SELECTOR)):
             return running
         self._start(cluster, image)

@@ -38,8 +38,8 @@ class Discovered:
 
 def parse(text: str) -> Discovered:
     """Parse the JSON that `Discovered.text()` returns. Invalid input gives an empty report."""
-    found = _parse_json(text)
-    devices = found if isinstance(found, dict) else {}
+    document = _parse_json(text)
+    devices = document if isinstance(document, dict) else {}
     return Discovered({str(name): bool(empty) for name, empty in devices.items()})
 
 
@@ -49,7 +49,10 @@ def parse_rook_devices(text: str) -> Discovered:
     Invalid input gives an empty report.
     """
     return Discovered(
-        {_device_identity(one): bool(one.get("empty")) for one in _dict_items(_parse_json(text))}
+        {
+            _device_identity(device): bool(device.get("empty"))
+            for device in _dict_items(_parse_json(text))
+        }
     )
 
 
@@ -61,7 +64,7 @@ def _parse_json(text: str) -> object:
 
 
 def _dict_items(value: object) -> Iterable[Mapping[str, Any]]:
-    return [one for one in value if isinstance(one, dict)] if isinstance(value, list) else []
+    return [entry for entry in value if isinstance(entry, dict)] if isinstance(value, list) else []
 
 
 def _device_identity(device: Mapping[str, Any]) -> str:

@@ -94,14 +94,16 @@ def possible_osd_nodes(
     wanted = spec.cleanup_policy.confirmation == DESTROY if deleting else asked
     if not wanted:
         return []
-    seen = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
+    facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
     if deleting:
         known = scanned()
         return [
-            one for one in seen.hosts.values() if one.name in known or _may_be_used(one, cluster)
+            host
+            for host in facts.hosts.values()
+            if host.name in known or _may_be_used(host, cluster)
         ]
-    survey, _ = planning.survey(spec, seen)
-    return [host for host in survey.hosts if survey.selector(host) is not None]
+    disk_inventory, _ = planning.survey(spec, facts)
+    return [host for host in disk_inventory.hosts if disk_inventory.selector(host) is not None]
 
 
 def _may_be_used(node: Host, cluster: Raw) -> bool:
@@ -110,8 +112,8 @@ def _may_be_used(node: Host, cluster: Raw) -> bool:
     A node counts if it has a mon or an OSD. It also counts if the cluster's pods tolerate its
     taints. For example, the taint of a control plane node usually excludes that node.
     """
-    of_scan = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
-    allowed = [Toleration.model_validate(one) for one in of_scan]
+    scan_tolerations = jobs.tolerations(cluster["spec"], jobs.LAST_SCAN)
+    allowed = [Toleration.model_validate(toleration) for toleration in scan_tolerations]
     has_data = node.daemons_of(DaemonType.MON) or node.daemons_of(DaemonType.OSD)
     return bool(has_data) or not tolerations.blocking_taints(node.taints, allowed)
 
@@ -125,10 +127,10 @@ def first_mons(
     """
     if "deletionTimestamp" in cluster["metadata"]:
         return ()
-    seen = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
-    if seen.cluster or any(mon.data for _, mon in seen.daemons(DaemonType.MON)):
+    facts = answers.build_facts(tuple(node.member for node in all_nodes), outcome)
+    if facts.cluster or any(mon.data for _, mon in facts.daemons(DaemonType.MON)):
         return ()  # each later mon checks its own data directory
-    return planning.first_mons(_spec(cluster), seen)
+    return planning.first_mons(_spec(cluster), facts)
 
 
 def _spec(raw: Raw) -> CephClusterSpec:

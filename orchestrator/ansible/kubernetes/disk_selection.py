@@ -31,7 +31,7 @@ def fields_for_node(spec: Raw, node: HostName) -> dict[str, Any]:
         "wipe": bool(policy.get("wipeDevicesFromOtherClusters")),
         "all": everywhere,
         "cluster": _selection(storage),
-        "own": [_selection(one) for one in nodes if _matches_node(one, node)],
+        "own": [_selection(entry) for entry in nodes if _matches_node(entry, node)],
     }
 
 
@@ -50,8 +50,12 @@ def _selection(section: Raw) -> dict[str, Any]:
         **{name: section[name] for name in SELECTION if section.get(name) is not None},
         "config": _config(section),
         "devices": [
-            {"name": one.get("name"), "fullpath": one.get("fullpath"), "config": _config(one)}
-            for one in section.get("devices") or ()
+            {
+                "name": device.get("name"),
+                "fullpath": device.get("fullpath"),
+                "config": _config(device),
+            }
+            for device in section.get("devices") or ()
         ],
     }
 

@@ -60,18 +60,18 @@ class Disks:
         self._api, self._cluster, self._canceled = api, cluster, canceled
         self._discovery = discovery or api
         self._settings = settings
-        self._staying = False
-        self._stayed: dict[HostName, str] = {}
+        self._keeps_pods = False
+        self._kept_pods: dict[HostName, str] = {}
 
     @contextmanager
     def staying(self) -> Iterator[None]:
         """Keep the disk scan pods running inside a `with` statement, so steps can reuse them."""
-        self._staying = True
+        self._keeps_pods = True
         try:
             yield
         finally:
-            self._staying = False
-            if self._stayed:
+            self._keeps_pods = False
+            if self._kept_pods:
                 with suppress(OSError, StoreError):  # the next pass retries the cleanup
                     self.sweep()
 
@@ -89,8 +89,8 @@ class Disks:
             pods = self._reuse_or_start_pods(list(dict.fromkeys(node_names)), purpose)
             yield pods
         finally:
-            if self._staying and pods:
-                self._stayed |= pods
+            if self._keeps_pods and pods:
+                self._kept_pods |= pods
             else:
                 self.sweep()
 
@@ -117,22 +117,26 @@ class Disks:
 
         A node is left out if its pod hasn't finished the search.
         """
-        words = {
+        folders_by_pod = {
             str(pod["metadata"]["name"]): mon_folders.parse_pod_report(pod) for pod in self._pods()
         }
-        found = ((name, words.get(pod)) for name, pod in pods.items())
-        return {name: folders for name, folders in found if folders is not None}
+        by_node = ((name, folders_by_pod.get(pod)) for name, pod in pods.items())
+        return {name: folders for name, folders in by_node if folders is not None}
 
     def _reuse_or_start_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
         """Return a running pod for each given node. Pods of the last disk scan are reused."""
-        known = [name for name in names if name in self._stayed]
-        left = self._reusable_pods(known, purpose) if known else {}
-        if not left:
+        known = [name for name in names if name in self._kept_pods]
+        reused = self._reusable_pods(known, purpose) if known else {}
+        if not reused:
             return self._start_pods(names, purpose)
-        rest = [name for name in names if name not in left]
+        remaining = [name for name in names if name not in reused]
         return {
-            **left,
-            **(self._wait_for_pods(self._create_jobs(rest, purpose), purpose) if rest else {}),
+            **reused,
+            **(
+                self._wait_for_pods(self._create_jobs(remaining, purpose), purpose)
+                if remaining
+                else {}
+            ),
         }
 
     def _reusable_pods(self, names: list[HostName], purpose: Purpose) -> dict[HostName, str]:
@@ -141,10 +145,10 @@ class Disks:
         Reuse has two conditions. The purpose must be to prepare OSDs (`jobs.PREPARE`), and every
         node must still have its running pod. Otherwise the result is empty.
         """
-        left = {name: self._stayed[name] for name in names if name in self._stayed}
-        if purpose is not jobs.PREPARE or len(left) < len(names):
+        kept = {name: self._kept_pods[name] for name in names if name in self._kept_pods}
+        if purpose is not jobs.PREPARE or len(kept) < len(names):
             return {}
-        return left if self._wait_until_running(set(left.values())) else {}
+        return kept if self._wait_until_running(set(kept.values())) else {}
 
     def _wait_until_running(self, pod_names: set[str]) -> bool:
         """Return whether all given pods are running. Wait a moment for pods that still start."""
@@ -166,7 +170,7 @@ class Disks:
             api.delete_job(job["metadata"]["name"])
         for pod in self._pods():
             api.delete_pod(pod["metadata"]["name"])
-        self._stayed = {}
+        self._kept_pods = {}
 
     def _pods(self) -> list[dict[str, Any]]:
         return list(filter(_is_of_node, self._api().pods(self._selector)))
@@ -203,27 +207,29 @@ class Disks:
         began = time.monotonic()
         while True:
             pods = self._pods()
-            found = _ready_pods(pods, uids)
-            missing = set(uids) - set(found)
-            coming = purpose.looks_for_mons and missing <= _nodes_with_starting_pod(pods, uids)
-            patience = IMAGE_SECONDS if coming else START_SECONDS
-            late = time.monotonic() - began >= patience
-            if not missing or late or self._canceled() or not self._is_any_node_ready(missing):
-                return found
+            ready = _ready_pods(pods, uids)
+            missing = set(uids) - set(ready)
+            is_starting = purpose.looks_for_mons and missing <= _nodes_with_starting_pod(pods, uids)
+            timeout = IMAGE_SECONDS if is_starting else START_SECONDS
+            timed_out = time.monotonic() - began >= timeout
+            if not missing or timed_out or self._canceled() or not self._is_any_node_ready(missing):
+                return ready
             time.sleep(PAUSE_SECONDS)
 
     def _is_any_node_ready(self, names: set[HostName]) -> bool:
         """Return whether at least one of the nodes is Ready, so that its pod may still start."""
-        found = nodes.read(self._api().nodes(), self._settings)
-        ready = {one.member.name for one in found if not one.trouble}
+        all_nodes = nodes.read(self._api().nodes(), self._settings)
+        ready = {node.member.name for node in all_nodes if not node.trouble}
         return not ready.isdisjoint(names)
 
     def notes(self) -> dict[HostName, Note]:
         """Read the cached disk scan of each node from its ConfigMap."""
-        found = {}
-        for one in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
-            data = one.get("data") or {}
-            if one["metadata"]["name"] != kube_names.object_name(NOTES, data.get("node", "")):
+        scans = {}
+        for config_map in self._api().config_maps(f"app={_APP},cluster={self._namespace}"):
+            data = config_map.get("data") or {}
+            if config_map["metadata"]["name"] != kube_names.object_name(
+                NOTES, data.get("node", "")
+            ):
                 continue  # the discovery on any node can give its own ConfigMap these labels
             try:
                 report = json.loads(data["report"])
@@ -233,8 +239,8 @@ class Disks:
                 signature=str(data.get("signature", "")),
                 discovered=discovery.parse(str(data.get("discovered", ""))),
             )
-            found[HostName(data["node"])] = Note(basis=basis, report=report)
-        return found
+            scans[HostName(data["node"])] = Note(basis=basis, report=report)
+        return scans
 
     def note(self, node: HostName, basis: Basis, report: Raw) -> None:
         """Cache the result of a node's disk scan in a ConfigMap."""
@@ -260,7 +266,10 @@ class Disks:
         )
 
     def follow_discovery(self, now: Mapping[HostName, Basis]) -> None:
-        """Note disks that were filled or pulled. Or their wipe or return would be no news."""
+        """Update the cached scans for disks that were filled or pulled.
+
+        Otherwise it would go unnoticed when such a disk is wiped or plugged in again.
+        """
         for node, note in self.notes().items():
             basis = now.get(node, note.basis)
             if basis != note.basis and not note.basis.stale(basis):
@@ -276,12 +285,12 @@ class Disks:
 
         The keys are names of Node objects.
         """
-        found = self._discovery().config_maps("app=rook-discover")
+        config_maps = self._discovery().config_maps("app=rook-discover")
         return {
-            _node_name(one): discovery.parse_rook_devices(
-                str((one.get("data") or {}).get("devices", ""))
+            _node_name(config_map): discovery.parse_rook_devices(
+                str((config_map.get("data") or {}).get("devices", ""))
             )
-            for one in found
+            for config_map in config_maps
         }
 
 
@@ -333,8 +342,8 @@ def _is_starting(pod: Raw) -> bool:
         *(status.get("initContainerStatuses") or ()),
         *(status.get("containerStatuses") or ()),
     )
-    waiting = [(one.get("state") or {}).get("waiting") for one in states]
-    reasons = {one.get("reason") for one in waiting if one}
+    waiting = [(container.get("state") or {}).get("waiting") for container in states]
+    reasons = {state.get("reason") for state in waiting if state}
     return bool(reasons) and reasons <= {"ContainerCreating", "PodInitializing"}
 
 
@@ -344,5 +353,7 @@ def is_running(pod: Raw) -> bool:
     Ansible tasks can run only in such a pod.
     """
     states = (pod.get("status") or {}).get("containerStatuses") or ()
-    going = "deletionTimestamp" in pod["metadata"]
-    return not going and any((one.get("state") or {}).get("running") for one in states)
+    is_deleted = "deletionTimestamp" in pod["metadata"]
+    return not is_deleted and any(
+        (container.get("state") or {}).get("running") for container in states
+    )

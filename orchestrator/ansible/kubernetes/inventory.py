@@ -57,7 +57,7 @@ def step_inventory(
 
 
 def without_kubectl(inventory: dict[str, Any]) -> None:
-    """Let the hosts that are pods use our own connection, which a workstation always has."""
+    """Make the pods use our own connection plugin, because a workstation may lack kubectl."""
     for host in inventory["all"]["hosts"].values():
         if "ansible_kubectl_pod" in host:
             host["ansible_connection"] = "ceph_orchestrator.ceph.pod"

@@ -65,7 +65,7 @@ LAST_SCAN = replace(PREPARE, beside=(*CLEANUP.beside, CLEANUP.key))
 It has all tolerations of the cleanup Job, because both Jobs must reach the same nodes.
 """
 
-APPS = ",".join(one.labels["app"] for one in (PREPARE, CLEANUP))
+APPS = ",".join(purpose.labels["app"] for purpose in (PREPARE, CLEANUP))
 DEADLINE_SECONDS = 1800
 """The time after which Kubernetes ends the Job's pod.
 
@@ -98,9 +98,9 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
     the key `operator`.
     """
     metadata, spec = cluster["metadata"], cluster.get("spec") or {}
-    own = {**purpose.labels, "rook_cluster": metadata["namespace"]}
-    labels = {**_metadata_from_spec(spec, "labels", purpose), **own}
-    notes = _metadata_from_spec(spec, "annotations", purpose)
+    required_labels = {**purpose.labels, "rook_cluster": metadata["namespace"]}
+    labels = {**_metadata_from_spec(spec, "labels", purpose), **required_labels}
+    annotations = _metadata_from_spec(spec, "annotations", purpose)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
@@ -115,7 +115,10 @@ def job(cluster: Mapping[str, Any], node: str, purpose: Purpose = PREPARE) -> Ob
             "activeDeadlineSeconds": _deadline_seconds(spec, purpose),
             "ttlSecondsAfterFinished": 60,
             "template": {
-                "metadata": {"labels": labels, **({"annotations": notes} if notes else {})},
+                "metadata": {
+                    "labels": labels,
+                    **({"annotations": annotations} if annotations else {}),
+                },
                 "spec": {
                     **_pod(metadata, spec, purpose, privileged=_needs_privileges(cluster)),
                     "nodeSelector": {_hostname_label(cluster): node},
@@ -132,8 +135,8 @@ def _deadline_seconds(spec: Mapping[str, Any], purpose: Purpose) -> int:
 
 
 def _metadata_from_spec(spec: Mapping[str, Any], section: str, purpose: Purpose) -> dict[str, str]:
-    found = spec.get(section) or {}
-    return {**(found.get("all") or {}), **(found.get(purpose.key) or {})}
+    by_key = spec.get(section) or {}
+    return {**(by_key.get("all") or {}), **(by_key.get(purpose.key) or {})}
 
 
 def _hostname_label(cluster: Mapping[str, Any]) -> str:
@@ -232,6 +235,10 @@ def tolerations(spec: Mapping[str, Any], purpose: Purpose) -> list[Object]:
     sets = (spec.get("storage") or {}).get("storageClassDeviceSets") or ()
     places = (
         *(placement.get(kind) for kind in (*purpose.beside, purpose.key)),
-        *(one.get("placement") for one in sets),
+        *(device_set.get("placement") for device_set in sets),
     )
-    return [dict(one) for place in places for one in (place or {}).get("tolerations") or ()]
+    return [
+        dict(toleration)
+        for place in places
+        for toleration in (place or {}).get("tolerations") or ()
+    ]

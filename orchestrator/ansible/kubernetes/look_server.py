@@ -1,7 +1,7 @@
-"""Forks a process for each look. It imports the code once, which takes longer than a look.
+"""Forks a process for each query of a cluster. It imports the code once, as that is the slow part.
 
 Usage: `look_server.py FOLDER MODULE`. Standard input is a socket that brings one connection for
-each look. The server ends with that socket. It holds no data of any cluster.
+each query. The server ends with that socket. It holds no data of any cluster.
 """
 
 import gc
@@ -21,21 +21,21 @@ def main() -> None:
     folder, module = sys.argv[1:]
     sys.path.append(folder)
     for name in (module, "kubernetes", "rados"):
-        with suppress(Exception):  # a look that needs it reports the error
+        with suppress(Exception):  # a query that needs it reports the error
             import_module(name)
     gc.freeze()
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-    with socket.socket(fileno=os.dup(0)) as orders:
+    with socket.socket(fileno=os.dup(0)) as requests:
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-        while descriptors := socket.recv_fds(orders, 1, 1)[1]:
+        while descriptors := socket.recv_fds(requests, 1, 1)[1]:
             with Connection(descriptors[0]) as caller:
                 if os.fork() == 0:
-                    orders.close()
-                    _look(caller, module)
+                    requests.close()
+                    _answer_query(caller, module)
                     return
 
 
-def _look(caller: Connection, module: str) -> None:
+def _answer_query(caller: Connection, module: str) -> None:
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     os.setsid()
     caller.send(os.getpid())
@@ -43,8 +43,8 @@ def _look(caller: Connection, module: str) -> None:
     os.environ.clear()
     os.environ.update(environment)
     try:
-        asked = json.loads(parameters)
-        answer = json.dumps(import_module(asked.get("module", module)).answer(asked))
+        query = json.loads(parameters)
+        answer = json.dumps(import_module(query.get("module", module)).answer(query))
     except Exception as error:  # noqa: BLE001 - the caller reports it
         answer = json.dumps({"error": f"{type(error).__name__}: {error}"})
     caller.send(answer)

@@ -39,22 +39,22 @@ class LookError(OSError):
 
 
 class LookServer:
-    """Starts look_server.py at the first look, and again if it has died. Thread-safe."""
+    """Starts the fork server at the first query, and again if it has died. Thread-safe."""
 
     def __init__(self, folder: Path, module: str) -> None:
         program = Path(__file__).with_name("look_server.py")
         self._command = [sys.executable, "-P", str(program), str(folder), module]
         self._lock = threading.Lock()
-        self._orders: socket.socket | None = None
+        self._requests: socket.socket | None = None
 
     def fork(self, connection: Connection) -> None:
         with self._lock:
             with suppress(ConnectionError):
-                if self._orders:
-                    socket.send_fds(self._orders, [b"."], [connection.fileno()])
+                if self._requests:
+                    socket.send_fds(self._requests, [b"."], [connection.fileno()])
                     return
-            self._orders = self._start()
-            socket.send_fds(self._orders, [b"."], [connection.fileno()])
+            self._requests = self._start()
+            socket.send_fds(self._requests, [b"."], [connection.fileno()])
 
     def _start(self) -> socket.socket:
         ours, theirs = socket.socketpair()
@@ -71,13 +71,13 @@ class LookServer:
         return ours
 
 
-def _stop(process: "subprocess.Popen[bytes]", orders: socket.socket) -> None:
-    with process, orders:
+def _stop(process: "subprocess.Popen[bytes]", requests: socket.socket) -> None:
+    with process, requests:
         process.kill()
 
 
 _SERVER = LookServer(content.root() / "plugins", MODULE)
-"""All clusters share one, to save memory."""
+"""All clusters share one fork server, to save memory."""
 
 
 class Looker:
@@ -112,7 +112,7 @@ class Looker:
 
 
 def call(module: str, kubeconfig: Path | None, parameters: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Like a look, with the function `answer` of another module."""
+    """Run the function `answer` of the given module in a new process, and return its result."""
     environment = {"K8S_AUTH_KUBECONFIG": str(kubeconfig.resolve())} if kubeconfig else {}
     return Looker(environment).look({**parameters, "module": module})
 

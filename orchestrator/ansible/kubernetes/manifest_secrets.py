@@ -19,12 +19,14 @@ Values = dict[str, dict[str, str]]
 def names(spec: Raw) -> tuple[str, ...]:
     """Return the names of the Secrets from which a spec takes values."""
     sections = (spec.get("cephConfigFromSecret") or {}).values()
-    found = [str(one["name"]) for options in sections for one in options.values()]
-    asked = spec.get("dashboard") or {}
-    dashboard = [DASHBOARD_SECRET] if asked.get("enabled") else []
-    certificate = asked.get("sslCertificateRef") or certificates.DASHBOARD
-    secure = [certificate] if dashboard and asked.get("ssl") else []
-    return tuple(dict.fromkeys((*found, *dashboard, *secure)))
+    config_secrets = [
+        str(reference["name"]) for options in sections for reference in options.values()
+    ]
+    dashboard_spec = spec.get("dashboard") or {}
+    dashboard = [DASHBOARD_SECRET] if dashboard_spec.get("enabled") else []
+    certificate = dashboard_spec.get("sslCertificateRef") or certificates.DASHBOARD
+    secure = [certificate] if dashboard and dashboard_spec.get("ssl") else []
+    return tuple(dict.fromkeys((*config_secrets, *dashboard, *secure)))
 
 
 def read(spec: Raw, secret: Callable[[str], Raw | None], more: Iterable[str] = ()) -> Values:

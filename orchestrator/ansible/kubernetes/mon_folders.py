@@ -63,13 +63,15 @@ class Folder:
 def parse_pod_report(pod: Raw) -> tuple[Folder, ...] | None:
     """Return the mon data directories that a pod reported. None if its search did not finish."""
     statuses = (pod.get("status") or {}).get("initContainerStatuses") or ()
-    words = [_termination_message(one) for one in statuses if one.get("name") == STEP]
-    *lines, end = (words[0] if words else "").split("\n")
+    messages = [_termination_message(status) for status in statuses if status.get("name") == STEP]
+    *lines, end = (messages[0] if messages else "").split("\n")
     if end != "done":
         return None
-    found = (_LINE.fullmatch(line) for line in lines)
+    matches = (_LINE.fullmatch(line) for line in lines)
     return tuple(
-        Folder(mon=one[1], fsid=one[2].strip("-"), key=one[3]) for one in found if one is not None
+        Folder(mon=match[1], fsid=match[2].strip("-"), key=match[3])
+        for match in matches
+        if match is not None
     )
 
 
@@ -88,9 +90,9 @@ def from_other_clusters(
     """
     fsid, key = _own_fsid_and_key_digest(secret)
     return [
-        {"id": one.mon, "fsid": one.fsid, "path": f"{data_dir}/mon-{one.mon}"}
-        for one in folders
-        if not (fsid and fsid == one.fsid) and not (key and key == one.key)
+        {"id": folder.mon, "fsid": folder.fsid, "path": f"{data_dir}/mon-{folder.mon}"}
+        for folder in folders
+        if not (fsid and fsid == folder.fsid) and not (key and key == folder.key)
     ]
 
 

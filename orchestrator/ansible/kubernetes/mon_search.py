@@ -51,10 +51,11 @@ class MonSearch:
         names = self._nodes_to_search(all_nodes, outcome)
         if not names:
             return outcome
-        seen = earlier if earlier.keys() == set(names) else self._search(names)
+        mon_data = earlier if earlier.keys() == set(names) else self._search(names)
         secret, folder = self.api.secret(MON_SECRET), jobs.data_dir(self.cluster["spec"])
         others = {
-            name: mon_folders.from_other_clusters(one, secret, folder) for name, one in seen.items()
+            name: mon_folders.from_other_clusters(folders, secret, folder)
+            for name, folders in mon_data.items()
         }
         return reports.add_foreign_mons(outcome, names, others)
 
@@ -75,5 +76,5 @@ class MonSearch:
         Returns False if the user has set the annotation that allows a new cluster.
         """
         fsid = recorded_fsid(self.stored)
-        despite = consent.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
-        return bool(fsid) and fsid not in despite and self.api.secret(MON_SECRET) is None
+        tolerated = consent.tolerated_fsids(self.stored["metadata"].get("annotations") or {})
+        return bool(fsid) and fsid not in tolerated and self.api.secret(MON_SECRET) is None

@@ -43,8 +43,8 @@ class Node:
 
 def read(raw: Iterable[Raw], settings: OperatorSettings = USUAL) -> tuple[Node, ...]:
     """Read all nodes, and sort them by name."""
-    found = (_node(one, settings) for one in raw)
-    return tuple(sorted(found, key=lambda node: node.member.name))
+    nodes = (_node(node, settings) for node in raw)
+    return tuple(sorted(nodes, key=lambda node: node.member.name))
 
 
 def _node(raw: Raw, settings: OperatorSettings) -> Node:
@@ -70,13 +70,19 @@ def _node(raw: Raw, settings: OperatorSettings) -> Node:
 def _taints(raw: Raw) -> tuple[Taint, ...]:
     listed = (raw.get("spec") or {}).get("taints") or ()
     return tuple(
-        Taint(key=str(one["key"]), effect=str(one["effect"]), value=str(one.get("value") or ""))
-        for one in listed
+        Taint(
+            key=str(taint["key"]), effect=str(taint["effect"]), value=str(taint.get("value") or "")
+        )
+        for taint in listed
     )
 
 
 def _not_ready_reason(status: Raw) -> str:
-    ready = [one for one in status.get("conditions") or () if one.get("type") == "Ready"]
+    ready = [
+        condition
+        for condition in status.get("conditions") or ()
+        if condition.get("type") == "Ready"
+    ]
     if not ready:
         return "the node's kubelet has not told yet whether it is ready"
     if ready[0].get("status") == "True":
@@ -99,6 +105,6 @@ def disk_scan_hash(node: Node, disk_selection: Mapping[str, Any]) -> str:
 
     The hash covers the node's disk selection in the manifest, its device class and its boot ID.
     """
-    own = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
-    text = json.dumps([disk_selection, node.boot, own], sort_keys=True, default=str)
+    class_label = {key: value for key, value in node.member.labels.items() if key == NODE_CLASS}
+    text = json.dumps([disk_selection, node.boot, class_label], sort_keys=True, default=str)
     return hashlib.sha256(text.encode()).hexdigest()[:16]

@@ -58,7 +58,7 @@ class NodeRecoveryRunner:
 
     @cached_property
     def known(self) -> Raw:
-        """The fsid, mons and OSDs that the namespace records; the mons may be the backup's."""
+        """The fsid, mons and OSDs stored in the namespace. The mons may come from the backup."""
         return self._step("read", self._saved(MON_ENDPOINTS))
 
     @property
@@ -69,7 +69,7 @@ class NodeRecoveryRunner:
     @contextmanager
     def looking(self) -> Iterator[None]:
         """Keep a pod on each node of a mon or an OSD, or on all nodes if these are not known."""
-        daemon_nodes = {one["node"] for one in (*self.listed.values(), *self.known["osds"])}
+        daemon_nodes = {daemon["node"] for daemon in (*self.listed.values(), *self.known["osds"])}
         if not self.listed or "" in daemon_nodes:
             daemon_nodes = set(self._nodes)
         wanted = [node for name, node in self._nodes.items() if name in daemon_nodes]
@@ -84,10 +84,10 @@ class NodeRecoveryRunner:
                 if node.member.name not in pods
             }
             with ThreadPoolExecutor(max_workers=8) as pool:
-                list(pool.map(self._look_at, self._pod_names))
+                list(pool.map(self._scan_mon_stores, self._pod_names))
             yield
 
-    def _look_at(self, node: str) -> None:
+    def _scan_mon_stores(self, node: str) -> None:
         try:
             report = self._on_node(node, task="look")
         except LookError as error:
@@ -101,16 +101,16 @@ class NodeRecoveryRunner:
         given = {"fsid": fsid, "passphrases": self.passphrases, "on_claims": on_claims}
         users = tuple(self._users["names"])
 
-        def look(node: str) -> tuple[HostName, HostScan]:
+        def scan_node(node: str) -> tuple[HostName, HostScan]:
             osds = (ScannedOsd(**osd) for osd in self._on_node(node, task="osds", **given)["osds"])
             return HostName(node), HostScan(osds=tuple(osds), users=users)
 
         with ThreadPoolExecutor(max_workers=8) as pool:
             self.scans = dict(
-                pool.map(look, sorted(self._pod_names.keys() - self.unreachable.keys()))
+                pool.map(scan_node, sorted(self._pod_names.keys() - self.unreachable.keys()))
             )
-        seen = {osd.id for scan in self.scans.values() for osd in scan.osds}
-        idle = (number for number in on_claims if number not in seen)
+        scanned_ids = {osd.id for scan in self.scans.values() for osd in scan.osds}
+        idle = (number for number in on_claims if number not in scanned_ids)
         if unread := tuple(
             ScannedOsd(id=number, uuid="", problem="it does not run") for number in idle
         ):
@@ -123,7 +123,10 @@ class NodeRecoveryRunner:
     def rebuild(
         self, plan: Rebuild, fsid: str, inputs: RecoveryInputs, copy: str
     ) -> tuple[MonStore, list[str]]:
-        """Return the new store, and notes. All daemons stay stopped until `carry_out`."""
+        """Rebuild the mon store from the OSDs. Return the new store, and notes for the user.
+
+        All daemons stay stopped until `carry_out`.
+        """
         lost = [node.member.address for node in self._nodes.values() if node.trouble]
         self._step("stop", {"kept": [plan.mon]})
         self._step("stop_others", {"kept": [osd.id for osd in plan.kept], "lost": lost})
@@ -146,8 +149,8 @@ class NodeRecoveryRunner:
         }
         mon = {"mon": plan.mon, "addrs": self.known["addrs"][plan.mon]}
         notes = self._on_node(plan.node, task="build", copy=copy, given=options, **mon)["notes"]
-        found = {one["mon"]: one for one in self._on_node(plan.node, task="look")["stores"]}
-        return MonStore(node=plan.node, **found[plan.mon]), notes
+        stores = {store["mon"]: store for store in self._on_node(plan.node, task="look")["stores"]}
+        return MonStore(node=plan.node, **stores[plan.mon]), notes
 
     def missing(self, wanted: Callable[[Raw], bool]) -> list[Raw]:
         """Return those objects of the backup that the namespace lacks."""

@@ -24,18 +24,18 @@ REACHING = "Reach the disks of the node"
 """The task name that is shown for a failure that happened before the first task."""
 
 
-def ready_nodes(found: Sequence[nodes.Node]) -> list[nodes.Node]:
-    return [node for node in found if not node.trouble]
+def ready_nodes(all_nodes: Sequence[nodes.Node]) -> list[nodes.Node]:
+    return [node for node in all_nodes if not node.trouble]
 
 
 def build_outcome(
-    found: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]
+    all_nodes: Sequence[nodes.Node], answer: Raw, notes: Mapping[HostName, Note]
 ) -> Outcome:
     """Build an Outcome with a report for each node, including the node's cached disk scan.
 
     The report of the first ready node also has the state of the Ceph cluster.
     """
-    up = ready_nodes(found)
+    ready = ready_nodes(all_nodes)
     reports = {
         HostName(name): {
             "host": {
@@ -43,11 +43,11 @@ def build_outcome(
                 **disk_fields(notes.get(HostName(name), NO_NOTE).report),
                 **answer.get("secret_facts", {}),
             },
-            "cluster": answer["cluster"] if name == up[0].member.name else None,
+            "cluster": answer["cluster"] if name == ready[0].member.name else None,
         }
         for name, host in answer["hosts"].items()
     }
-    failures = nodes.not_ready_failures(found)
+    failures = nodes.not_ready_failures(all_nodes)
     return Outcome(ok=not failures, run="", playbook=LOOK, reports=reports, failures=failures)
 
 
@@ -56,10 +56,10 @@ def missing_report_failures(names: Sequence[HostName], outcome: Outcome) -> tupl
 
     If the Ansible run failed as a whole, each Failure gets the run's error message.
     """
-    said = {failure.host: failure.message for failure in outcome.failures}
-    whole = "; ".join(text for host, text in said.items() if host not in names)
+    messages = {failure.host: failure.message for failure in outcome.failures}
+    run_error = "; ".join(text for host, text in messages.items() if host not in names)
     return tuple(
-        Failure(host=name, task=REACHING, message=said.get(name) or whole or "unreachable")
+        Failure(host=name, task=REACHING, message=messages.get(name) or run_error or "unreachable")
         for name in names
         if name not in outcome.reports
     )
@@ -75,19 +75,19 @@ def add_foreign_mons(
     `names` lists the nodes that were searched, and `mons_by_node` has the results. A node without
     a result is marked as unreachable, because its search failed.
     """
-    told = {
+    extended = {
         name: {**report, "host": {**report["host"], "other_mons": mons_by_node[name]}}
         for name, report in outcome.reports.items()
         if name in mons_by_node
     }
     text = "no pod came up to look for mons of another cluster; see the events of the node's Job"
-    silent = tuple(
+    unreachable = tuple(
         Failure(host=name, task=REACHING, message=text)
         for name in names
         if name not in mons_by_node
     )
-    seen = replace(outcome, reports={**outcome.reports, **told})
-    return mark_failed_scans(seen, silent) if silent else seen
+    updated = replace(outcome, reports={**outcome.reports, **extended})
+    return mark_failed_scans(updated, unreachable) if unreachable else updated
 
 
 def mark_failed_scans(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
@@ -95,14 +95,14 @@ def mark_failed_scans(outcome: Outcome, failures: Sequence[Failure]) -> Outcome:
 
     Otherwise the plan would assume that the host's disks are empty.
     """
-    doubtful = {
+    unreachable = {
         failure.host: _mark_unreachable(outcome.reports[failure.host], failure)
         for failure in failures
         if failure.host in outcome.reports
     }
-    said = (*outcome.failures, *failures)
-    reports = {**outcome.reports, **doubtful}
-    return replace(outcome, ok=not said, failures=said, reports=reports)
+    all_failures = (*outcome.failures, *failures)
+    reports = {**outcome.reports, **unreachable}
+    return replace(outcome, ok=not all_failures, failures=all_failures, reports=reports)
 
 
 def _mark_unreachable(report: Raw, failure: Failure) -> dict[str, Any]:

@@ -95,7 +95,7 @@ class ClusterRunner:
     - `alone()`: returns False if an operator works on the cluster. Its last disk scans are
       then used.
 
-    A command of a user also gives its `visit`.
+    `visit` is set when a user's command runs, and not the operator. See `Visit`.
     """
 
     def __init__(  # noqa: PLR0913 - one keyword for each thing that it is given
@@ -141,7 +141,7 @@ class ClusterRunner:
             canceled=canceled,
             environment=environment,
         )
-        self._soon: list[HostName] = []
+        self._nodes_to_scan_early: list[HostName] = []
         self._more_secrets: frozenset[str] = frozenset()
         self._search_abandoned = threading.Event()
         self._disks = Disks(
@@ -155,7 +155,7 @@ class ClusterRunner:
             lambda: self._api,
             self._cluster_object,
             canceled,
-            lambda: None if self._visits else on_detection(),
+            lambda: None if self._is_without_lease else on_detection(),
         )
 
     def members(self) -> tuple[Member, ...]:
@@ -184,31 +184,31 @@ class ClusterRunner:
         early = not recorded_fsid(self._cluster()) and self._images.is_unchecked_but_plausible()
         with ThreadPoolExecutor(max_workers=1) as pool:
             search = pool.submit(self._search_mons_early).result if early else dict
-            if not (trouble := self._image_error()):
+            if not (image_error := self._image_error()):
                 return self._read_full_state(query, search)
             self._search_abandoned.set()  # its pods would wait minutes for the same image
         self._search_abandoned.clear()
-        return self._failed_outcome(LOOK, trouble)
+        return self._failed_outcome(LOOK, image_error)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run the playbook of one step. If it needs disks, its tasks run in the pods of Jobs."""
         purpose = NEED_DISKS.get(variables.playbook)
-        soon = self._soon if variables.playbook == FORM and not check else []
-        on_claims = any("osd_claimed" in one for one in variables.hosts.values())
-        needed = variables.targets if purpose and not on_claims else ()
+        early_scans = self._nodes_to_scan_early if variables.playbook == FORM and not check else []
+        on_pvcs = any("osd_claimed" in host for host in variables.hosts.values())
+        needed = variables.targets if purpose and not on_pvcs else ()
         try:
             with self._disks.reached(needed, purpose or jobs.PREPARE) as pods:
                 lost = [name for name in needed if name not in pods]
                 if lost:
                     return self._missing_pod_outcome(variables.playbook, lost)
-                made_on = self._node_states(self._nodes()) if pods else {}
-                with self._scan_in_background(soon):
+                states_before_scan = self._node_states(self._nodes()) if pods else {}
+                with self._scan_in_background(early_scans):
                     outcome = self._run_playbook(variables, pods, check=check)
             if not outcome.ok and not check:
                 self._disks.forget(needed)
             if outcome.canceled or check:
                 return outcome
-            return self._refresh_reports(outcome, variables, made_on)
+            return self._refresh_reports(outcome, variables, states_before_scan)
         except (OSError, StoreError) as error:
             return self._failed_outcome(variables.playbook, str(error))
 
@@ -224,9 +224,9 @@ class ClusterRunner:
 
         The state of the disks comes from the cached scans, even if they are outdated.
         """
-        found = self._nodes()
-        answer = self._query_cluster(found, query, canceled)
-        return reports.build_outcome(found, answer, self._disks.notes())
+        all_nodes = self._nodes()
+        answer = self._query_cluster(all_nodes, query, canceled)
+        return reports.build_outcome(all_nodes, answer, self._disks.notes())
 
     def beside(
         self, variables: Variables, canceled: Callable[[], bool], *, check: bool = False
@@ -292,7 +292,7 @@ class ClusterRunner:
         return self._ask_mons(only_claims=())
 
     def pulse(self) -> Raw | None:
-        """Like `health`, for the little that changes with the disruption budgets."""
+        """Like `health`, but read only the small part that the PodDisruptionBudgets depend on."""
         return self._ask_mons(module=PULSE)
 
     def _ask_mons(self, **question: object) -> Raw | None:
@@ -307,10 +307,10 @@ class ClusterRunner:
         if "ceph-secret" not in (secret.get("data") or {}):
             credentials = self._api.secret(OPERATOR_CREDENTIALS) or {}
             stored[f"Secret/{OPERATOR_CREDENTIALS}"] = credentials
-        asked = {"stored": stored, "timeout": self._settings.command_seconds, **question}
-        found = self._looker.look(asked)["cluster"]
-        if isinstance(found, Mapping):
-            return found
+        parameters = {"stored": stored, "timeout": self._settings.command_seconds, **question}
+        state = self._looker.look(parameters)["cluster"]
+        if isinstance(state, Mapping):
+            return state
         if mon_objects.had_quorum(endpoints):
             raise LookError("no mon in quorum answered")
         return None
@@ -326,13 +326,13 @@ class ClusterRunner:
             return
         ended = threading.Event()
         with ThreadPoolExecutor(max_workers=1) as pool:
-            looked = pool.submit(self._scan_when_mons_start, names, ended)
+            scan = pool.submit(self._scan_when_mons_start, names, ended)
             try:
                 yield
             finally:
                 ended.set()
         with suppress(OSError, StoreError):
-            looked.result()
+            scan.result()
 
     def _scan_when_mons_start(self, names: list[HostName], playbook_ended: threading.Event) -> None:
         """Scan disks as soon as a mon has a pod. Until then, the playbook needs the processor."""
@@ -349,24 +349,24 @@ class ClusterRunner:
         *,
         check: bool = False,
     ) -> Outcome:
-        is_request = self._visits and _is_request(variables)
+        is_request = self._is_without_lease and _is_request(variables)
         overlay = inventory.step_inventory(
             variables,
-            read_affinity.remove_if_unsafe(self._cluster_object(), self._images.found().version),
+            read_affinity.remove_if_unsafe(self._cluster_object(), self._images.detected().version),
             {**pods, inventory.OPERATOR: self._pod_for_ceph()} if is_request else pods,
             allow_loop_devices=self._settings.allow_loop_devices,
             secrets=self._secrets(),
         )
-        if self._visits:
+        if self._is_without_lease:
             inventory.without_kubectl(overlay)
-        order = Order(
+        request = Order(
             playbook=variables.playbook,
             extra=inventory.extra_variables(variables, [str(name) for name in pods]),
             overlay=overlay,
             forks=fork_count(variables),
             check=check,
         )
-        return self._runner.run(order, callbacks)
+        return self._runner.run(request, callbacks)
 
     def _refresh_reports(
         self, outcome: Outcome, variables: Variables, states_before_scan: Mapping[HostName, Basis]
@@ -381,11 +381,11 @@ class ClusterRunner:
             stops_at_once=int(variables.extra.get("facts_restarting_at_once") or 1),
             thorough=bool(variables.extra.get("facts_thorough")),
         )
-        seen = self._read_full_state(query)
-        if not seen.reports:
-            failures = (*outcome.failures, *seen.failures)
+        observed = self._read_full_state(query)
+        if not observed.reports:
+            failures = (*outcome.failures, *observed.failures)
             return replace(outcome, ok=False, failures=failures, reports={})
-        return replace(outcome, reports=seen.reports)
+        return replace(outcome, reports=observed.reports)
 
     def _read_full_state(
         self, query: FactsQuery, early_search: Callable[[], MonData] = dict
@@ -394,29 +394,33 @@ class ClusterRunner:
 
         `early_search` waits for a search for mon data that runs already, and returns its result.
         """
-        found = self._nodes()
-        answer, began = self._query_cluster(found, query), time.monotonic()
+        all_nodes = self._nodes()
+        answer, began = self._query_cluster(all_nodes, query), time.monotonic()
         searched = early_search()
-        outcome = reports.build_outcome(found, answer, self._disks.notes())
-        asked = answers.reported_cluster_state(outcome) is not None
-        if not asked and self._alone():
-            outcome = self._mon_search.add_foreign_mons(found, outcome, searched)
-        stale = self._nodes_to_rescan(found, outcome, asked=asked) if self._alone() else []
-        new = not asked and not stale and self._alone()
-        self._soon = self._nodes_to_rescan(found, outcome, asked=True) if new else []
+        outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
+        has_answered = answers.reported_cluster_state(outcome) is not None
+        if not has_answered and self._alone():
+            outcome = self._mon_search.add_foreign_mons(all_nodes, outcome, searched)
+        stale = (
+            self._nodes_to_rescan(all_nodes, outcome, asked=has_answered) if self._alone() else []
+        )
+        new = not has_answered and not stale and self._alone()
+        self._nodes_to_scan_early = (
+            self._nodes_to_rescan(all_nodes, outcome, asked=True) if new else []
+        )
         if not stale:
             return outcome
         failures = self._scan_disks(stale)
         if failures or time.monotonic() - began > LASTING_SECONDS:
-            found = self._nodes()
-            answer = self._query_cluster(found, query)
-        outcome = reports.build_outcome(found, answer, self._disks.notes())
+            all_nodes = self._nodes()
+            answer = self._query_cluster(all_nodes, query)
+        outcome = reports.build_outcome(all_nodes, answer, self._disks.notes())
         return reports.mark_failed_scans(outcome, failures)
 
     def _search_mons_early(self) -> MonData:
-        found = self._nodes()
-        outcome = reports.build_outcome(found, self._query_cluster(found, USUAL_QUERY), {})
-        return self._mon_search.run(found, outcome)
+        all_nodes = self._nodes()
+        outcome = reports.build_outcome(all_nodes, self._query_cluster(all_nodes, USUAL_QUERY), {})
+        return self._mon_search.run(all_nodes, outcome)
 
     @property
     def _mon_search(self) -> MonSearch:
@@ -439,7 +443,7 @@ class ClusterRunner:
         """Query the API server about each Ready node, and query Ceph for its state."""
         ready = reports.ready_nodes(all_nodes)
         secret_facts = Secrets(self._secrets()).facts()
-        image = self._images.found() if self._alone() else self._images.presumed()
+        image = self._images.detected() if self._alone() else self._images.presumed()
         pod = self._pod_for_ceph()
         place = {"pod": pod, "container": inventory.CONTAINER}
         answer = self._looker.look(
@@ -469,7 +473,7 @@ class ClusterRunner:
 
     def _pod_for_ceph(self) -> str:
         """Return the pod in which to talk to Ceph, or "" to do that on this machine."""
-        if not (self._visits and self._is_outside and self._api.secret(MON_SECRET)):
+        if not (self._is_without_lease and self._is_outside and self._api.secret(MON_SECRET)):
             return ""
         raw = self._cluster()  # the spec of a preview may name an image that does not exist
         running = text_at(raw, "status", "version", "image")
@@ -487,7 +491,7 @@ class ClusterRunner:
         return ClientPod(self._api, self._canceled)
 
     @property
-    def _visits(self) -> bool:
+    def _is_without_lease(self) -> bool:
         return bool(self._visit and self._visit.lasts())
 
     def _nodes_to_rescan(
@@ -512,15 +516,15 @@ class ClusterRunner:
         """
         purpose = jobs.LAST_SCAN if self._is_deleted else jobs.PREPARE
         with self._disks.looked_into(names, purpose) as pods:
-            made_on = self._node_states(self._nodes())
-            there = [name for name in names if name in pods]
+            states_before_scan = self._node_states(self._nodes())
+            reached = [name for name in names if name in pods]
             outcome = self._missing_pod_outcome(LOOK, [name for name in names if name not in pods])
-            if there:
-                hosts: dict[HostName, dict[str, Any]] = {name: {} for name in there}
+            if reached:
+                hosts: dict[HostName, dict[str, Any]] = {name: {} for name in reached}
                 wanted = Variables(playbook=LOOK, targets=(), hosts=hosts, extra={})
-                looked = self._run_playbook(wanted, pods, callbacks)
-                outcome = replace(looked, failures=(*outcome.failures, *looked.failures))
-        self._cache_disk_scans(outcome, made_on)
+                scan = self._run_playbook(wanted, pods, callbacks)
+                outcome = replace(scan, failures=(*outcome.failures, *scan.failures))
+        self._cache_disk_scans(outcome, states_before_scan)
         return reports.missing_report_failures(names, outcome)
 
     def _missing_pod_outcome(self, playbook: str, names: list[HostName]) -> Outcome:
@@ -544,8 +548,8 @@ class ClusterRunner:
 
         As in Rook, these reports are in the operator's namespace.
         """
-        own = self._operator_namespace
-        return Api(self._connection, own) if own else self._api
+        namespace = self._operator_namespace
+        return Api(self._connection, namespace) if namespace else self._api
 
     @property
     def _api(self) -> Api:
@@ -560,7 +564,7 @@ class ClusterRunner:
         The operator's settings are added to the result, in the field `operator`.
         """
         raw = self._settings.applied(self._cluster())
-        told = self._settings.told
+        operator_fields = self._settings.told
         kept = ("name", "namespace", "uid", "deletionTimestamp")
         metadata = {name: raw["metadata"][name] for name in kept if name in raw["metadata"]}
         return {
@@ -568,7 +572,7 @@ class ClusterRunner:
             "kind": "CephCluster",
             "metadata": metadata,
             "spec": raw.get("spec") or {},
-            **({"operator": told} if told else {}),
+            **({"operator": operator_fields} if operator_fields else {}),
         }
 
 
@@ -577,7 +581,7 @@ def _needs_osd_sizes(cluster: Raw) -> bool:
 
 
 def _is_request(variables: Variables) -> bool:
-    """Return whether a run only gives orders to Ceph, and so needs no API server."""
+    """Return whether a run only sends commands to Ceph, and so needs no API server."""
     work = ("retirement_units", "retirement_deployments")
     has_work = any(host.get(name) for host in variables.hosts.values() for name in work)
     return variables.playbook in {"retirement.yml", "request.yml"} and not has_work

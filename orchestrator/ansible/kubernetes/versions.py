@@ -43,8 +43,8 @@ class Image:
 
 
 def parse_version(output: str) -> str:
-    found = VERSION.search(output)
-    return ".".join(found.groups()) if found else ""
+    match = VERSION.search(output)
+    return ".".join(match.groups()) if match else ""
 
 
 def _version_line(output: str) -> str:
@@ -54,7 +54,7 @@ def _version_line(output: str) -> str:
 
 def parse_programs(output: str) -> tuple[str, ...]:
     words = (line.split() for line in output.splitlines())
-    return tuple(one[1] for one in words if one[:1] == ["program"] and one[1:2])
+    return tuple(fields[1] for fields in words if fields[:1] == ["program"] and fields[1:2])
 
 
 def detection_job(cluster: Raw) -> Object:
@@ -172,15 +172,15 @@ class Detector:
             return NO_IMAGE
         known = self._cached_result(image)
         cached = str(known.get("stdout", "")) if "programs" in known else ""
-        told = cached or self._run_detection_job(cluster)
-        why = image_error(told, image, allow_unsupported=bool(version.get("allowUnsupported")))
-        if is_upgrade and not (cached or why or cluster["spec"].get("skipUpgradeChecks")):
-            why = self._trouble_on_nodes(cluster, image)
-        if not (cached or why):
-            self._cache_result(self._api(), image, told)
-        return why
+        output = cached or self._run_detection_job(cluster)
+        error = image_error(output, image, allow_unsupported=bool(version.get("allowUnsupported")))
+        if is_upgrade and not (cached or error or cluster["spec"].get("skipUpgradeChecks")):
+            error = self._try_on_nodes(cluster, image)
+        if not (cached or error):
+            self._cache_result(self._api(), image, output)
+        return error
 
-    def found(self) -> Image:
+    def detected(self) -> Image:
         """Return the cached version and programs of the manifest's image. This starts no Job."""
         known = self._cached_result(str(self._ceph_version_spec().get("image") or ""))
         programs = known.get("programs")
@@ -195,13 +195,18 @@ class Detector:
         If no detection result is cached, the version is taken from the image's tag, such as
         `v19.2.1`.
         """
-        found, tag = self.found(), TAG.search(str(self._ceph_version_spec().get("image") or ""))
-        return Image(version=tag[1]) if tag and not found.version else found
+        detected, tag = (
+            self.detected(),
+            TAG.search(str(self._ceph_version_spec().get("image") or "")),
+        )
+        return Image(version=tag[1]) if tag and not detected.version else detected
 
     def is_unchecked_but_plausible(self) -> bool:
         """Return whether the image still needs its Job, and its tag names a supported version."""
-        claimed = f"ceph version {self.presumed().version}"
-        return not self.found().version and not image_error(claimed, "", allow_unsupported=False)
+        version_in_tag = f"ceph version {self.presumed().version}"
+        return not self.detected().version and not image_error(
+            version_in_tag, "", allow_unsupported=False
+        )
 
     def _ceph_version_spec(self) -> Raw:
         return (self._cluster().get("spec") or {}).get("cephVersion") or {}
@@ -230,15 +235,18 @@ class Detector:
         until, last = time.monotonic() + SECONDS, "its pod did not come up"
         while time.monotonic() < until and not self._canceled():
             for pod in api.pods(self._selector):
-                told, ended = _pod_message(pod)
+                message, ended = _pod_message(pod)
                 if ended:
-                    return told
-                last = told or last
+                    return message
+                last = message or last
             time.sleep(PAUSE_SECONDS)
         return last
 
-    def _trouble_on_nodes(self, cluster: Raw, image: str) -> str:
-        """A node that is not ready cannot try it, and must not keep the others from an upgrade."""
+    def _try_on_nodes(self, cluster: Raw, image: str) -> str:
+        """Try the image on each node with daemons. Return why it does not run, or "".
+
+        A node that is not ready is skipped, so that it does not block the upgrade of the others.
+        """
         api = self._api()
         ready = {node.object_name for node in nodes.read(api.nodes()) if not node.trouble}
         specs = (pod["spec"] for pod in api.pods(f"ceph_daemon_type,{self._of_cluster}"))
@@ -249,18 +257,20 @@ class Detector:
                 node: api.create_job(trial_job(cluster, spec), SECONDS, self._canceled)
                 for node, spec in daemons.items()
             }
-            told = self._wait_for_trials(api, {jobs[x]["metadata"]["uid"]: x for x in jobs})
+            outputs = self._wait_for_trials(
+                api, {jobs[node]["metadata"]["uid"]: node for node in jobs}
+            )
         finally:
             self._delete_trials(api)
-        failed = sorted(node for node in told if not parse_version(told[node]))
+        failed = sorted(node for node in outputs if not parse_version(outputs[node]))
         if not failed:
             return ""
-        said = told[failed[0]].strip()[:200]
-        return f"the image {image} does not run on {wording.join_limited(failed)}: {said}"
+        message = outputs[failed[0]].strip()[:200]
+        return f"the image {image} does not run on {wording.join_limited(failed)}: {message}"
 
     def _wait_for_trials(self, api: Api, nodes_by_job: Mapping[str, str]) -> dict[str, str]:
-        """Return what each node has said. The pod of an earlier Job may still be there."""
-        told = dict.fromkeys(nodes_by_job.values(), "its pod did not come up")
+        """Return the output of each node's Job. Leftover pods of earlier Jobs are ignored."""
+        outputs = dict.fromkeys(nodes_by_job.values(), "its pod did not come up")
         until, waiting = time.monotonic() + SECONDS, dict(nodes_by_job)
         while waiting and time.monotonic() < until and not self._canceled():
             time.sleep(PAUSE_SECONDS)
@@ -268,10 +278,10 @@ class Detector:
                 owners = (owner["uid"] for owner in pod["metadata"].get("ownerReferences") or ())
                 for job in waiting.keys() & owners:
                     message, ended = _trial_message(pod)
-                    told[waiting[job]] = message or told[waiting[job]]
+                    outputs[waiting[job]] = message or outputs[waiting[job]]
                     if ended:
                         del waiting[job]
-        return told
+        return outputs
 
     def _delete_trials(self, api: Api) -> None:
         for job in api.jobs(f"app={TRIAL},{self._of_cluster}"):
@@ -316,9 +326,9 @@ class Detector:
 
 
 def _pod_message(pod: Raw) -> tuple[str, bool]:
-    """Return the message in a pod's status, and whether it is the last word."""
-    for one in (pod.get("status") or {}).get("containerStatuses") or ():
-        state = one.get("state") or {}
+    """Return the message in a pod's status, and whether that message is final."""
+    for container in (pod.get("status") or {}).get("containerStatuses") or ():
+        state = container.get("state") or {}
         ended, waiting = state.get("terminated"), state.get("waiting") or {}
         if ended:
             return str(ended.get("message") or ended.get("reason") or ""), True
@@ -328,7 +338,7 @@ def _pod_message(pod: Raw) -> tuple[str, bool]:
 
 
 def _trial_message(pod: Raw) -> tuple[str, bool]:
-    """A kubelet that has no room for the pod gives its reason for the pod as a whole."""
+    """Like `_pod_message`, but also report a pod that the kubelet rejected, as on a full node."""
     status = pod.get("status") or {}
     if status.get("phase") == "Failed" and status.get("reason"):
         return f"{status['reason']} {status.get('message', '')}".strip(), True

@@ -1,7 +1,7 @@
-"""Lets a command look at a cluster whose Lease it does not hold, and leave nothing behind.
+"""Lets a command inspect a cluster whose Lease it does not hold, and leave nothing behind.
 
 The cluster may belong to an operator, even to Rook's. So the command's Jobs get names and labels
-of their own, and what it would note in ConfigMaps stays in memory.
+of their own, and what it would cache in ConfigMaps stays in memory.
 """
 
 import re
@@ -18,7 +18,7 @@ _SELECTING = ("app", "rook_cluster")
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Visit:
-    """One command of a user.
+    """The Jobs and the in-memory ConfigMaps of one command that runs without the Lease.
 
     - `lasts`: returns False while the command holds the Lease, and so works as the operator does
     - `announce`: receives the name of each Job before it is created

@@ -1,4 +1,4 @@
-"""Holds Ansible before its first task, until the command that has started it decides."""
+"""Pauses Ansible before its first task, until the command that started it says go or stop."""
 
 import os
 import shutil
@@ -27,7 +27,7 @@ def wait() -> None:
     folder = Path(name)
     while pid and not (folder / _GO).exists():
         is_orphan = os.getppid() != int(pid)
-        if is_orphan:  # the command has not noted this run yet, so nobody else would clean up
+        if is_orphan:  # the command has not registered this run yet, so nobody else would clean up
             shutil.rmtree(folder, ignore_errors=True)
         if is_orphan or (folder / _STOP).exists():
             os.killpg(0, signal.SIGKILL)

@@ -92,11 +92,11 @@ def remembering(parse: Callable[[bytes, Any], Any], cache_dir: Path) -> Callable
         with suppress(OSError, ValueError):
             if _is_private(cache_dir.parent):
                 return json.loads(path.read_bytes())
-        found = parse(text, name)
+        routing = parse(text, name)
         with suppress(OSError, TypeError):
             if _create_cache(cache_dir):
-                _save(path, json.dumps(found).encode())
-        return found
+                _save(path, json.dumps(routing).encode())
+        return routing
 
     return remembered
 
@@ -109,8 +109,8 @@ def remember_routing(cache_dir: Path) -> None:
 
 
 def _modules(folder: Path) -> list[Path]:
-    found = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
-    return [path for path in found if not path.name.endswith(_NO_MODULES)]
+    ours = (path for path in folder.glob("*") if path.name.startswith(_OUR_MODULES))
+    return [path for path in ours if not path.name.endswith(_NO_MODULES)]
 
 
 def _is_private(folder: Path) -> bool:
@@ -134,18 +134,18 @@ def patch_ansible(program: str) -> bool:
 
 def main() -> None:
     gc.set_threshold(ALLOCATIONS_BETWEEN_COLLECTIONS)
-    kept, sources, *sys.argv = sys.argv[1:]
+    cache_root, sources, *sys.argv = sys.argv[1:]
     sys.path.append(str(Path(__file__).parents[3]))  # the orchestrator may run from a clone
     from orchestrator.ansible.launching import holding  # noqa: PLC0415
 
     sys.path.pop()
     try:
-        run_program(kept, sources)
+        run_program(cache_root, sources)
     finally:
         holding.wait()  # Ansible has failed before its first task, maybe as its command has died
 
 
-def run_program(kept: str, sources: str) -> None:
+def run_program(cache_root: str, sources: str) -> None:
     # `cli` must be imported first: it prepares the locale and reports mistakes in ansible.cfg.
     from ansible import cli, constants  # noqa: PLC0415
 
@@ -161,7 +161,7 @@ def run_program(kept: str, sources: str) -> None:
     saved = None
     with suppress(OSError, RuntimeError):  # without the cache, the run is only slower
         version = fingerprint([Path(cli.__file__), *Path(sources).rglob("*.py")])
-        saved = Path(kept).expanduser() / version
+        saved = Path(cache_root).expanduser() / version
         remember_routing(saved)
         restore_modules(saved, packed)
     try:

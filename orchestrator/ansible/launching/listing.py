@@ -41,10 +41,10 @@ def read(folder: Path) -> Listing | None:
 @contextmanager
 def beside() -> Iterator[None]:
     """List the inventory during the block, if the environment asks for it."""
-    order = os.environ.pop(ORDER, "")
-    pid = os.fork() if order else None
+    request = os.environ.pop(ORDER, "")
+    pid = os.fork() if request else None
     if pid == 0:
-        name, *command = json.loads(order)
+        name, *command = json.loads(request)
         _list(Path(name), command)
     try:
         yield

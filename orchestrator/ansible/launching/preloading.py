@@ -82,15 +82,17 @@ class Templates:
         self._environment = _engine.TemplateEngine().environment
         self._code: dict[str, CodeType | None] = {}
         self._task: object = None
-        usual = _engine.TemplateEngine._compile_template  # noqa: SLF001
+        original = _engine.TemplateEngine._compile_template  # noqa: SLF001
 
         def compile_template(engine: Any, text: str, options: Any) -> Any:  # noqa: ANN401
             code, plain = self._code.get(text), _engine.TemplateOptions.DEFAULT
             same = options.overrides == plain.overrides and options.escape_backslashes
             if code is None or not same:
-                return usual(engine, text, options)
-            found = engine.environment
-            return found.template_class.from_code(found, code, found.make_globals(None))
+                return original(engine, text, options)
+            environment = engine.environment
+            return environment.template_class.from_code(
+                environment, code, environment.make_globals(None)
+            )
 
         _engine.TemplateEngine._compile_template = compile_template  # noqa: SLF001
 
@@ -105,9 +107,12 @@ class Templates:
         self._task = task
         connection = [value for name, value in variables.items() if name.startswith("ansible_")]
         plain = [value for value in connection if isinstance(value, str)]
-        own = list(templates_in([task.args, task.delegate_to, plain]))
+        task_templates = list(templates_in([task.args, task.delegate_to, plain]))
         conditions = [task.when, task.args.get("that")]
-        for text in [*own, *templates_behind([*own, *_strings_in(conditions)], variables)]:
+        for text in [
+            *task_templates,
+            *templates_behind([*task_templates, *_strings_in(conditions)], variables),
+        ]:
             if text not in self._code:
                 self._code[text] = self._compile(text)
 
@@ -133,9 +138,9 @@ def templates_behind(texts: Iterable[str], variables: Mapping[str, Any]) -> Iter
     while waiting:
         names = set(_NAME.findall(waiting.pop())) - seen
         seen |= names
-        found = list(templates_in([variables.get(name) for name in names]))
-        waiting += found
-        yield from found
+        templates = list(templates_in([variables.get(name) for name in names]))
+        waiting += templates
+        yield from templates
 
 
 def templates_in(value: object) -> Iterator[str]:
@@ -143,12 +148,14 @@ def templates_in(value: object) -> Iterator[str]:
 
     Strings that start with `#jinja2:` are skipped, because they set their own syntax.
     """
-    return (one for one in _strings_in(value) if "{{" in one and not one.startswith(_OWN_SYNTAX))
+    return (
+        text for text in _strings_in(value) if "{{" in text and not text.startswith(_OWN_SYNTAX)
+    )
 
 
 def _strings_in(value: object) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, dict | list):
-        for one in value.values() if isinstance(value, dict) else value:
-            yield from _strings_in(one)
+        for element in value.values() if isinstance(value, dict) else value:
+            yield from _strings_in(element)

@@ -28,32 +28,32 @@ def install(allowed: Patches) -> None:
 
 def _preload() -> None:
     """Patch Ansible to load plugins and compile templates before it forks a worker."""
-    usual = StrategyBase._queue_task
+    original = StrategyBase._queue_task
     load_plugins, templates = cache(preloading.load_plugins), cache(preloading.precompile)
     load_module = cache(preloading.load_module)
 
-    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
+    def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
         load_plugins()
-        load_module(given[1].action)
+        load_module(args[1].action)
         if compiler := templates():
-            compiler.prepare(*given[1:3])
+            compiler.prepare(*args[1:3])
         holding.wait()
-        return usual(self, *given, **named)
+        return original(self, *args, **kwargs)
 
     StrategyBase._queue_task = queue_task
 
 
 def _wait_for_places(places: workers.Places) -> None:
     """Patch Ansible so that it waits for a free worker slot before it forks a new worker."""
-    usual = StrategyBase._queue_task
+    original = StrategyBase._queue_task
 
-    def queue_task(self: Any, *given: Any, **named: Any) -> Any:  # noqa: ANN401
+    def queue_task(self: Any, *args: Any, **kwargs: Any) -> Any:  # noqa: ANN401
         if listed := getattr(self, "_workers", None):
             try:
                 places.wait_for_one(listed)
             except workers.WorkerDiedError as error:
                 raise AnsibleError(str(error)) from None
             constants.DEFAULT_INTERNAL_POLL_INTERVAL = workers.poll_seconds(len(listed))
-        return usual(self, *given, **named)
+        return original(self, *args, **kwargs)
 
     StrategyBase._queue_task = queue_task

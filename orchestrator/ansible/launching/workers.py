@@ -66,7 +66,7 @@ def poll_seconds(workers: int) -> float:
 
 
 def _sleep_until_one_ends(workers: list[Worker]) -> None:
-    wait([one.sentinel for one in workers], CHECK_SECONDS)
+    wait([worker.sentinel for worker in workers], CHECK_SECONDS)
 
 
 def _load_per_processor() -> float:
@@ -92,9 +92,11 @@ class Places:
         Raise WorkerDiedError if a worker has died. Without this check, Ansible would reuse the dead
         worker's slot and wait forever for its result.
         """
-        while not self.has_room(running := [one for one in places if one and one.is_alive()]):
+        while not self.has_room(
+            running := [worker for worker in places if worker and worker.is_alive()]
+        ):
             self.sleep(running)
-        if codes := [one.exitcode for one in places if one and one.exitcode]:
+        if codes := [worker.exitcode for worker in places if worker and worker.exitcode]:
             raise WorkerDiedError(f"a worker of Ansible has died with the exit code {codes[0]}")
         if len(running) == len(places):
             places.append(None)
@@ -102,7 +104,7 @@ class Places:
     def has_room(self, running: Sequence[Hashable]) -> bool:
         """Return whether a further worker may start beside the running ones."""
         now = self.clock()
-        self._started = {one: self._started.get(one, now) for one in running}
+        self._started = {worker: self._started.get(worker, now) for worker in running}
         # On an overloaded machine all hosts seem slow, and more workers would make that worse.
         slow_after = self.slow_after * min(max(1.0, self.load()), MOST_PATIENCE)
         counted = sum(now - began < slow_after for began in self._started.values())

@@ -47,12 +47,14 @@ def install(private_dir: Path, config: Config, path: str) -> Wrapper:
     is_strict = bool(host_key_checking(config))
     # Ansible passes nothing to ssh if a host's variable is true, so the script learns it by name.
     choice = f"'{_TO_KNOWN_HOSTS}' if {_CHECKING_IN_INVENTORY} | default({is_strict}) | bool"
-    has_own = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
+    custom_ssh = config.get("ANSIBLE_SSH_EXECUTABLE", ("ssh_connection", "ssh_executable"))
     environment = {"PATH": f"{folder}{os.pathsep}{path}", "CEPH_ORCHESTRATOR_SSH": ssh}
-    if has_own and is_strict:
+    if custom_ssh and is_strict:
         environment["CEPH_ORCHESTRATOR_KNOWN_HOSTS_ONLY"] = "1"
     return Wrapper(
         command=_TO_KNOWN_HOSTS if is_strict else "ssh",
         environment=environment,
-        variables={} if has_own else {"ansible_ssh_executable": f"{{{{ {choice} else 'ssh' }}}}"},
+        variables={}
+        if custom_ssh
+        else {"ansible_ssh_executable": f"{{{{ {choice} else 'ssh' }}}}"},
     )

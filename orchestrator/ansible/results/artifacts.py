@@ -22,7 +22,7 @@ MOST_REPORTED = 200
 
 _KEPT_LINES = 50
 _SHORT_HASH = re.compile(r"[0-9a-f]{6}")
-"""What the stored settings of a daemon have for a secret."""
+"""The hash that stands for a secret in the stored settings of a daemon."""
 
 
 def write_error_message(path: Path, error: OSError) -> str:

@@ -26,11 +26,11 @@ _MODULE_DIED = Explanation(
     "check the host's free memory and disk space, and run again",
 )
 _MODULE_DID_NOT_ANSWER = ("Module result deserialization failed", "MODULE FAILURE")
-_WORDS_OF_A_SHELL = (": not found", ": command not found", "is not in the sudoers file.")
+_SHELL_ERRORS = (": not found", ": command not found", "is not in the sudoers file.")
 LONGEST_MESSAGE = 2000
 NO_RESULT = "Ansible has ended without a result from this host, so its state is not known"
-_ODD_RESULT = "its answer is not understood; see whether a login there prints something"
-_LISTED = frozenset({"conf", "daemons", "devices"})
+_MALFORMED_RESULT = "its answer is not understood; see whether a login there prints something"
+_REQUIRED_FACTS = frozenset({"conf", "daemons", "devices"})
 """Every answer of a host has these. Without them it would look like an empty machine."""
 ARGUMENT_CHECK = "Validating arguments against arg spec"
 """The task that Ansible runs at the start of each role to check the role's arguments.
@@ -54,9 +54,9 @@ class Progress:
     quorum: tuple[str, ...] = ()
     """The mons that the task has seen in quorum."""
     ready: Mapping[str, str] = field(default_factory=dict, hash=False)
-    """The other daemons that it has seen to serve. An OSD has the path of its device."""
+    """The other daemons that the task has seen ready. For an OSD, the value is its device."""
     refused: bool = False
-    """Whether a failure is only Ceph's no to a request."""
+    """Whether the task failed only because Ceph refused a request."""
 
 
 KINDS = {
@@ -80,19 +80,19 @@ class Fold:
     failures: dict[HostName, Failure] = field(default_factory=dict)
     causes: dict[HostName, list[Cause]] = field(default_factory=dict)
     changed: int = 0
-    lost: frozenset[str] = frozenset()
-    dark: frozenset[str] = frozenset()
-    odd: set[HostName] = field(default_factory=set)
+    failed_hosts: frozenset[str] = frozenset()
+    unreachable_hosts: frozenset[str] = frozenset()
+    malformed_hosts: set[HostName] = field(default_factory=set)
     holder: Lock | None = None
     differences: list[Difference] = field(default_factory=list)
-    told: Counter[str] = field(default_factory=Counter)
+    shown_changes: Counter[str] = field(default_factory=Counter)
     awaited: dict[HostName, str] = field(default_factory=dict)
-    """The hosts that owe a result, each with the task that it has begun."""
+    """The hosts whose result is still missing, each with the task that it has begun."""
 
     def feed(self, event: Mapping[str, Any]) -> Progress | None:
         """Add one event of the run. Returns the progress to show, or None if there is none.
 
-        A host has written its task's result. One of an odd shape is a failure of that host alone.
+        Task results come from the hosts. A malformed result fails only the host that sent it.
         """
         data = event.get("event_data") or {}
         try:
@@ -100,8 +100,8 @@ class Fold:
         except (ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
             host, task = HostName(str(data.get("host"))), str(data.get("task", ""))
             self.reports.pop(host, None)
-            self.failures[host] = Failure(host=host, task=task, message=_ODD_RESULT)
-            self.odd.add(host)
+            self.failures[host] = Failure(host=host, task=task, message=_MALFORMED_RESULT)
+            self.malformed_hosts.add(host)
             return None
 
     def _feed(self, event: Mapping[str, Any], data: Mapping[str, Any]) -> Progress | None:
@@ -119,8 +119,8 @@ class Fold:
         if kind != "failed" and str(data.get("task", "")).startswith(ARGUMENT_CHECK):
             return None
         self._record_task_result(kind, data)
-        met = kind == "failed" and self.holder is not None
-        return None if met else self._progress(kind, data)
+        is_lock_conflict = kind == "failed" and self.holder is not None
+        return None if is_lock_conflict else self._progress(kind, data)
 
     def _read_totals(self, data: Mapping[str, Any]) -> None:
         """Read the totals that Ansible reports at the end of a run.
@@ -128,13 +128,13 @@ class Fold:
         The totals show which hosts failed and how many changes each host had. This number includes
         the tasks that hide their output because they handle secrets.
         """
-        self.dark = frozenset(data.get("dark", {}))
-        self.lost = self.dark | frozenset(data.get("failures", {}))
+        self.unreachable_hosts = frozenset(data.get("dark", {}))
+        self.failed_hosts = self.unreachable_hosts | frozenset(data.get("failures", {}))
         self.changed = max(self.changed, sum(data.get("changed", {}).values()))
         for host, changes in data.get("changed", {}).items() if self.check else ():
-            if changes > self.told[host]:
+            if changes > self.shown_changes[host]:
                 self.differences.append(
-                    secret_changes_summary(HostName(host), changes - self.told[host])
+                    secret_changes_summary(HostName(host), changes - self.shown_changes[host])
                 )
 
     def _record_task_result(self, kind: str, data: Mapping[str, Any]) -> None:
@@ -146,7 +146,7 @@ class Fold:
         if kind == "ok":
             self.changed += bool(result.get("changed"))
             if self.check and result.get("changed"):
-                self.told[host] += 1
+                self.shown_changes[host] += 1
                 self.differences.extend(task_differences(data))
             if module == FACTS_MODULE:
                 self._record_facts(host, data, result)
@@ -158,7 +158,7 @@ class Fold:
     def _record_facts(
         self, host: HostName, data: Mapping[str, Any], result: Mapping[str, Any]
     ) -> None:
-        if isinstance(result.get("host"), Mapping) and result["host"].keys() >= _LISTED:
+        if isinstance(result.get("host"), Mapping) and result["host"].keys() >= _REQUIRED_FACTS:
             self.reports[host] = {"host": result["host"], "cluster": result.get("cluster")}
         else:
             self.reports.pop(host, None)
@@ -182,7 +182,7 @@ class Fold:
 
     def _progress(self, kind: str, data: Mapping[str, Any]) -> Progress:
         result = data.get("res") or {}
-        seen = result if _module_name(data) in WAITING_MODULES else {}
+        readiness = result if _module_name(data) in WAITING_MODULES else {}
         return Progress(
             run=self.run,
             playbook=self.playbook,
@@ -193,8 +193,8 @@ class Fold:
             message=failure_message(result) if kind in {"failed", "unreachable"} else "",
             seconds=float(data.get("duration") or 0.0),
             refused=any(cause.code == REFUSED for cause in _causes(result)),
-            quorum=tuple(mon["name"] for mon in seen.get("mons", ()) if mon.get("in_quorum")),
-            ready=seen.get("ready") or dict.fromkeys(seen.get("serving", ()), ""),
+            quorum=tuple(mon["name"] for mon in readiness.get("mons", ()) if mon.get("in_quorum")),
+            ready=readiness.get("ready") or dict.fromkeys(readiness.get("serving", ()), ""),
         )
 
     def outcome(self, *, rc: int, canceled: bool, seconds: float, output: str) -> Outcome:
@@ -205,7 +205,7 @@ class Fold:
         failures = [
             failure
             for host, failure in self.failures.items()
-            if host in self.lost or host in self.odd or host not in self.reports
+            if host in self.failed_hosts or host in self.malformed_hosts or host not in self.reports
         ]
         if rc == 0 and not canceled:  # Ansible's exit code only says that no result was a failure
             failures += [
@@ -214,7 +214,7 @@ class Fold:
             ]
         failures += [
             Failure(host=HostName(host), task="", message=NO_RESULT, unreachable=True)
-            for host in sorted(self.dark - {failure.host for failure in failures})
+            for host in sorted(self.unreachable_hosts - {failure.host for failure in failures})
         ]
         if rc != 0 and not canceled and not failures:
             failures.append(Failure(host=HostName("localhost"), task="", message=_tail(output)))
@@ -274,9 +274,9 @@ def _explain(result: Mapping[str, Any]) -> Explanation:
             "; ".join([*map(str, others), last.cause])[:LONGEST_MESSAGE], last.remedy
         )
     if str(result.get("msg")).startswith(_MODULE_DID_NOT_ANSWER):
-        # Only the shell's words. What a module has printed before it died may hold secrets.
+        # Show only the shell's errors. What a module has printed before it died may hold secrets.
         printed = f"{result.get('module_stdout')}\n{result.get('module_stderr')}".splitlines()
-        for line in (line for line in printed if line.endswith(_WORDS_OF_A_SHELL)):
+        for line in (line for line in printed if line.endswith(_SHELL_ERRORS)):
             return error_messages.with_remedy(line[:LONGEST_MESSAGE])
         return _MODULE_DIED
     for name in ("msg", "stderr", "module_stderr", "stdout", "censored"):

@@ -77,12 +77,12 @@ def build_facts(members: Iterable[Member], outcome: Outcome) -> Facts:
 
 def update_facts(facts: Facts, outcome: Outcome) -> Facts:
     """Return `facts`, updated with what the hosts reported at the end of a run."""
-    seen = {
+    updated = {
         name: _updated_host(facts.hosts[name], outcome, facts.hosts[name].packages.offers)
         for name in (*outcome.reports, *(failure.host for failure in outcome.unreachable))
         if name in facts.hosts
     }
-    return facts.merged(seen, reported_cluster_state(outcome)) if seen else facts
+    return facts.merged(updated, reported_cluster_state(outcome)) if updated else facts
 
 
 def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Facts:
@@ -90,9 +90,10 @@ def with_offers(facts: Facts, asked: Iterable[HostName], outcome: Outcome) -> Fa
 
     Only the hosts in `asked` are updated. A host that sent no result gets the error "no answer".
     """
-    silence = Offers(error="no answer")
+    no_answer = Offers(error="no answer")
     return facts.merged(
-        {name: _updated_host(facts.hosts[name], outcome, silence) for name in asked}, facts.cluster
+        {name: _updated_host(facts.hosts[name], outcome, no_answer) for name in asked},
+        facts.cluster,
     )
 
 
@@ -141,8 +142,8 @@ def _parse_and_verify_host(name: HostName, raw: Mapping[str, Any]) -> Host:
     nothing is changed there.
     """
     host = parse_host(name, raw)
-    names = [one for one in (host.hostname, host.fqdn) if one]
-    if not host.reachable or not names or any(names_match(name, one) for one in names):
+    names = [reported for reported in (host.hostname, host.fqdn) if reported]
+    if not host.reachable or not names or any(names_match(name, reported) for reported in names):
         return host
     text = (
         f"the machine calls itself {host.hostname[:_LONGEST]} and the inventory calls it {name}; "
@@ -168,7 +169,7 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
     If the result can't be parsed, the host is marked as unreachable.
     """
-    known = {one.name for one in fields(Host)}
+    known = {host_field.name for host_field in fields(Host)}
     values = {key: value for key, value in raw.items() if key in known}
     try:
         return _HOST.validate_python({**values, "name": name})
@@ -180,11 +181,9 @@ def parse_host(name: HostName, raw: Mapping[str, Any]) -> Host:
 
 
 def reporting_host(outcome: Outcome) -> HostName | None:
-    """Return the first host whose word on the cluster can be read. An odd one hides no other."""
-    speakers = (
-        name for name, report in outcome.reports.items() if _has_mons(report.get("cluster"))
-    )
-    return next(speakers, None)
+    """Return the first host that sent a readable cluster state. Malformed reports are skipped."""
+    hosts = (name for name, report in outcome.reports.items() if _has_mons(report.get("cluster")))
+    return next(hosts, None)
 
 
 def _has_mons(cluster: object) -> bool:
@@ -206,14 +205,18 @@ def fallback_reporting_host(outcome: Outcome) -> HostName | None:
         return None  # the facts after a failed step are not used
     if reporting_host(outcome):
         return None
-    found = (name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host")))
-    return next(found, None)
+    candidates = (
+        name for name, report in outcome.reports.items() if _has_peon_mon(report.get("host"))
+    )
+    return next(candidates, None)
 
 
 def _has_peon_mon(host: object) -> bool:
     daemons = host.get("daemons") if isinstance(host, Mapping) else ()
     listed = daemons if isinstance(daemons, list | tuple) else ()
-    return any(isinstance(one, Mapping) and one.get("mon_state") == "peon" for one in listed)
+    return any(
+        isinstance(daemon, Mapping) and daemon.get("mon_state") == "peon" for daemon in listed
+    )
 
 
 def reported_cluster_state(outcome: Outcome) -> Cluster | None:
@@ -229,18 +232,18 @@ def parse_cluster(raw: Mapping[str, Any]) -> Cluster | None:
     the quorum is missing from it. A wrong list would make the plan create or remove mons by
     mistake.
     """
-    known = {one.name for one in fields(Cluster)}
+    known = {cluster_field.name for cluster_field in fields(Cluster)}
     values = {key: value for key, value in raw.items() if key in known and value is not None}
-    told = values.pop("errors", None)
-    errors = tuple(map(str, told)) if isinstance(told, list | tuple) else ()
+    reported_errors = values.pop("errors", None)
+    errors = tuple(map(str, reported_errors)) if isinstance(reported_errors, list | tuple) else ()
     broken = _invalid_sections(values)
     if not all(values.get(name) for name in ESSENTIAL) or broken & ESSENTIAL:
         return None
     kept = {key: value for key, value in values.items() if key not in broken}
-    noted = (*errors, *(f"{name}: not understood" for name in sorted(broken)))
+    all_errors = (*errors, *(f"{name}: not understood" for name in sorted(broken)))
     unanswered = tuple(name for name in PLANNED_FROM if name not in kept)
-    found = _CLUSTER.validate_python({**kept, "errors": noted, "unanswered": unanswered})
-    return found if {mon.name for mon in found.mons} >= set(found.quorum_names) else None
+    cluster = _CLUSTER.validate_python({**kept, "errors": all_errors, "unanswered": unanswered})
+    return cluster if {mon.name for mon in cluster.mons} >= set(cluster.quorum_names) else None
 
 
 def parse_forecast(raw: Mapping[str, Any]) -> Forecast:

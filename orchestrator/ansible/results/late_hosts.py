@@ -31,8 +31,10 @@ class LateHosts:
             if any(cause.code == TOO_LATE for cause in failure.causes)
         )
         known = {host: until for host, until in self._until.items() if until > now}
-        found = dict.fromkeys(late, now + REMEMBERED_SECONDS) | known
-        self._until = {host: until for host, until in found.items() if host not in outcome.reports}
+        expiries = dict.fromkeys(late, now + REMEMBERED_SECONDS) | known
+        self._until = {
+            host: until for host, until in expiries.items() if host not in outcome.reports
+        }
 
     def variables(self) -> dict[str, Any]:
         """Return the variable that tells the role `facts` which hosts timed out recently."""

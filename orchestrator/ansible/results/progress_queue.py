@@ -21,8 +21,8 @@ def report_in_background(on_progress: Tell) -> Iterator[Tell]:
     statement, the thread gets up to 10 s to deliver the remaining events.
     """
     waiting: queue.Queue[Progress | None] = queue.Queue(MOST_WAITING)
-    teller = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)
-    teller.start()
+    thread = threading.Thread(target=_forward_progress, args=(waiting, on_progress), daemon=True)
+    thread.start()
 
     def put(progress: Progress) -> None:
         try:
@@ -34,7 +34,7 @@ def report_in_background(on_progress: Tell) -> Iterator[Tell]:
         yield put
     finally:
         _put_end_mark(waiting)
-        teller.join(LAST_WORDS_SECONDS)
+        thread.join(LAST_WORDS_SECONDS)
 
 
 def _put_end_mark(waiting: "queue.Queue[Progress | None]") -> None:

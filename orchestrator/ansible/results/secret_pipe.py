@@ -29,8 +29,8 @@ class SecretPipe:
             text = os.read(self.descriptor, _MOST)
         except BlockingIOError:
             return {}
-        found: dict[str, Any] = json.loads(text)
-        return found
+        secrets: dict[str, Any] = json.loads(text)
+        return secrets
 
 
 @contextmanager

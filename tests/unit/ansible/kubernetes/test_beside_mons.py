@@ -31,7 +31,7 @@ class Machine:
         self.heard = []
         self.refused = ""
         self.runner = cluster_runner(tmp_path, lambda: {"metadata": {}})
-        self.runner._soon = [NODE]
+        self.runner._nodes_to_scan_early = [NODE]
         self.mon_pods = ["a pod"]
         api = SimpleNamespace(pods=lambda _selector: self.mon_pods)
         monkeypatch.setattr(runner.ClusterRunner, "_api", api)

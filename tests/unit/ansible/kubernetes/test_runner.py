@@ -24,7 +24,7 @@ def test_a_look_and_a_playbook_know_the_same_settings_for_drivers(
     api = SimpleNamespace(secret=lambda _name: None, config_map=lambda _name: None)
     monkeypatch.setattr(ClusterRunner, "_api", api)
     image = Image(version=version)
-    monkeypatch.setattr(found, "_images", SimpleNamespace(found=lambda: image))
+    monkeypatch.setattr(found, "_images", SimpleNamespace(detected=lambda: image))
     monkeypatch.setattr(found, "_disks", SimpleNamespace(notes=dict))
     monkeypatch.setattr(found, "_nodes", tuple)
     look = {"hosts": {}, "cluster": None}
@@ -47,7 +47,9 @@ def test_an_annotation_makes_the_look_thorough(monkeypatch, tmp_path, value, tho
     metadata = {**CLUSTER["metadata"], "annotations": {"ceph-orchestrator/thorough": value}}
     runner, asked = cluster_runner(tmp_path, lambda: {**CLUSTER, "metadata": metadata}), {}
     monkeypatch.setattr(ClusterRunner, "_api", SimpleNamespace(secret=lambda _name: None))
-    monkeypatch.setattr(runner, "_images", SimpleNamespace(found=lambda: Image(version="20.2.1")))
+    monkeypatch.setattr(
+        runner, "_images", SimpleNamespace(detected=lambda: Image(version="20.2.1"))
+    )
     monkeypatch.setattr(runner, "_disks", SimpleNamespace(notes=dict))
     monkeypatch.setattr(runner, "_nodes", tuple)
     nothing = {"hosts": {}, "cluster": None}

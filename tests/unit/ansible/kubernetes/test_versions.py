@@ -57,7 +57,7 @@ class Told:
 
 def image(**data):
     cluster = {"spec": {"cephVersion": {"image": IMAGE}}}
-    return versions.Detector(lambda: Told(**data), lambda: cluster, lambda: False).found()
+    return versions.Detector(lambda: Told(**data), lambda: cluster, lambda: False).detected()
 
 
 @pytest.mark.parametrize(
@@ -67,7 +67,7 @@ def image(**data):
 def test_only_a_preview_trusts_the_tag(name, expected):
     cluster = {"spec": {"cephVersion": {"image": name}}}
     detector = versions.Detector(Told, lambda: cluster, lambda: False)
-    assert (detector.presumed().version, detector.found().version) == (expected, "")
+    assert (detector.presumed().version, detector.detected().version) == (expected, "")
 
 
 def test_what_an_image_holds_is_remembered():
