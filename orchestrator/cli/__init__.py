@@ -87,7 +87,7 @@ class _ByTask(repeats.Group):
         for task, commands in _BY_TASK.items():
             with formatter.section(task):
                 formatter.write_dl(
-                    [(f"{one.name:{width}}", one.short_help or "") for one in commands]
+                    [(f"{command.name:{width}}", command.short_help or "") for command in commands]
                 )
 
 

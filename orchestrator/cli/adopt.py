@@ -87,21 +87,23 @@ def adopt(  # noqa: PLR0913 - one for each option
     facts, variables, inventory = without_manifest.find_all_hosts(
         inventories, reading.quiet_progress_view(), passwords.prompt_for_passwords(asked)
     )
-    found = adoption.describe(facts, name=name, take_options=take_options, variables=variables)
-    if found.refused:
-        lines = plans.blocked_lines(found.refused)
-        ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(found.refused))))
+    description = adoption.describe(
+        facts, name=name, take_options=take_options, variables=variables
+    )
+    if description.refused:
+        lines = plans.blocked_lines(description.refused)
+        ending.print_to_stderr(escaping.lines((*lines, *links.help_lines(description.refused))))
         sys.exit(ending.BLOCKED)
     if inventory:
         _refuse_to_overwrite(folder / INVENTORY)
         _write(folder, {INVENTORY: inventory})
         echo(f"wrote {folder / INVENTORY}")
         inventories = (*(() if is_whole(facts) else inventories), folder / INVENTORY)
-    _write(folder, {NOTES: escaping.paragraph(found.notes), MANIFESTS: found.manifests})
-    given = [word for path in inventories for word in ("-i", str(path))]
+    _write(folder, {NOTES: escaping.paragraph(description.notes), MANIFESTS: description.manifests})
+    inventory_args = [word for path in inventories for word in ("-i", str(path))]
     echo(f"wrote {folder / MANIFESTS}; {folder / NOTES} lists what it does not say")
-    _show_risks(facts, given)
-    echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *given])}")
+    _show_risks(facts, inventory_args)
+    echo(f"next: orchestrator plan {shlex.join(['-f', str(folder / MANIFESTS), *inventory_args])}")
     sys.exit(ending.CONVERGED)
 
 
@@ -109,13 +111,13 @@ def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
     from orchestrator.adoption import cephadm
 
     _refuse_to_overwrite(folder / INVENTORY)
-    found = cephadm.translate(sources.Sources(specs).read(), name)
+    translation = cephadm.translate(sources.Sources(specs).read(), name)
     _write(
         folder,
         {
-            NOTES: escaping.paragraph(found.notes),
-            MANIFESTS: found.manifests,
-            INVENTORY: found.inventory,
+            NOTES: escaping.paragraph(translation.notes),
+            MANIFESTS: translation.manifests,
+            INVENTORY: translation.inventory,
         },
     )
     echo(f"wrote {folder / MANIFESTS} and {folder / INVENTORY}, for a new cluster")
@@ -126,7 +128,7 @@ def _translate(specs: tuple[Path, ...], folder: Path, name: str) -> NoReturn:
 def _check_arguments(name: str, folder: Path, inventories: tuple[Path, ...]) -> None:
     from orchestrator.model.manifest import metadata
 
-    for finding in metadata.check_names(metadata.Metadata(name=name)):
+    if finding := next(iter(metadata.check_names(metadata.Metadata(name=name))), None):
         raise click.UsageError(f"--name {name!r} {finding.message}")
     if any(folder.resolve().is_relative_to(path.resolve()) for path in inventories):
         text = "is inside the inventory, where Ansible would read it; choose another folder"
@@ -140,15 +142,15 @@ def _refuse_to_overwrite(*paths: Path) -> None:
             raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
 
 
-def _show_risks(facts: Facts, given: list[str]) -> None:
+def _show_risks(facts: Facts, inventory_args: list[str]) -> None:
     from orchestrator import audit
     from orchestrator.console import findings
 
     if facts.cluster and audit.is_known(facts.cluster):
-        found = audit.audit(facts, facts.cluster).findings
-        if worst := [one for one in found if one.severity > audit.Severity.HINT][:_WORST]:
+        risks = audit.audit(facts, facts.cluster).findings
+        if worst := [risk for risk in risks if risk.severity > audit.Severity.HINT][:_WORST]:
             echo(escaping.lines(map(findings.line, worst)))
-            echo(f"all findings, with remedies: orchestrator audit {shlex.join(given)}")
+            echo(f"all findings, with remedies: orchestrator audit {shlex.join(inventory_args)}")
 
 
 def _write(folder: Path, files: Mapping[str, str]) -> None:

@@ -71,19 +71,21 @@ def credentials(  # noqa: PLR0913, PLR0917 - one for each option
     kind, grant, called = _parse_kind_and_name(wanted, peer_token=peer_token)
     if target:
         _check_output_path(target, (*manifest.files(), *inventories))
-    found = reading.manifest(manifest, name, warn=False)
-    child = _find_resource(found.children, kind, called)
+    parsed = reading.manifest(manifest, name, warn=False)
+    child = _find_resource(parsed.children, kind, called)
     given = passwords.prompt_for_passwords(asked)
     station = on_hosts.build_workstation(
-        found, inventories, reading.state_directory(), reading.quiet_progress_view(), given
+        parsed, inventories, reading.state_directory(), reading.quiet_progress_view(), given
     )
-    shown, seen = station.credentials(child, grant)
-    ending.exit_if_no_facts(station, seen)
+    shown, outcome = station.credentials(child, grant)
+    ending.exit_if_no_facts(station, outcome)
     if shown.access.problem:
         ending.print_to_stderr(f"Error: {child.key}: {shown.access.problem}")
         sys.exit(ending.BLOCKED)
     if shown.access.user and not shown.secrets:
-        ending.print_to_stderr(ending.failure_text(seen) if seen else "Error: nothing was read")
+        ending.print_to_stderr(
+            ending.failure_text(outcome) if outcome else "Error: nothing was read"
+        )
         sys.exit(ending.FAILED)
     text = printed.FORMS[output](shown)
     if target:
@@ -104,7 +106,7 @@ def _check_output_path(target: Path, inputs: tuple[Path, ...]) -> None:
         raise click.FileError(str(target), error.strerror) from error
     if special:
         raise click.UsageError(f"--file {target} is not a regular file")
-    if target.resolve() in {one.resolve() for one in inputs}:
+    if target.resolve() in {path.resolve() for path in inputs}:
         raise click.UsageError(f"--file {target} is the manifest or an inventory")
 
 
@@ -143,12 +145,12 @@ def _parse_kind_and_name(argument: str, *, peer_token: bool) -> tuple[Kind, Gran
 
 
 def _find_resource(children: Children, kind: Kind, name: str) -> Child[Any]:
-    own = [child for child in children if child.key.kind == kind.name]
-    known = {f"{child.key.namespace}/{child.key.name}": child for child in own}
-    found = [full for full, child in known.items() if name in {full, child.key.name}]
-    if len(found) > 1:
-        raise click.UsageError(f"several {kind.plural} have this name; use {' or '.join(found)}")
-    if not found:
-        names = ", ".join(child.key.name for child in own) or "none"
+    of_kind = [child for child in children if child.key.kind == kind.name]
+    known = {f"{child.key.namespace}/{child.key.name}": child for child in of_kind}
+    matches = [full for full, child in known.items() if name in {full, child.key.name}]
+    if len(matches) > 1:
+        raise click.UsageError(f"several {kind.plural} have this name; use {' or '.join(matches)}")
+    if not matches:
+        names = ", ".join(child.key.name for child in of_kind) or "none"
         raise click.UsageError(f"there is no {kind.name} {name} in the manifest; it has: {names}")
-    return known[found[0]]
+    return known[matches[0]]

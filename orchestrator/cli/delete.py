@@ -55,19 +55,21 @@ def delete(  # noqa: PLR0913, PLR0917 - one for each option
     from orchestrator.workstation import on_hosts
 
     view = reading.progress_view(output)
-    kinds = [object_deletion.parse_kind(one) for one in objects]
-    found = reading.manifest(manifest, name)
-    cluster = replace(found.cluster, deleting=not objects)
-    found = replace(found, cluster=cluster)
+    kinds = [object_deletion.parse_kind(argument) for argument in objects]
+    parsed = reading.manifest(manifest, name)
+    cluster = replace(parsed.cluster, deleting=not objects)
+    parsed = replace(parsed, cluster=cluster)
     given = passwords.prompt_for_passwords(asked)
-    station = on_hosts.build_workstation(found, inventories, reading.state_directory(), view, given)
+    station = on_hosts.build_workstation(
+        parsed, inventories, reading.state_directory(), view, given
+    )
     if objects:
         with view.showing(check=True):
             wanted = object_deletion.plan(station, dict(zip(objects, kinds, strict=True)))
         what, lost = " ".join(objects), object_deletion.LOST
     else:
-        wanted, seen = station.plan()
-        ending.exit_if_no_facts(station, seen)
+        wanted, outcome = station.plan()
+        ending.exit_if_no_facts(station, outcome)
         what, lost = f"the cluster {wanted.fsid}", plans.deletion_text(wanted)
     if check or (objects and wanted.blocked):
         echo(plans.plan_text(cluster.key, wanted), err=output == "json")

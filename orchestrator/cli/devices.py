@@ -33,18 +33,18 @@ def devices(target: options.Target, output: str, locate: str | None, *, off: boo
     if not locate and (off or locate is not None):
         raise click.UsageError("name the disk with --locate")
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
-    listing, seen = station.devices()
-    ending.exit_if_no_facts(station, seen)
+    listing, outcome = station.devices()
+    ending.exit_if_no_facts(station, outcome)
     with daemons.opened_shell(target, station) as shell:
         if locate:
-            if not (found := disks.named(daemons.look(station), locate)):
+            if not (located := disks.named(daemons.look(station), locate)):
                 raise click.UsageError(
                     f"--locate {locate}: no reachable host has this disk; name it as osd.3, as "
                     "HOST:DEVICE, or by its serial number"
                 )
-            lit = disks.set_lights(shell, found, "off" if off else "on")
+            lit = disks.set_lights(shell, located, "off" if off else "on")
             text = escaping.lines(
-                "{host}:{device}: its light is {light}".format(**one) for one in lit
+                "{host}:{device}: its light is {light}".format(**light) for light in lit
             )
             echo(text if output == "table" else documents.dumps({"lights": lit}, output))
             return

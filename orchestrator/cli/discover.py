@@ -38,5 +38,5 @@ def discover(interval: str, node: str, namespace: str) -> None:
 
     seconds = float(durations.seconds(interval) or durations.seconds(WHOLE))
     words, environment = discovery_program.program(seconds)
-    told = {**environment, "NODE_NAME": node, "POD_NAMESPACE": namespace}
-    os.execve(words[0], words, told)  # noqa: S606 - the program replaces this process
+    variables = {**environment, "NODE_NAME": node, "POD_NAMESPACE": namespace}
+    os.execve(words[0], words, variables)  # noqa: S606 - the program replaces this process

@@ -1,4 +1,4 @@
-"""`orchestrator init`: looks at hosts, and writes a folder with their inventory and manifests."""
+"""`orchestrator init`: checks hosts, and writes a folder with their inventory and manifests."""
 
 import os
 import re
@@ -108,18 +108,18 @@ def _check_arguments(name: str, folder: Path) -> None:
     from orchestrator.model.names import ClusterKey
     from orchestrator.stores import files
 
-    for finding in metadata.check_names(metadata.Metadata(name=name)):
+    if finding := next(iter(metadata.check_names(metadata.Metadata(name=name))), None):
         raise click.UsageError(f"--name {name!r} {finding.message}")
-    for path in filter(os.path.lexists, (folder / INVENTORY, folder / MANIFESTS)):
-        raise click.UsageError(f"{path} exists; remove it, or choose another folder with -o")
+    if existing := list(filter(os.path.lexists, (folder / INVENTORY, folder / MANIFESTS))):
+        raise click.UsageError(f"{existing[0]} exists; remove it, or choose another folder with -o")
     if files.IdentityFile(reading.state_directory()).remembered(ClusterKey("rook-ceph", name)):
         raise click.UsageError(f"this workstation knows a cluster {name}; choose another --name")
 
 
 def parse_login(word: str) -> dict[str, object]:
-    if not (found := _HOST.fullmatch(word)):
+    if not (match := _HOST.fullmatch(word)):
         raise click.UsageError(
             f"{word!r} is no host; write ceph-1, root@192.0.2.1 or [2001:db8::1]:22"
         )
-    user, host, port = found.groups()
+    user, host, port = match.groups()
     return {"ansible_host": host.strip("[]"), "ansible_user": user, "ansible_port": int(port or 0)}

@@ -24,35 +24,37 @@ def plan(station: on_hosts.Workstation, wanted: Mapping[str, Kind]) -> Plan:
     The deletion is first tried in Ansible's check mode. This can fail, for example if a pool still
     has RBD images. The plan then has no steps, and `plan.blocked` gives the reasons.
     """
-    known, seen = station.deletable()
-    ending.exit_if_no_facts(station, seen)
+    known, outcome = station.deletable()
+    ending.exit_if_no_facts(station, outcome)
     station.world.memory.mode = ObjectDeletion(
         tuple(_find_resource(name, kind, known) for name, kind in wanted.items())
     )
-    found, _ = station.plan()
-    rehearsed = station.rehearse() if found.steps else ()
+    deletion, _ = station.plan()
+    rehearsed = station.rehearse() if deletion.steps else ()
     failures = [failure for _, outcome in rehearsed for failure in outcome.failures]
     texts = [*map(str, causes_of(failures))] or [failure.message for failure in failures]
     reasons = tuple(Reason(code="ObjectNotDeleted", message=text) for text in dict.fromkeys(texts))
-    return replace(found, steps=(), blocked=reasons) if reasons else found
+    return replace(deletion, steps=(), blocked=reasons) if reasons else deletion
 
 
 def parse_kind(name: str) -> Kind:
     """Return the Kind for an argument such as `CephBlockPool/replicapool`."""
     word, _, called = name.partition("/")
-    found = next((one for one in leaving.DELETABLE if one.answers_to(word)), None)
-    if found is None or not called:
-        known = ", ".join(f"{one.name}/NAME" for one in leaving.DELETABLE)
+    kind = next((candidate for candidate in leaving.DELETABLE if candidate.answers_to(word)), None)
+    if kind is None or not called:
+        known = ", ".join(f"{candidate.name}/NAME" for candidate in leaving.DELETABLE)
         raise click.UsageError(f"{name!r} is no object that can be deleted; use {known}")
-    return found
+    return kind
 
 
 def _find_resource(argument: str, resource_kind: Kind, resources: Children) -> Child[Any]:
     called = argument.partition("/")[2]
-    own = [child for child in resources if child.key.kind == resource_kind.name]
-    found = [child for child in own if called in {child.key.name, resource_kind.called(child)}]
-    if len(found) == 1:
-        return found[0]
-    names = ", ".join(leaving.label(child) for child in found or own) or "none"
-    text = "several objects have this name" if found else "there is no such object"
+    of_kind = [child for child in resources if child.key.kind == resource_kind.name]
+    matches = [
+        child for child in of_kind if called in {child.key.name, resource_kind.called(child)}
+    ]
+    if len(matches) == 1:
+        return matches[0]
+    names = ", ".join(leaving.label(child) for child in matches or of_kind) or "none"
+    text = "several objects have this name" if matches else "there is no such object"
     raise click.UsageError(f"{argument}: {text}; these can be deleted: {names}")

@@ -61,8 +61,8 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
     """Manage the CephClusters of a Kubernetes cluster. This can run in a pod or outside."""
     from orchestrator.cli.common import kubernetes, reading
 
-    composed = kubernetes.import_operator()
-    settings = composed.Settings(
+    controller = kubernetes.import_operator()
+    settings = controller.Settings(
         home=reading.state_directory(),
         operator_namespace=operator_namespace,
         kubeconfig=kubeconfig,
@@ -71,4 +71,4 @@ def operator(  # noqa: PLR0913, PLR0917 - one for each option
         level=log_level,
         resync_seconds=resync,
     )
-    composed.serve(settings, composed.runner_for(settings))
+    controller.serve(settings, controller.runner_for(settings))

@@ -42,8 +42,8 @@ def plan(  # noqa: PLR0913 - one for each option
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), preview=True)
     station.world.thorough = thorough
-    wanted, seen = station.plan()
-    ending.exit_if_no_facts(station, seen)
+    wanted, outcome = station.plan()
+    ending.exit_if_no_facts(station, outcome)
     rehearsed = station.rehearse() if diff else ()
     if output == "text":
         echo(plans.plan_text(station.cluster.key, wanted, verbose=verbose))
@@ -56,12 +56,15 @@ def plan(  # noqa: PLR0913 - one for each option
         written = {"differences": differences.dry_run_documents(rehearsed)} if diff else {}
         echo(documents.dumps({**documents.plan_document(wanted), **placed, **written}, output))
     if page:
-        told = wanted.forecast
+        forecast = wanted.forecast
         facts = daemons.look(station)
-        if not (told and told.osds):
-            told = what_if.forecast(sources.asker(station), list(wanted.edits), facts.pace)
-        rows = (*forecasts.summary(told), *(("blocked", one.message) for one in wanted.blocked))
+        if not (forecast and forecast.osds):
+            forecast = what_if.forecast(sources.asker(station), list(wanted.edits), facts.pace)
+        rows = (
+            *forecasts.summary(forecast),
+            *(("blocked", blocker.message) for blocker in wanted.blocked),
+        )
         report.write_picture(
-            page, facts.cluster, f"{station.cluster.key} after the plan", rows, told
+            page, facts.cluster, f"{station.cluster.key} after the plan", rows, forecast
         )
     sys.exit(ending.plan_exit_code(wanted))

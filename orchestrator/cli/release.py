@@ -45,11 +45,11 @@ def release(  # noqa: PLR0913 - one for each option
     from orchestrator.reconcile.planner import Release
     from orchestrator.workstation import on_hosts
 
-    view, found = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
-    found = replace(found, cluster=replace(found.cluster, deleting=False))
+    view, parsed = reading.progress_view(output), reading.manifest(manifest, name, warn=False)
+    parsed = replace(parsed, cluster=replace(parsed.cluster, deleting=False))
     given = passwords.prompt_for_passwords(asked)
     station = on_hosts.build_workstation(
-        found,
+        parsed,
         inventories,
         reading.state_directory(),
         reading.quiet_progress_view() if check else view,
@@ -57,10 +57,10 @@ def release(  # noqa: PLR0913 - one for each option
     )
     station.world.memory.mode = Release()
     if check:
-        wanted, seen = station.plan()
-        ending.exit_if_no_facts(station, seen)
+        wanted, outcome = station.plan()
+        ending.exit_if_no_facts(station, outcome)
         as_json = documents.dumps_line("check", documents.plan_document(wanted))
-        echo(as_json if output == "json" else plans.plan_text(found.cluster.key, wanted))
+        echo(as_json if output == "json" else plans.plan_text(parsed.cluster.key, wanted))
         sys.exit(ending.plan_exit_code(wanted))
     with view.showing():
         result = station.run(patience_seconds=patience, lock_seconds=lock_seconds)

@@ -49,7 +49,11 @@ def remove(osd_ids: str, *, force: bool) -> None:
 
 
 def _conf_of_cluster() -> Path:
-    """The plugin names no namespace. It gives the admin's key, which Ansible must not inherit."""
+    """Return the config file of the cluster whose admin key is in ROOK_CEPH_SECRET.
+
+    The kubectl plugin names no namespace, and gives only this key. The variable is removed,
+    because Ansible must not inherit it.
+    """
     key = os.environ.pop("ROOK_CEPH_SECRET", "")
     keyrings = Path(os.environ.get("ROOK_CONFIG_DIR", "/var/lib/rook")).glob("*/*.keyring")
     folders = [path.parent for path in keyrings if key in path.read_text().split()]

@@ -74,7 +74,7 @@ def run(  # noqa: PLR0913 - one for each option
     view = reading.progress_view(output)
     asks = not yes and consent.has_terminal(target)
 
-    def bring(station: on_hosts.Workstation) -> Result:
+    def reconcile(station: on_hosts.Workstation) -> Result:
         def once() -> Result:
             with view.showing():
                 return station.run(patience_seconds=patience, lock_seconds=lock_seconds)
@@ -89,14 +89,14 @@ def run(  # noqa: PLR0913 - one for each option
         return result
 
     if watching:
-        watch.watch(target, view, bring, output=output, interval=interval)
+        watch.watch(target, view, reconcile, output=output, interval=interval)
     station = stations.build_workstation(target, view)
     if station.cluster.deleting and target.manifest and target.inventories:
         raise click.UsageError(f"{target.manifest}: {reading.TO_BE_DELETED}")
     if check:
         station.world.thorough = thorough
         _run_check_mode(station, view, output)
-    ending.finish(station, bring(station))
+    ending.finish(station, reconcile(station))
 
 
 def _write_metrics(path: Path | None, station: on_hosts.Workstation, result: Result) -> None:
@@ -118,8 +118,8 @@ def _run_check_mode(
     from orchestrator.console import differences, documents, plans
 
     with view.showing(check=True):
-        wanted, seen = station.plan()
-        ending.exit_if_no_facts(station, seen)
+        wanted, outcome = station.plan()
+        ending.exit_if_no_facts(station, outcome)
         rehearsed = station.rehearse()
     if output == "json":
         document = {

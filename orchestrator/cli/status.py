@@ -40,18 +40,18 @@ def status(target: options.Target, output: str, wait_seconds: float) -> NoReturn
     from orchestrator.cli.common import kubernetes
     from orchestrator.console import documents, statuses, styled
 
-    seen = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
-    key, found, healthy = seen(target, wait_seconds)
-    if not found:
+    read_status = _status_from_kubernetes if kubernetes.is_meant(target) else _status_from_hosts
+    key, cluster_status, healthy = read_status(target, wait_seconds)
+    if not cluster_status:
         where = "in Kubernetes yet" if kubernetes.is_meant(target) else "here"
         text = f"Error: nothing is known about {key} {where}; run `orchestrator run`, or give -i"
         ending.print_to_stderr(text)
         sys.exit(ending.FAILED)
     if output == "table":
         unready = kubernetes.resources_not_ready(target, key) if kubernetes.is_meant(target) else ""
-        styled.console().print(statuses.status_table(key, found, unready), crop=False)
+        styled.console().print(statuses.status_table(key, cluster_status, unready), crop=False)
     else:
-        echo(documents.dumps(_status_document(key, found), output))
+        echo(documents.dumps(_status_document(key, cluster_status), output))
     sys.exit(ending.CONVERGED if healthy else ending.FAILED)
 
 
@@ -62,11 +62,15 @@ def _status_from_kubernetes(target: options.Target, wait_seconds: float) -> Seen
     """
     from orchestrator.cli.common import kubernetes
 
-    def look() -> Seen:
-        key, found = kubernetes.status(target)
-        return key, found, not wait_seconds or (found.get("ceph") or {}).get("health") == HEALTHY
+    def read_status() -> Seen:
+        key, cluster_status = kubernetes.status(target)
+        return (
+            key,
+            cluster_status,
+            not wait_seconds or (cluster_status.get("ceph") or {}).get("health") == HEALTHY,
+        )
 
-    return polling.wait_until(look, wait_seconds, 1.0, done=lambda seen: seen[-1])
+    return polling.wait_until(read_status, wait_seconds, 1.0, done=lambda reading: reading[-1])
 
 
 def _status_from_hosts(target: options.Target, wait_seconds: float) -> Seen:

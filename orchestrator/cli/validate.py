@@ -69,9 +69,9 @@ def validate(  # noqa: PLR0913 - one for each option
     checked = [f"CephCluster {parsed.cluster.key}", pluralize(len(parsed.children), "resource")]
     inventory = _read_inventory(inventories, asked) if inventories else None
     checked += [pluralize(len(inventory.hosts), "host")] if inventory else []
-    verdict = reasons.judge(objects, platform, None if kubernetes else inventory)
-    errors = [*_lines(verdict.mistakes, objects, manifest)]
-    warnings = [*_lines(verdict.warnings, objects, manifest)]
+    evaluation = reasons.judge(objects, platform, None if kubernetes else inventory)
+    errors = [*_lines(evaluation.mistakes, objects, manifest)]
+    warnings = [*_lines(evaluation.warnings, objects, manifest)]
     if kubernetes:
         admission = operator.admit(manifest.read(), manifest.named, parsed.cluster)
         errors += (*map(str, admission.problems), *_lines(admission.reasons, objects, manifest))
@@ -102,5 +102,5 @@ def _lines(reasons: Iterable["Reason"], objects: "Objects", manifest: Sources) -
 
     files = {child.key: child.source for child in objects.children}
     by_file = grouped(reasons, lambda why: (why.object and files.get(why.object)) or manifest)
-    for file, own in by_file.items():
-        yield from plans.merged_lines(str(file), own)
+    for file, file_reasons in by_file.items():
+        yield from plans.merged_lines(str(file), file_reasons)

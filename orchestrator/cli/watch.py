@@ -48,20 +48,20 @@ class Manifest:
         if self.target.manifest is None:
             raise UnusableError("Error: there is no manifest to watch")
         try:
-            found = reading.manifest(self.target.manifest, self.target.name, warn=False)
+            parsed = reading.manifest(self.target.manifest, self.target.name, warn=False)
         except SpecError as error:
             raise UnusableError(f"Error: {error}") from error
         except click.UsageError as error:
             raise UnusableError(f"Error: {error.format_message()}") from error
-        if found.cluster.deleting:
+        if parsed.cluster.deleting:
             raise UnusableError(f"Error: {self.target.manifest}: {reading.TO_BE_DELETED}")
-        warnings = tuple(f"Warning: {warning}" for warning in found.warnings)
+        warnings = tuple(f"Warning: {warning}" for warning in parsed.warnings)
         if warnings != self._warned:
             for line in warnings:
                 ending.print_to_stderr(line)
         self._warned = warnings
-        self.children = found.children
-        return found.cluster
+        self.children = parsed.children
+        return parsed.cluster
 
     def station(
         self, cluster: CephCluster, view: ProgressView, ansible_passwords: Passwords
@@ -71,15 +71,15 @@ class Manifest:
         The run gets the child resources, such as pools, from the latest manifest before each step.
         For example, the user adds a pool during a long run. The same run then creates this pool.
         """
-        found = on_hosts.build_workstation(
+        workstation = on_hosts.build_workstation(
             manifest.Manifest(cluster=cluster),
             self.target.inventories,
             reading.state_directory(),
             view,
             ansible_passwords,
         )
-        found.world.children = lambda _cluster: self.children
-        return found
+        workstation.world.children = lambda _cluster: self.children
+        return workstation
 
 
 def watch(
@@ -96,8 +96,8 @@ def watch(
     """
     if target.manifest is None or not target.inventories or target.kubeconfig:
         raise click.UsageError("--watch needs -f and -i; in Kubernetes the operator watches")
-    for stream in filter(texts.is_stream, target.manifest.files()):
-        where = texts.source_name(stream)
+    if streams := list(filter(texts.is_stream, target.manifest.files())):
+        where = texts.source_name(streams[0])
         words = f"--watch reads the manifest again and again, but {where} can be read only once"
         raise click.UsageError(f"{words}; save it to a file, and name that with -f")
     given = passwords.prompt_for_passwords(target.asked)  # ask now: later nobody may be there

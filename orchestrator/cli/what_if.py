@@ -80,59 +80,59 @@ def what_if(  # noqa: PLR0913 - one for each option
             ending.print_to_stderr(
                 f"Warning: {'not known: ' * bool(named)}{'; '.join(source.lacks)}"
             )
-        judge = Judge(source.facts, source.cluster)
+        evaluator = Judge(source.facts, source.cluster)
         try:
-            parts = [judge.find(name) for text in lose for name in text.split(",")]
+            parts = [evaluator.find(name) for text in lose for name in text.split(",")]
             if moves:
-                _show_moves(source, [judge.move(text) for text in moves], output, page)
+                _show_moves(source, [evaluator.move(text) for text in moves], output, page)
         except UnknownPartError as error:
             raise click.UsageError(str(error)) from None
         if parts:
-            found = [_lose(judge, parts, source.ask)]
+            results = [_lose(evaluator, parts, source.ask)]
         else:
-            found = list(_worst(judge, levels or survival.levels(source.cluster), source.ask))
-        verdicts = [verdict for verdict, _ in found]
-        code = _exit_code(verdicts, must_heal=must_heal)
-        _show(verdicts, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
+            results = list(_worst(evaluator, levels or survival.levels(source.cluster), source.ask))
+        losses = [loss for loss, _ in results]
+        code = _exit_code(losses, must_heal=must_heal)
+        _show(losses, source.facts.pace, output, is_fine=not code, is_chosen=not parts)
         if page:
-            _draw(page, source, judge, *max(found, key=lambda pair: pair[0].rank))
+            _draw(page, source, evaluator, *max(results, key=lambda pair: pair[0].rank))
     sys.exit(code)
 
 
-def _exit_code(verdicts: Sequence[LossVerdict], *, must_heal: bool) -> int:
-    if any(one.stops or (must_heal and one.cannot_heal) for one in verdicts):
+def _exit_code(losses: Sequence[LossVerdict], *, must_heal: bool) -> int:
+    if any(loss.stops or (must_heal and loss.cannot_heal) for loss in losses):
         return ending.BLOCKED
-    is_sure = all(one.survives and (one.can_heal or not must_heal) for one in verdicts)
+    is_sure = all(loss.survives and (loss.can_heal or not must_heal) for loss in losses)
     return ending.CONVERGED if is_sure else ending.FAILED
 
 
 def _show(
-    found: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
+    results: Sequence[LossVerdict], pace: int, output: str, *, is_fine: bool, is_chosen: bool
 ) -> None:
     from orchestrator.console import documents, what_if_answers
 
     if output == "text":
         heading = ["The worst single loss at each level:"] if is_chosen else []
-        echo("\n\n".join((*heading, *(what_if_answers.text(one, pace) for one in found))))
+        echo("\n\n".join((*heading, *(what_if_answers.text(loss, pace) for loss in results))))
     else:
-        losses = list(map(what_if_answers.document, found))
+        losses = list(map(what_if_answers.document, results))
         echo(documents.dumps({"ok": is_fine, "losses": losses}, output))
 
 
 def _draw(
-    page: Path, source: sources.Source, judge: Judge, worst: LossVerdict, told: Forecast
+    page: Path, source: sources.Source, evaluator: Judge, worst: LossVerdict, predicted: Forecast
 ) -> None:
     from orchestrator.console import what_if_answers
 
-    told = told if told.osds else _lose(judge, worst.lost, source.ask)[1]
+    predicted = predicted if predicted.osds else _lose(evaluator, worst.lost, source.ask)[1]
     rows, title = what_if_answers.rows(worst, source.facts.pace), what_if_answers.headline(worst)
-    report.write_picture(page, source.cluster, f"{source.name} {title}", rows, told)
+    report.write_picture(page, source.cluster, f"{source.name} {title}", rows, predicted)
 
 
 def forecast(ask: Ask, edits: Sequence[Edit], pace: int) -> Forecast:
-    told = ask({"edits": edits})
-    _refuse(told.error)
-    return replace(told, asked=tuple(edits), pace=pace)
+    predicted = ask({"edits": edits})
+    _refuse(predicted.error)
+    return replace(predicted, asked=tuple(edits), pace=pace)
 
 
 def _refuse(why: str) -> None:
@@ -140,22 +140,27 @@ def _refuse(why: str) -> None:
         raise click.ClickException(f"the cluster cannot tell where its data is: {why}")
 
 
-def _lose(judge: Judge, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
-    """Without a mgr, the states of the PGs are old too. Then the rules do not help."""
-    verdict, told = judge.lose(parts, ask)
-    _refuse(told.error if told.transient else "")
-    return verdict, told
+def _lose(evaluator: Judge, parts: Sequence[Part], ask: Ask) -> tuple[LossVerdict, Forecast]:
+    """Evaluate the loss of these parts. Fail if the forecast has a transient error.
+
+    That happens without a mgr. The PG states are then stale too, so CRUSH rules alone do not help.
+    """
+    loss, predicted = evaluator.lose(parts, ask)
+    _refuse(predicted.error if predicted.transient else "")
+    return loss, predicted
 
 
-def _worst(judge: Judge, levels: Sequence[str], ask: Ask) -> Iterator[tuple[LossVerdict, Forecast]]:
-    known = dict.fromkeys(part.level for part in judge.parts.values())
-    for level in (level for level in levels if level not in known):
-        raise click.UsageError(f"the cluster has no level {level}; it has {', '.join(known)}")
-    told = ask({"each": list(levels)})
-    _refuse(told.error if told.transient else "")
+def _worst(
+    evaluator: Judge, levels: Sequence[str], ask: Ask
+) -> Iterator[tuple[LossVerdict, Forecast]]:
+    known = dict.fromkeys(part.level for part in evaluator.parts.values())
+    if unknown := [level for level in levels if level not in known]:
+        raise click.UsageError(f"the cluster has no level {unknown[0]}; it has {', '.join(known)}")
+    predicted = ask({"each": list(levels)})
+    _refuse(predicted.error if predicted.transient else "")
     for level in levels:
-        worst = judge.each(level, told, ask)[0]
-        yield (worst, told) if worst.damage.healing else _lose(judge, worst.lost, ask)
+        worst = evaluator.each(level, predicted, ask)[0]
+        yield (worst, predicted) if worst.damage.healing else _lose(evaluator, worst.lost, ask)
 
 
 def _show_moves(
@@ -163,17 +168,24 @@ def _show_moves(
 ) -> NoReturn:
     from orchestrator.console import documents, forecasts
 
-    told = forecast(source.ask, edits, source.facts.pace)
+    predicted = forecast(source.ask, edits, source.facts.pace)
     places = source.cluster.crush_hosts.values()
     known = {" ".join(pair) for above in places for pair in above.items()}
-    tops = sorted({osd.place[0] for osd in told.osds} - known)
-    harms = [*told.harms.values(), *(f"{top} would be outside all roots in use" for top in tops)]
+    tops = sorted({osd.place[0] for osd in predicted.osds} - known)
+    harms = [
+        *predicted.harms.values(),
+        *(f"{top} would be outside all roots in use" for top in tops),
+    ]
     if output == "text":
-        echo(escaping.lines((*forecasts.lines(told), *(f"warning: {x}" for x in harms))).strip())
+        echo(
+            escaping.lines(
+                (*forecasts.lines(predicted), *(f"warning: {harm}" for harm in harms))
+            ).strip()
+        )
     else:
-        document = {"ok": not harms, "warnings": harms, "data": forecasts.document(told)}
+        document = {"ok": not harms, "warnings": harms, "data": forecasts.document(predicted)}
         echo(documents.dumps(document, output))
     if page:
         title = f"{source.name} after rebalancing"
-        report.write_picture(page, source.cluster, title, forecasts.summary(told), told)
+        report.write_picture(page, source.cluster, title, forecasts.summary(predicted), predicted)
     sys.exit(ending.BLOCKED if harms else ending.CONVERGED)

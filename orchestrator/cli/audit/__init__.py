@@ -67,12 +67,12 @@ def audit(  # noqa: PLR0913 - one for each option
     if page and not page.parent.is_dir():
         raise click.UsageError(f"--report {page}: its folder does not exist; make it")
     with sources.opened(named, ssh_words, target, by_kubectl=True) as source:
-        found = checks.audit(source.facts, source.cluster, source.ask)
+        audited = checks.audit(source.facts, source.cluster, source.ask)
     shown = findings.Shown(
         cluster=source.cluster,
-        findings=[one for one in found.findings if one.check.name not in codes],
-        accepted=[one for one in found.findings if one.check.name in codes],
-        unknown=[*found.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
+        findings=[finding for finding in audited.findings if finding.check.name not in codes],
+        accepted=[finding for finding in audited.findings if finding.check.name in codes],
+        unknown=[*audited.unknown, *(["; ".join(source.lacks)] if source.lacks else [])],
     )
     if output == "text":
         echo(findings.text(shown, whole=whole))
@@ -89,9 +89,9 @@ def _known_codes(codes: Sequence[str]) -> set[str]:
     from orchestrator.audit.table import CHECKS
 
     names = [check.name for check in CHECKS]
-    for code in (code for code in codes if code not in names):
-        alike = difflib.get_close_matches(code, names) or names
+    if unknown := [code for code in codes if code not in names]:
+        alike = difflib.get_close_matches(unknown[0], names) or names
         raise click.UsageError(
-            f"--accept {code}: there is no such code; write one of {', '.join(alike)}"
+            f"--accept {unknown[0]}: there is no such code; write one of {', '.join(alike)}"
         )
     return set(codes)

@@ -23,12 +23,12 @@ MOST_MIB = 200
 """A report of 1,000 OSDs has about 5 MiB."""
 OLDEST = 16
 
-_MOST = MOST_MIB << 20
+_MAX_BYTES = MOST_MIB << 20
 _REMEDY = "make it with `ceph report > report.json`"
 _SECTIONS = ("monmap", "osdmap", "crushmap", "fsmap", "pool_stats", "num_pg_by_state", "version")
 _BEGINNING = re.compile(r'\{\s{0,64}"cluster_fingerprint"')
 _NO_NUMBER = re.compile(r'(?<=":) ?-?(?:inf|nan)\b')  # some releases print these
-_OTHERS = {
+_OTHER_COMMANDS = {
     "pgmap": "status",
     "osd_xinfo": "osd dump",
     "tunables": "osd crush dump",
@@ -74,13 +74,13 @@ def _content(path: Path, name: str) -> bytes:
 
 
 def _limited(file: IO[bytes], name: str) -> bytes:
-    content = file.read(_MOST + 1)
+    content = file.read(_MAX_BYTES + 1)
     _refuse_if_large(len(content), name)
     return content
 
 
 def _refuse_if_large(size: int, name: str) -> None:
-    if size > _MOST:
+    if size > _MAX_BYTES:
         raise UnreadableError(f"{name} has more than {MOST_MIB} MiB, the limit for a report")
 
 
@@ -106,18 +106,20 @@ def _unpacked(content: bytes, name: str) -> bytes:
 
 
 def parse(text: str, name: str) -> dict[str, Any]:
-    """Lines before and after the report are skipped, such as Ceph's own `report 1234`."""
+    """Parse and validate a report. Lines around it, such as Ceph's `report 1234`, are skipped."""
     if not text.strip():
         raise UnreadableError(f"{name} is empty; {_REMEDY}, and look at its error")
-    found = _BEGINNING.search(text)
+    beginning = _BEGINNING.search(text)
     try:
-        report = decoded(text[found.start() if found else text.index("{") :])
+        report = decoded(text[beginning.start() if beginning else text.index("{") :])
     except (ValueError, RecursionError) as error:
         raise UnreadableError(
-            f"{name} {_flaw(text, error, is_report=bool(found))}; {_REMEDY}"
+            f"{name} {_describe_parse_error(text, error, is_report=bool(beginning))}; {_REMEDY}"
         ) from error
     if lacking := [section for section in _SECTIONS if section not in report]:
-        other = next((f"`ceph {_OTHERS[key]}`" for key in _OTHERS if key in report), "")
+        other = next(
+            (f"`ceph {_OTHER_COMMANDS[key]}`" for key in _OTHER_COMMANDS if key in report), ""
+        )
         what = f"is the output of {other}" if other else f"is no report, as it has no {lacking[0]}"
         raise UnreadableError(f"{name} {what}; {_REMEDY}")
     major = str(report["version"]).partition(".")[0]
@@ -135,7 +137,7 @@ def decoded(text: str) -> Any:  # noqa: ANN401 - JSON
         return json.JSONDecoder(strict=False).raw_decode(_NO_NUMBER.sub("null", text.lstrip()))[0]
 
 
-def _flaw(text: str, error: Exception, *, is_report: bool) -> str:
+def _describe_parse_error(text: str, error: Exception, *, is_report: bool) -> str:
     if not (is_report and isinstance(error, json.JSONDecodeError)):
         return f"is no report: it begins with {text.strip()[:60]!r}"
     if "\n" not in error.doc[error.pos :].strip():

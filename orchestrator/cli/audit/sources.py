@@ -1,4 +1,4 @@
-"""The ways to a cluster for `audit` and `what-if`: a report, one host, a pod, or an inventory."""
+"""Reads a cluster for `audit` and `what-if`: from a report, one host, a pod, or an inventory."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ _LACKS = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """`lacks` says what it could not tell."""
+    """The facts of a cluster, and a way to query it. `lacks` lists what is not known."""
 
     name: str
     facts: Facts
@@ -55,7 +55,7 @@ class Source:
 
 
 def source_options(command: Callable[..., R]) -> Callable[..., R]:
-    """The command gets `named` and `ssh_words`, beside `target`."""
+    """Add the options that name a cluster. The command gets `named`, `ssh_words` and `target`."""
     named = click.argument("named", metavar="[REPORT|[USER@]HOST]", required=False)
     for_ssh = click.option(
         "--ssh-common-args",
@@ -70,7 +70,11 @@ def source_options(command: Callable[..., R]) -> Callable[..., R]:
 def opened(
     named: str | None, ssh_words: str, target: options.Target, *, by_kubectl: bool = False
 ) -> Iterator[Source]:
-    """`by_kubectl` asks a pod that is there. Else a Job looks, as it does for a plan."""
+    """Yield the cluster that the options name.
+
+    In Kubernetes, `by_kubectl` queries Ceph in an existing pod. Otherwise a Job gathers the facts,
+    as it does for a plan.
+    """
     from orchestrator.workstation.shells import any_cluster
 
     if named and folder.is_overruled():
@@ -82,7 +86,7 @@ def opened(
     elif target.kubeconfig and by_kubectl:
         namespace = target.namespace or target.operator_namespace
         ask = partial(any_cluster.from_pod, target.kubeconfig, target.operator_namespace, namespace)
-        yield _of_answers("Kubernetes", _asked(namespace, ask))
+        yield _of_answers("Kubernetes", _run_and_parse(namespace, ask))
     elif target.inventories and not (target.manifest or target.kubeconfig):
         with tempfile.TemporaryDirectory() as scratch:
             yield ending.report_user_errors(_of_inventory)(target, Path(scratch))
@@ -108,10 +112,12 @@ def _answers(named: str, ssh_words: str, target: options.Target) -> dict[str, An
         )
     login = init.parse_login(named)
     given = passwords.prompt_for_passwords(target.asked) if target.asked else NONE
-    return _asked(named, partial(any_cluster.from_host, login, shlex.split(ssh_words), given))
+    return _run_and_parse(
+        named, partial(any_cluster.from_host, login, shlex.split(ssh_words), given)
+    )
 
 
-def _asked(name: str, ask: Callable[[], str]) -> dict[str, Any]:
+def _run_and_parse(name: str, ask: Callable[[], str]) -> dict[str, Any]:
     from orchestrator.cli.audit import report_files
     from orchestrator.workstation.shells import NoWayError
 
@@ -122,10 +128,13 @@ def _asked(name: str, ask: Callable[[], str]) -> dict[str, Any]:
 
 
 def _files_like(named: str) -> list[str]:
-    """Find reports with a mistyped ending. A host's name has none, even if a file has its name."""
+    """Return existing files that differ from `named` only by a mistyped extension.
+
+    A name without an extension is taken as a host, even if a file has a similar name.
+    """
     stem, _, ending_given = named.rpartition(".")
     endings = difflib.get_close_matches(f".{ending_given}", _FILE_ENDINGS) if stem else []
-    return [stem + one for one in endings if Path(stem + one).is_file()]
+    return [stem + suffix for suffix in endings if Path(stem + suffix).is_file()]
 
 
 def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
@@ -148,7 +157,7 @@ def _of_answers(name: str, answers: Mapping[str, Any]) -> Source:
         )
     if not answers.get("orch ps"):
         cluster = replace(cluster, unanswered=(*cluster.unanswered, OTHER_SERVICES))
-    hosts = {host: parsing.parse_host(host, own) for host, own in raw["hosts"].items()}
+    hosts = {host: parsing.parse_host(host, raw_host) for host, raw_host in raw["hosts"].items()}
     facts = _with_osds(Facts(hosts=hosts, cluster=cluster))
     lacks = [text for command, text in _LACKS.items() if command not in answers]
     return Source(
@@ -167,17 +176,17 @@ def _of_manifest(target: options.Target) -> Source:
     if not (target.manifest or kubernetes.is_meant(target)):
         raise click.UsageError(USAGE.format(click.get_current_context().info_name))
     station = stations.build_workstation(target, reading.quiet_progress_view(), reads_secrets=False)
-    return _looked(str(station.cluster.key), daemons.look(station), asker(station))
+    return _of_facts(str(station.cluster.key), daemons.look(station), asker(station))
 
 
 def asker(station: on_hosts.Workstation) -> Ask:
     from orchestrator.reconcile import one_round
 
-    def look(question: Mapping[str, Any]) -> Cluster | None:
+    def query(question: Mapping[str, Any]) -> Cluster | None:
         with station.interruption.noticed():
             return one_round.ask(station.world, question)
 
-    return lambda question: _patiently(look, question)
+    return lambda question: _forecast_with_retries(query, question)
 
 
 def _of_inventory(target: options.Target, scratch: Path) -> Source:
@@ -190,18 +199,23 @@ def _of_inventory(target: options.Target, scratch: Path) -> Source:
     hosts = Hosts(target.inventories, reading.quiet_progress_view(), given, scratch)
 
     @ending.report_user_errors
-    def look(question: Mapping[str, Any]) -> Cluster | None:
+    def query(question: Mapping[str, Any]) -> Cluster | None:
         return parsing.reported_cluster_state(
             hosts.observe(FactsQuery(placement_question=question))
         )
 
-    return _looked(str(target.inventories[0]), hosts.facts(), lambda x: _patiently(look, x))
+    return _of_facts(
+        str(target.inventories[0]),
+        hosts.facts(),
+        lambda question: _forecast_with_retries(query, question),
+    )
 
 
-def _looked(name: str, facts: Facts, ask: Ask) -> Source:
-    silent = (host.name for host in facts.hosts.values() if not host.reachable)
+def _of_facts(name: str, facts: Facts, ask: Ask) -> Source:
+    unreachable = (host.name for host in facts.hosts.values() if not host.reachable)
     lacks = tuple(
-        f"{x} is unreachable; if it is off, add `--lose host/{x}` to what-if" for x in silent
+        f"{host} is unreachable; if it is off, add `--lose host/{host}` to what-if"
+        for host in unreachable
     )
     if facts.cluster is None:
         raise click.ClickException("Ceph does not answer; see `orchestrator plan`")
@@ -216,18 +230,18 @@ def _with_osds(facts: Facts) -> Facts:
     return facts
 
 
-def _patiently(
-    look: Callable[[Mapping[str, Any]], Cluster | None], question: Mapping[str, Any]
+def _forecast_with_retries(
+    query: Callable[[Mapping[str, Any]], Cluster | None], question: Mapping[str, Any]
 ) -> Forecast:
     from orchestrator.model.disks.forecast import Forecast
 
     for pause in _PAUSES:
         time.sleep(pause)
-        told = look(question)
-        if not (told and told.forecast and told.forecast.transient):
+        cluster = query(question)
+        if not (cluster and cluster.forecast and cluster.forecast.transient):
             break
     return (
-        told.forecast
-        if told and told.forecast
+        cluster.forecast
+        if cluster and cluster.forecast
         else Forecast(error="it does not answer", transient=True)
     )

@@ -1,7 +1,7 @@
 """Asks at the terminal before a recovery, or before a run takes a pool with data down to one copy.
 
-The question comes between two runs. So no lock is held while it waits, and the second run looks at
-the cluster again. An answer counts only for the changes that were shown.
+The question comes between two runs. So no lock is held while it waits, and the second run gathers
+facts again. An answer counts only for the changes that were shown.
 """
 
 import sys
@@ -36,8 +36,11 @@ def require_name(target: Target, name: str) -> None:
 
 
 def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
-    """Stop as soon as a plan needs consent, ask, and run again. A refusal leaves it blocked."""
-    question, usual = _Question(), world.review
+    """Run, but stop at a plan that needs the user's confirmation, ask for it, and run again.
+
+    If the user declines, the plan stays blocked.
+    """
+    question, previous_review = _Question(), world.review
     world.review = question.hold_all
     try:
         result = run()
@@ -45,17 +48,20 @@ def run_and_ask(world: World, run: Callable[[], Result]) -> Result:
             world.cache.facts.clear()
             result = run()
     finally:
-        world.review = usual
+        world.review = previous_review
     return result
 
 
 def hold_steps(plan: Plan) -> Plan:
-    """Leave out the steps that need consent. For `--watch`, where a question would stop repairs."""
+    """Return the plan with the steps that need confirmation turned into blockers.
+
+    This is for `--watch`, where a question would stop repairs.
+    """
     steps = (
         step for step in plan.steps if not any(change.needs_consent for change in step.changes)
     )
-    held = _reasons(change for change in plan.changes if change.needs_consent)
-    return replace(plan, steps=tuple(steps), blocked=(*plan.blocked, *held))
+    blockers = _reasons(change for change in plan.changes if change.needs_consent)
+    return replace(plan, steps=tuple(steps), blocked=(*plan.blocked, *blockers))
 
 
 @dataclass(slots=True)

@@ -146,7 +146,7 @@ def exit_code_and_messages(
     from orchestrator.reconcile.planner import ObjectDeletion
 
     key = station.cluster.key
-    unwritten = (one for one in result.plan.notices if one.code == "StateNotWritten")
+    unwritten = (notice for notice in result.plan.notices if notice.code == "StateNotWritten")
     lacking = tuple(plans.note_lines(unwritten))
     if result.outcome and result.outcome.canceled:
         text = _interrupted_text("nothing is undone, and the next run continues from here")
@@ -158,8 +158,10 @@ def exit_code_and_messages(
     if result.failed and result.outcome:
         place = station.home.runs(key) / result.outcome.run / "stdout"
         output = (f"Ansible's own output: {place}",) if place.exists() or not lacking else ()
-        held = (one for one in result.plan.blocked if one.code in SHOWN_AFTER_FAILURE)
-        blocked = plans.blocked_lines(held)
+        shown_reasons = (
+            reason for reason in result.plan.blocked if reason.code in SHOWN_AFTER_FAILURE
+        )
+        blocked = plans.blocked_lines(shown_reasons)
         return FAILED, (failure_text(result.outcome), *blocked, *lacking, *output)
     deleting = station.cluster.deleting or isinstance(station.world.memory.mode, ObjectDeletion)
     answered = result.facts and result.facts.cluster
@@ -181,7 +183,7 @@ def _success_lines(station: on_hosts.Workstation) -> list[str]:
 
     key, mode = station.cluster.key, station.world.memory.mode
     if isinstance(mode, ObjectDeletion):
-        return [f"{leaving.label(one)}: deleted" for one in mode.objects]
+        return [f"{leaving.label(resource)}: deleted" for resource in mode.objects]
     if isinstance(mode, Release):
         return [f"{key}: released"]
     if station.cluster.deleting:

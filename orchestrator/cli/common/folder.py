@@ -12,9 +12,10 @@ _NAMING = ("manifest", "inventories", "kubeconfig", "namespace")
 
 
 def default(name: str) -> tuple[str, ...]:
-    """It never adds one option to the other: a manifest must not meet another cluster's hosts.
+    """Return the default of -f or -i: `name`, if the current folder was written by `init`.
 
-    click reads the given options first, so it knows them all by now.
+    There is no default if the command line names a cluster in any way, because a manifest must not
+    meet another cluster's hosts. click reads the given options first, so it knows them all by now.
     """
     is_here = Path(INVENTORY).is_file() and Path(MANIFESTS).is_dir()
     return (name,) if is_here and not is_overruled() else ()

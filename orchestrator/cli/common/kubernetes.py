@@ -35,8 +35,8 @@ def is_meant(target: Target) -> bool:
 
     In any other pod, such as that of a CI job, commands are for hosts.
     """
-    at_home = all(name in os.environ for name in OF_OPERATORS_POD)
-    return bool(target.kubeconfig) or (at_home and not target.inventories)
+    in_operator_pod = all(name in os.environ for name in OF_OPERATORS_POD)
+    return bool(target.kubeconfig) or (in_operator_pod and not target.inventories)
 
 
 def refuse_options_for_hosts(target: Target) -> None:
@@ -48,8 +48,8 @@ def refuse_options_for_hosts(target: Target) -> None:
 
 def served_namespace(operator_namespace: str) -> str:
     """Return the only namespace that the operator looks after, or "" if it looks after all."""
-    own = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
-    return operator_namespace if own else ""
+    only_own_namespace = os.environ.get("ROOK_CURRENT_NAMESPACE_ONLY", "").lower() == "true"
+    return operator_namespace if only_own_namespace else ""
 
 
 def _namespace(target: Target) -> str:
@@ -81,10 +81,10 @@ def build_workstation(
     on_job: Callable[[str], None] = _announce_job,
 ) -> Workstation:
     """Build the `Workstation`, which plans and runs changes, for a cluster in Kubernetes."""
-    composed = import_operator()
+    operator = import_operator()
     from orchestrator.workstation import on_nodes as stations
 
-    settings = composed.Settings(
+    settings = operator.Settings(
         home=reading.state_directory(),
         operator_namespace=target.operator_namespace,
         kubeconfig=target.kubeconfig,
@@ -97,7 +97,7 @@ def build_workstation(
         key=_key(target),
         preview=preview and bool(manifest),
     )
-    return stations.build_station(settings, wanted, view, composed.runner_for, on_job)
+    return stations.build_station(settings, wanted, view, operator.runner_for, on_job)
 
 
 def status(target: Target) -> tuple[ClusterKey, dict[str, Any]]:

@@ -183,7 +183,7 @@ def target_options(command: Callable[..., R]) -> Callable[..., R]:
 
 
 def looks_first(command: Callable[..., R]) -> Callable[..., R]:
-    """Let Ansible start while the command loads. For commands that begin with a look at hosts."""
+    """Start Ansible while the command loads. For commands that begin by gathering facts."""
 
     @wraps(command)
     def called(*, target: Target, **given: Any) -> R:  # noqa: ANN401 - the other options
@@ -196,8 +196,8 @@ def looks_first(command: Callable[..., R]) -> Callable[..., R]:
         from orchestrator.ansible import head_start
 
         thorough = bool(given.get("thorough"))
-        with head_start.first_look(target.inventories, thorough=thorough) as look:
-            return command(target=replace(target, head_start=look), **given)
+        with head_start.first_look(target.inventories, thorough=thorough) as started:
+            return command(target=replace(target, head_start=started), **given)
 
     return called
 

@@ -168,7 +168,10 @@ def prompt_for_passwords(options: Asked) -> Passwords:
 
 
 def _refuse_ciphertext(path: Path) -> None:
-    """A program or a pipe is left to Ansible, which alone may run or read it."""
+    """Raise a usage error if a password file is encrypted.
+
+    A program or a pipe is not checked, because only Ansible may run or read it.
+    """
     is_plain_file = path.is_file() and not os.access(path, os.X_OK)
     text = path.read_text("utf-8", "replace") if is_plain_file else ""
     if encrypted := ciphertext.problem(text):

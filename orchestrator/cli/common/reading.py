@@ -63,7 +63,7 @@ def manifest(
 
     Raises click.UsageError if a file can't be read, and SpecError if its content is wrong.
     """
-    found = parse_files(
+    parsed = parse_files(
         sources.read(),
         source=str(sources),
         overriding=sources.named,
@@ -72,9 +72,9 @@ def manifest(
         kinds=kinds,
     )
     if warn:
-        for warning in (*sources.warnings(), *found.warnings):
+        for warning in (*sources.warnings(), *parsed.warnings):
             ending.print_to_stderr(f"Warning: {warning}")
-    return found
+    return parsed
 
 
 def progress_view(output: str) -> progress.ProgressView:

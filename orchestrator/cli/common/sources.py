@@ -35,7 +35,7 @@ class Sources:
 
     @property
     def named(self) -> frozenset[str]:
-        """The names that the user wrote. Their order is meant; that in a folder is by chance."""
+        """The files that the user named. Their order matters, unlike that of a folder's files."""
         return frozenset(map(texts.source_name, self.paths))
 
     def files(self) -> tuple[Path, ...]:

@@ -31,10 +31,10 @@ def build_workstation(
         )
     if not target.inventories:
         raise click.UsageError("Missing option '-i' / '--inventory'.")
-    found = reading.manifest(target.manifest, target.name, warn=warn)
+    manifest = reading.manifest(target.manifest, target.name, warn=warn)
     given = passwords.prompt_for_passwords(target.asked)
     return on_hosts.build_workstation(
-        found,
+        manifest,
         target.inventories,
         reading.state_directory(),
         view,

@@ -45,12 +45,12 @@ def encoding_of(content: bytes) -> str:
 
 
 def _read_text(path: Path) -> str:
-    found = _read_bytes(path)
+    content = _read_bytes(path)
     try:
-        decoded = found.decode(encoding_of(found))
+        decoded = content.decode(encoding_of(content))
     except UnicodeDecodeError as error:
         words = "is no text in UTF-8; remedy: name a YAML file, or save it in UTF-8"
-        if encrypted := ciphertext.problem_of_file(found.decode(errors="replace")):
+        if encrypted := ciphertext.problem_of_file(content.decode(errors="replace")):
             words = f"{encrypted}; remedy: {ciphertext.REMEDY}"
         raise click.UsageError(f"{source_name(path)}: {words}") from error
     return decoded.replace("\r\n", "\n").replace("\r", "\n")

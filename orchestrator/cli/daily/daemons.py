@@ -48,8 +48,10 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
 
     facts = look(station := quiet_station(target))
     with opened_shell(target, station) as shell:
-        own = shell.completed([row for row in roster.rows(facts) if row.type in (types or TYPES)])
-    rows = [*own, *(() if types else roster.beside_daemons(facts))]
+        ceph_daemons = shell.completed(
+            [row for row in roster.rows(facts) if row.type in (types or TYPES)]
+        )
+    rows = [*ceph_daemons, *(() if types else roster.beside_daemons(facts))]
     if output == "table":
         styled.console(width=None if sys.stdout.isatty() else WIDE).print(lists.table(rows))
     else:
@@ -63,7 +65,10 @@ def daemons(target: options.Target, types: tuple[str, ...], output: str) -> None
 
 
 def quiet_station(target: options.Target, *, plans: bool = False) -> on_hosts.Workstation:
-    """Only a plan needs `ceph_secrets`, whose files may be on another workstation."""
+    """Build a Workstation that shows no progress. It reads `ceph_secrets` only if it `plans`.
+
+    Only a plan needs these secrets, and their files may be on another workstation.
+    """
     from orchestrator.cli.common import reading, stations
 
     return stations.build_workstation(
@@ -94,26 +99,26 @@ def look(station: on_hosts.Workstation) -> Facts:
     key, facts = station.cluster.key, mon_playbooks.look(station)
     names = [daemon.name for host in facts.hosts.values() for daemon in host.daemons]
     files.add_hints(
-        station.home, key, daemons=[*names, *(one.name for one in roster.beside_daemons(facts))]
+        station.home, key, daemons=[*names, *(addon.name for addon in roster.beside_daemons(facts))]
     )
     return facts
 
 
 def named(rows: Sequence[Listed], name: str) -> list[Listed]:
     """Return the daemon of this name, or all of a resource for a name such as `rgw.objects`."""
-    found = [row for row in rows if row.name == name]
-    found = found or [row for row in rows if row.service == name and name not in TYPES]
-    if not found:
+    matches = [row for row in rows if row.name == name]
+    matches = matches or [row for row in rows if row.service == name and name not in TYPES]
+    if not matches:
         alike = difflib.get_close_matches(name, [row.name for row in rows], cutoff=0.3)
         hint = f", such as {', '.join(sorted(alike))}" if alike else ""
         raise click.UsageError(
             f"there is no daemon {name}; `orchestrator daemons` has the names{hint}"
         )
-    return found
+    return matches
 
 
 def complete(_context: click.Context, _option: click.Parameter, begun: str) -> list[str]:
-    """Offer the names from the last look: a shell cannot wait for hosts."""
+    """Complete a daemon's name from the last gathered facts: a shell cannot wait for hosts."""
     from orchestrator.stores import files
 
     names: set[str] = set()

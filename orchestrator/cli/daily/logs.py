@@ -34,7 +34,7 @@ def seconds_ago(_context: click.Context, _option: click.Parameter, text: str | N
 
 
 class _Command(click.Command):
-    """People type -f for "follow", and our other commands have it for files. Both work here."""
+    """Reads -f as --follow, unless a manifest comes after it as in our other commands."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         def is_manifest(word: str) -> bool:
@@ -78,7 +78,7 @@ def logs(  # noqa: PLR0913 - one for each option
         [*roster.rows(facts), *roster.beside_daemons(facts)], daemon
     )
     if any(other.name != row.name for other in others):
-        raise click.UsageError(f"name one of {', '.join(one.name for one in rows)}")
+        raise click.UsageError(f"name one of {', '.join(match.name for match in rows)}")
     if tail is None:
         tail = -1 if since else _USUAL_LINES
     with daemons.opened_shell(target, station) as shell:

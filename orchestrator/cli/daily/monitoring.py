@@ -24,9 +24,13 @@ def monitoring(target: options.Target, file: str) -> None:
     daemons.look(station)
     cluster, facts = station.cluster, station.world.cache.facts[station.cluster.key]
     if file == "targets":
-        silent = [host.name for host in facts.hosts.values() if not host.reachable]
-        if silent or facts.cluster is None:
-            why = f"unreachable: {', '.join(silent)}" if silent else "no answer from the mons"
+        unreachable = [host.name for host in facts.hosts.values() if not host.reachable]
+        if unreachable or facts.cluster is None:
+            why = (
+                f"unreachable: {', '.join(unreachable)}"
+                if unreachable
+                else "no answer from the mons"
+            )
             raise NoWayError(f"{why}; keep your file")
         echo(documents.dumps(addons.targets(cluster, facts), "json"))
         return

@@ -26,7 +26,10 @@ def arguments(words: Sequence[str], station: on_hosts.Workstation) -> list[str]:
 
 
 def of_only_store(stores: Sequence[str], facts: Facts) -> list[str]:
-    """A store that has left the manifest is known by its pools."""
+    """Return the flags that select the only object store. Raise a usage error if there are more.
+
+    If the manifest has no store, the stores are recognised by their pools.
+    """
     stores = stores or found_gateways.zones_with_pools(facts.cluster)
     choices = sorted({_flags(store, facts) for store in stores} - {()})
     if len(choices) != 1:

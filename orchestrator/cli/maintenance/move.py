@@ -40,7 +40,7 @@ def undo(target: options.Target) -> NoReturn:
     _request(target, "undo", f"{_NEXT_RUN} sends the data back")
 
 
-def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
+def _request(target: options.Target, action: str, final_message: str) -> NoReturn:
     from orchestrator.cli.common import reading, stations
     from orchestrator.model.plan import Action, Change
     from orchestrator.model.subjects import Noun, Subject
@@ -50,7 +50,7 @@ def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
     station = stations.build_workstation(target, reading.quiet_progress_view())
     given = {"object_roles": ["move"], "move_action": action, "facts_hosts": []}
     if target.inventories and mon_playbooks.store_on_last_host(station, "objects.yml", given):
-        ending.stop(ending.CONVERGED, last_words)
+        ending.stop(ending.CONVERGED, final_message)
     cluster, plan = daemons.look(station).cluster, station.plan()[0]
     if not (cluster and plan.admin_host) or not cluster.requests.are_known:
         raise click.ClickException("the mons do not answer; `orchestrator plan` says why")
@@ -63,4 +63,4 @@ def _request(target: options.Target, action: str, last_words: str) -> NoReturn:
     mon_playbooks.require_ok(
         station, station.request(gentle.step(plan.layout, change, action=action))
     )
-    ending.stop(ending.CONVERGED, last_words)
+    ending.stop(ending.CONVERGED, final_message)

@@ -29,19 +29,19 @@ def build(target: options.Target, arguments: RebootOptions, timeout: float) -> R
 
 def carry_out(reboot: Reboot, *, check: bool, yes: bool) -> None:
     try:
-        order = reboot.propose()
+        sequence = reboot.propose()
     except NotFoundError as error:
         raise click.UsageError(str(error)) from None
     except RefusedError as error:
         ending.refuse(str(error))
-    if not order:
+    if not sequence:
         return
     if check:
         sys.exit(ending.PENDING)
     retirement.confirm(yes=yes)
     ending.if_interrupted(GO_ON)
     with signals.temporary_handler((signal.SIGTERM,), ending.exit_interrupted):
-        reboot.carry_out(order)
+        reboot.carry_out(sequence)
     echo("done")
 
 

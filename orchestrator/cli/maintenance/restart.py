@@ -62,9 +62,9 @@ def restart(  # noqa: PLR0913 - one for each option
     if facts.cluster is None or plan.admin_host is None or station.cluster.deleting:
         ending.refuse("the cluster cannot be changed now; `orchestrator plan` says why")
     chosen = sorted(facts.requests.restarts) if cancel else _choose(station, facts, names, types)
-    told = {"cancel" if cancel else "restart": chosen}
-    text = f"{next(iter(told))}: {', '.join(chosen) or 'nothing is requested'}"
-    echo(documents.dumps_line("request", told) if output == "json" else text)
+    request = {"cancel" if cancel else "restart": chosen}
+    text = f"{next(iter(request))}: {', '.join(chosen) or 'nothing is requested'}"
+    echo(documents.dumps_line("request", request) if output == "json" else text)
     if check or not chosen:
         sys.exit(ending.PENDING if chosen else ending.CONVERGED)
     keys = [StoredRequests.restarts.key(name) for name in chosen]
@@ -101,9 +101,8 @@ def _choose(
     from orchestrator.planning.retirement.proposal import RefusedError
     from orchestrator.workstation.procedures import restart as restarting
 
-    for addon in (
-        one for one in roster.beside_daemons(facts) if {one.name, one.service} & {*names}
-    ):
+    addons = roster.beside_daemons(facts)
+    if addon := next((row for row in addons if {row.name, row.service} & {*names}), None):
         command = supervisor.restart_command(addon.unit)
         raise click.UsageError(f"{addon.name} is no daemon of Ceph; on {addon.host}: {command}")
     rows = roster.rows(in_service.without_leavers(facts))
@@ -111,8 +110,8 @@ def _choose(
     chosen += (row for name in names for row in daemons.named(rows, name))
     if not chosen:
         raise click.UsageError(f"the cluster has no daemon of the type {' or '.join(types)}")
-    for row in (row for row in chosen if row.host is None):
-        ending.refuse(f"{row.name} is on no reachable host; name the others")
+    if hostless := [row for row in chosen if row.host is None]:
+        ending.refuse(f"{hostless[0].name} is on no reachable host; name the others")
     try:
         queue = restarting.admitted(station, facts, {row.name for row in chosen})
     except RefusedError as error:

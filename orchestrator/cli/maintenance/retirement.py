@@ -46,7 +46,7 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     reconcile the cluster.
     """
     session = _Session(call, propose)
-    others = tuple(one for one in session.plan.steps if not isinstance(one, RetirementStep))
+    others = tuple(step for step in session.plan.steps if not isinstance(step, RetirementStep))
     if others or session.plan.blocked:
         rest = Plan(steps=others, blocked=session.plan.blocked)
         call.say(f"\nThe rest of the plan for {plans.plan_text(session.station.cluster.key, rest)}")
@@ -59,10 +59,10 @@ def carry_out(call: Invocation, propose: Propose) -> NoReturn:
     session.finish(session.work())
 
 
-def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
+def store_only(call: Invocation, propose: Propose, final_message: str) -> NoReturn:
     """Store a harmless request, such as host maintenance, in the mons and exit.
 
-    This neither asks for confirmation nor reconciles the cluster. `last_words` is the final
+    This neither asks for confirmation nor reconciles the cluster. `final_message` is the last
     message for the user.
     """
     session = _Session(call, propose)
@@ -70,7 +70,7 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
     reasons = (*session.plan.blocked, *session.plan.notices)
     warnings = Plan(notices=tuple(reason for reason in reasons if reason.code == "NoDaemonLeft"))
     if warnings.notices:
-        last_words += ", but the clients named above then have no service"
+        final_message += ", but the clients named above then have no service"
     _print_reasons(warnings)
     if call.check:
         sys.exit(ending.PENDING)
@@ -78,7 +78,7 @@ def store_only(call: Invocation, propose: Propose, last_words: str) -> NoReturn:
         with suppress(StoreError):  # the request stands, also if the workstation's disk is full
             session.station.refresh(wait_seconds=0)
     session.print_result(Result(plan=warnings))
-    ending.stop(ending.CONVERGED, last_words)
+    ending.stop(ending.CONVERGED, final_message)
 
 
 class _Session:
@@ -94,7 +94,7 @@ class _Session:
         self.station: on_hosts.Workstation = stations.build_workstation(call.target, self._view)
         if self.station.cluster.deleting:
             ending.refuse("the cluster is being deleted")
-        facts = self._look()[1]
+        facts = self._plan_and_facts()[1]
         self._proposal = _proposal(propose, self.station.cluster.spec, facts)
         self.plan = one_round.plan_for_predicted_facts(
             self.station.cluster, self.station.world, self._proposal.predict_facts(facts)
@@ -104,14 +104,18 @@ class _Session:
         if why := self._proposal.objection(self.plan):
             ending.refuse(why)
         self.step = self._proposal.step(self.plan, facts)
-        warnings = (f"note: {x.message}" for x in self.plan.notices if x.code == "DataHasNoRoom")
+        warnings = (
+            f"note: {notice.message}"
+            for notice in self.plan.notices
+            if notice.code == "DataHasNoRoom"
+        )
         call.say(
             escaping.lines((*self._proposal.lines, *forecasts.lines(self.plan.forecast), *warnings))
         )
 
-    def _look(self) -> tuple[Plan, Facts]:
-        plan, seen = self.station.plan()
-        ending.exit_if_no_facts(self.station, seen)
+    def _plan_and_facts(self) -> tuple[Plan, Facts]:
+        plan, outcome = self.station.plan()
+        ending.exit_if_no_facts(self.station, outcome)
         return plan, self.station.world.cache.facts[self.station.cluster.key]
 
     def store(self) -> None:
@@ -129,24 +133,24 @@ class _Session:
     def work(self) -> Result:
         """Reconcile the cluster once, or with `--wait` until the request has ended."""
         limit = math.inf if self._call.timeout is None else self._call.timeout
-        patience = Patience(
+        timeout = Patience(
             seconds=limit if self._call.wait else 0, sleep=self._sleep, clock=time.monotonic
         )
-        return requests.follow(self._proposal, self._run_or_look, patience, self._say_waiting)
+        return requests.follow(self._proposal, self._run_or_plan, timeout, self._say_waiting)
 
     def _sleep(self, seconds: float) -> None:
         time.sleep(seconds)
         self.station.world.cache.facts.clear()
 
     def _say_waiting(self, plan: Plan) -> None:
-        for reason in [one for one in plan.blocked if one.transient] or plan.blocked:
+        for reason in [blocker for blocker in plan.blocked if blocker.transient] or plan.blocked:
             if self._call.output == "json":
                 self._view.on_wait(reason)
             elif reason not in self._waited_for:
                 self._call.say(f"waiting: {plans.reason_text(reason)}")
         self._waited_for = plan.blocked
 
-    def _run_or_look(self) -> Result:
+    def _run_or_plan(self) -> Result:
         """Reconcile the cluster. If the cluster is busy, only compute the plan.
 
         The cluster is busy while the operator or another run works on it. Our request, such as an
@@ -157,7 +161,7 @@ class _Session:
         if not self._call.target.kubeconfig or find_spec("rados"):  # or only the operator can
             with suppress(BusyError), self._view.showing():
                 return self.station.run(patience_seconds=0, lock_seconds=self._call.lock_seconds)
-        plan, facts = self._look()
+        plan, facts = self._plan_and_facts()
         return Result(plan=plan, facts=facts)
 
     def _is_carried_out(self, result: Result) -> bool:
@@ -200,9 +204,9 @@ def _proposal(propose: Propose, spec: CephClusterSpec, facts: Facts) -> Proposal
 def _print_reasons(plan: Plan) -> None:
     for line in plans.note_lines(plan.notices):
         ending.print_to_stderr(line)
-    for one in plan.blocked:
+    for blocker in plan.blocked:
         ending.print_to_stderr(
-            f"{'waiting' if one.transient else 'blocked'}: {plans.reason_text(one)}"
+            f"{'waiting' if blocker.transient else 'blocked'}: {plans.reason_text(blocker)}"
         )
 
 

@@ -36,10 +36,12 @@ def status(target: options.Target, output: str) -> NoReturn:
     from orchestrator.planning.upgrades.obstacles import pauses
 
     station = stations.build_workstation(target, reading.quiet_progress_view(), warn=False)
-    plan, seen = station.plan()
-    ending.exit_if_no_facts(station, seen)
-    if plan.upgrade is None:  # only the CephCluster's own obstacles can keep one from beginning
-        plan = replace(plan, blocked=tuple(one for one in plan.blocked if one.object is None))
+    plan, outcome = station.plan()
+    ending.exit_if_no_facts(station, outcome)
+    if plan.upgrade is None:  # only the CephCluster's own blockers can keep one from beginning
+        plan = replace(
+            plan, blocked=tuple(blocker for blocker in plan.blocked if blocker.object is None)
+        )
     if output == "text":
         lines = (
             [*upgrades.progress_lines(plan.upgrade)]

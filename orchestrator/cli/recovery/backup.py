@@ -94,11 +94,11 @@ def verify(file: Path, identity: Path, target: options.Target) -> NoReturn:
         _refuse(file, str(error))
     if present.fsid != saved.fsid:
         _refuse(file, f"it is of another cluster; this one is {present.fsid}")
-    since = contents.differences(saved, present)
-    for item, how in since.items():
+    differences = contents.differences(saved, present)
+    for item, how in differences.items():
         echo_line(f"  {how:<7}  {item.kind} {item.name}")
-    echo("the cluster has changed since; make a new backup" if since else "it is up to date")
-    sys.exit(ending.PENDING if since else ending.CONVERGED)
+    echo("the cluster has changed since; make a new backup" if differences else "it is up to date")
+    sys.exit(ending.PENDING if differences else ending.CONVERGED)
 
 
 def list_what_is_newer(saved: Backup, target: options.Target) -> None:
@@ -108,11 +108,11 @@ def list_what_is_newer(saved: Backup, target: options.Target) -> None:
     from orchestrator.workstation.procedures.backup import read_cluster
 
     try:
-        since = contents.differences(saved, read_cluster(_saver(target)))
+        differences = contents.differences(saved, read_cluster(_saver(target)))
     except (click.ClickException, BackupError, StoreError) as error:
         echo_line(f"note: the cluster could not be compared with the backup: {error}")
         return
-    for item, how in since.items():
+    for item, how in differences.items():
         if how != "removed" and item.kind in {"user", "filesystem", "passphrase", "module"}:
             echo_line(f"note: {item.kind} {item.name} is newer than the backup, and is kept")
 

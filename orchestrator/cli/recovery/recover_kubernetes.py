@@ -77,12 +77,12 @@ def recover(  # noqa: PLR0913 - one for each option
     )
 
 
-def _await_operator(target: options.Target, backup: Backup | None, patience: float) -> NoReturn:
+def _await_operator(target: options.Target, backup: Backup | None, timeout: float) -> NoReturn:
     echo("the mons are ready to start. The operator does the rest, also if you interrupt this")
     looker = kubernetes.build_workstation(
         target, reading.quiet_progress_view(), preview=False, on_job=lambda _name: None
     )
-    if missing := recovery_waiting.until_served(looker, patience, echo):
+    if missing := recovery_waiting.until_served(looker, timeout, echo):
         lines = "".join(f"blocked: {escaping.line(text)}\n" for text in missing)
         lines += "if the operator runs, it goes on. `orchestrator plan` says what is left"
         later = ", and `orchestrator backup verify` what is newer than the backup" if backup else ""

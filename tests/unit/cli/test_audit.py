@@ -139,7 +139,7 @@ def test_the_weight_set_of_the_balancer_is_written_as_crushtool_reads_it():
 
 def from_host(monkeypatch, **answers):
     given = {"report": changed()} | {name.replace("_", " "): one for name, one in answers.items()}
-    monkeypatch.setattr(sources, "_asked", lambda *_: given)
+    monkeypatch.setattr(sources, "_run_and_parse", lambda *_: given)
     return CliRunner().invoke(cli, ["audit", "root@h0", "-o", "json"], catch_exceptions=False)
 
 
@@ -220,7 +220,7 @@ def test_what_is_no_report_gets_its_cause(saved, cause):
 
 
 def test_a_report_that_unpacks_past_the_limit_is_refused(monkeypatch):
-    monkeypatch.setattr(report_files, "_MOST", 5000)
+    monkeypatch.setattr(report_files, "_MAX_BYTES", 5000)
     assert "the limit for a report" in call(gzip.compress(TEXT.encode())).stderr
 
 
