@@ -24,11 +24,14 @@ Annotations = Mapping[str, str]
 
 
 def address(annotations: Annotations) -> str:
-    """A prefix length, as cephadm wants it, is allowed. That of the hosts counts."""
+    """Return the virtual IP address in the annotations, or "" if it is missing or invalid.
+
+    A prefix length, as cephadm wants it, is accepted but ignored: the hosts' own length counts.
+    """
     with suppress(ValueError):
-        found = ipaddress.ip_interface(annotations.get(ADDRESS, "").strip()).ip
+        ip = ipaddress.ip_interface(annotations.get(ADDRESS, "").strip()).ip
         has_zone = "%" in annotations[ADDRESS]  # Python allows any text there
-        return "" if found.is_multicast or found.is_link_local or has_zone else str(found)
+        return "" if ip.is_multicast or ip.is_link_local or has_zone else str(ip)
     return ""
 
 
@@ -41,7 +44,7 @@ def is_held(virtual: str, facts: Facts) -> bool:
 
 
 def ports(annotations: Annotations) -> tuple[int, int]:
-    """Return those for HTTP and HTTPS."""
+    """Return the virtual ports for HTTP and HTTPS."""
     return int(annotations.get(PORT, 80)), int(annotations.get(SECURE_PORT, 443))
 
 

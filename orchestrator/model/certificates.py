@@ -20,7 +20,7 @@ METRIC = "ceph_orchestrator_certificate_expiry_timestamp_seconds"
 
 @derived
 def by_secret(facts: Facts) -> Mapping[str, Certificate]:
-    """If hosts have their own values of a Secret, the worst one counts."""
+    """Return the certificate of each Secret. If hosts have different ones, the worst counts."""
     pairs = (pair for host in facts.hosts.values() for pair in host.certificates.items())
     return dict(
         sorted(pairs, key=lambda pair: (not pair[1].problem, pair[1].expires), reverse=True)
@@ -32,18 +32,27 @@ def of_dashboard(spec: CephClusterSpec) -> str:
 
 
 def expiries(facts: Facts, dashboard: str = DASHBOARD) -> dict[str, str]:
-    """A refused one counts as over. Its date would hide that daemons still have the old one."""
+    """Return the expiry time of each certificate in use, by the name of its Secret.
+
+    An invalid one counts as expired. Its date would hide that daemons still have the old one.
+    """
     dated = (
         pair
         for pair in sorted(by_secret(facts).items())
         if pair[1].expires and (pair[0] == dashboard or _is_used(pair[0], facts))
     )
-    ends = {name: "1970-01-01T00:00:00Z" if one.problem else one.expires for name, one in dated}
+    ends = {
+        name: "1970-01-01T00:00:00Z" if certificate.problem else certificate.expires
+        for name, certificate in dated
+    }
     return dict(sorted({**dict(_ends_of_unreadable(facts, dashboard)), **ends}.items()))
 
 
 def _ends_of_unreadable(facts: Facts, dashboard: str) -> Iterator[tuple[str, str]]:
-    """Take these from what is served, so that no alert depends on the workstation."""
+    """Yield the expiry time of the served certificate for each Secret that cannot be read.
+
+    This way, no alert depends on what the workstation can read.
+    """
     served = [
         (daemon.described.get(OF_GATEWAY, ""), host.served_certificates.get(daemon.name, ""))
         for host, daemon in facts.daemons(DaemonType.RGW)
@@ -58,8 +67,11 @@ def _served_by_dashboard(facts: Facts) -> str:
 
 
 def _is_used(name: str, facts: Facts) -> bool:
-    """In Kubernetes we read only the Secrets that are named. An inventory may have more."""
-    served = (one.described.get(OF_GATEWAY) for _, one in facts.daemons(DaemonType.RGW))
+    """Return whether a Secret is in use.
+
+    In Kubernetes we read only the Secrets that manifests name. An inventory may have unused ones.
+    """
+    served = (gateway.described.get(OF_GATEWAY) for _, gateway in facts.daemons(DaemonType.RGW))
     return facts.platform.has_secrets or name in served
 
 
@@ -81,7 +93,7 @@ def refusals(name: str, user: str, facts: Facts) -> Iterator[Reason]:
 
 @lru_cache(maxsize=64)
 def read(pem: str) -> Certificate:
-    """Return what a served certificate says. One that cannot be read serves no name."""
+    """Parse a certificate in PEM. One that cannot be read gives a result without names."""
     try:
         fields = identity(pem) if pem else {}
     except Exception:  # noqa: BLE001 - cryptography's errors share no class
@@ -90,7 +102,7 @@ def read(pem: str) -> Certificate:
 
 
 def names_of_dashboard(facts: Facts) -> tuple[str, ...]:
-    """The certificate that Ceph makes by itself is for a name that nobody uses."""
+    """Return the names in the dashboard's certificate, or none if Ceph has self-signed it."""
     names = read(_served_by_dashboard(facts)).names
     return () if names == ("ceph-dashboard",) else names
 
@@ -107,7 +119,7 @@ def names_of_store(store: str, facts: Facts) -> set[str]:
 
 
 def _covers(names: Collection[str], name: str) -> bool:
-    """A wildcard stands for exactly one label, and never for an address."""
+    """Return whether `names` cover `name`. A wildcard matches one label, and never an address."""
     parent = "" if name.startswith("IP:") else name.partition(".")[2]
     return name in names or (bool(parent) and f"*.{parent}" in names)
 

@@ -1,4 +1,4 @@
-"""Keeps an unexpected exception with the one resource that causes it."""
+"""Traces an unexpected exception to the one resource that causes it, so that the others go on."""
 
 import traceback
 from collections.abc import Callable, Sequence

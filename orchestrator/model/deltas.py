@@ -39,8 +39,8 @@ class Description(str):  # noqa: SLOT000 - it has an attribute
 
     settings: Mapping[str, str]
 
-    def __new__(cls, record: str, settings: Mapping[str, str] | None = None) -> Self:
-        description = super().__new__(cls, record)
+    def __new__(cls, config_hash: str, settings: Mapping[str, str] | None = None) -> Self:
+        description = super().__new__(cls, config_hash)
         description.settings = settings or {}
         return description
 
@@ -51,4 +51,4 @@ def descriptions(variables: object) -> dict[str, Mapping[str, str]]:
         return {str(variables): variables.settings}
     items = list(variables.values()) if isinstance(variables, Mapping) else variables
     nested = map(descriptions, items) if isinstance(items, list | tuple) else ()
-    return {record: settings for found in nested for record, settings in found.items()}
+    return {config_hash: settings for inner in nested for config_hash, settings in inner.items()}

@@ -89,13 +89,13 @@ class OperatorSettings:
     @property
     def told(self) -> dict[str, Any]:
         """The non-default settings that are passed to the code that builds Kubernetes objects."""
-        found = {
+        settings = {
             "hostnameLabel": self.hostname_label if self.hostname_label != HOSTNAME_LABEL else None,
             "revisionHistoryLimit": self.revisions,
             "hostNetwork": self.on_host_network or None,
             "privileged": self.privileged or None,
         }
-        return {name: value for name, value in found.items() if value is not None}
+        return {name: value for name, value in settings.items() if value is not None}
 
 
 def read(environment: Mapping[str, str]) -> OperatorSettings:

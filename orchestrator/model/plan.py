@@ -75,7 +75,7 @@ class Change:
     - `ports`: where the daemon that it creates will listen
 
     A change of a daemon or Deployment stops it, and a removal ends it, unless the planner says
-    otherwise. So no planner can pass the gate by forgetting to declare that.
+    otherwise. So a planner cannot bypass the safety checks by forgetting to declare that.
     """
 
     action: Action
@@ -94,7 +94,7 @@ class Change:
     ports: tuple[HeldPort, ...] = field(default=(), compare=False)
 
     def __post_init__(self) -> None:
-        noun = getattr(self.subject, "noun", None)  # the record of a run has only its text
+        noun = getattr(self.subject, "noun", None)  # the stored copy of a run has only its text
         name = str(self.subject) if isinstance(noun, DaemonType) or noun is Noun.DEPLOYMENT else ""
         if self.stops == _IMPLIED:
             object.__setattr__(self, "stops", name if self.action in _RESTARTING else "")
@@ -117,7 +117,7 @@ class Reason:
     """A message for the user: a notice, or the reason why work is blocked.
 
     `code` is a stable identifier. `message` also says how to fix the problem. `object` is as
-    in `Change`. It is not compared, so that a plan tells once what several resources share.
+    in `Change`. It is not compared, so that a plan reports once what several resources share.
     `dangling` says that it is about something that the manifests name and do not describe.
     """
 
@@ -134,7 +134,7 @@ Line = TypeVar("Line", Change, Reason)
 
 
 def about(key: ObjectKey | None, *groups: Iterable[Line]) -> tuple[Line, ...]:
-    """Return changes or reasons as those of one resource, each once."""
+    """Return the changes or reasons without duplicates, each assigned to the given resource."""
     return tuple(replace(line, object=key) for line in dict.fromkeys(chain(*groups)))
 
 
@@ -389,12 +389,12 @@ class Base:
 
     @property
     def stops(self) -> tuple[str, ...]:
-        """The names of the daemons that it restarts. The gate judges the step by them."""
+        """The names of the daemons that it restarts. The gate checks that they may stop."""
         return tuple(change.stops for change in self.changes if change.stops)
 
     @property
     def moves(self) -> tuple[Edit, ...]:
-        """The changes of Ceph's maps that make data move. The forecast judges the step by them."""
+        """The changes of Ceph's maps that make data move. The forecast evaluates them."""
         return tuple(edit for change in self.changes for edit in change.moves)
 
     @property
@@ -626,7 +626,7 @@ class RestartStep(ObjectStep):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoveStep(ObjectStep):
-    """Holds data in place, or releases some of it."""
+    """A step of a throttled backfill: pins PGs with upmap entries, or releases some of them."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -664,9 +664,9 @@ class RetirementStep(ObjectStep):
     """
 
     def without(self, dropped: Collection[Change]) -> "RetirementStep":
-        """Return the step without these changes. A step that moves data has an order for each."""
+        """Return the step without these changes. A step that moves data has a task for each."""
         pairs = zip(self.changes, self.roles["retirement"]["retirement_orders"], strict=True)
-        kept = {change: order for change, order in pairs if change not in dropped}
+        kept = {change: task for change, task in pairs if change not in dropped}
         roles = {"retirement": {"retirement_orders": list(kept.values())}}
         return replace(self, changes=tuple(kept), roles=roles)
 
@@ -712,7 +712,7 @@ class ObjectPlan:
     """What the roles check before the changes. Its failures explain why these were not made."""
 
     def about(self, key: ObjectKey | None) -> "ObjectPlan":
-        """Return this plan as that of one resource."""
+        """Return this plan with all its changes and reasons assigned to the given resource."""
         return replace(
             self,
             changes=about(key, self.changes),

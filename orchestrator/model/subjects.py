@@ -72,7 +72,7 @@ class Subject(str):  # noqa: SLOT000 - it has attributes
 
     @classmethod
     def __get_pydantic_core_schema__(cls, _source: object, _handler: object) -> dict[str, str]:
-        """The record of a run stores only the text, which the report shows."""
+        """Make pydantic store a subject as plain text, which is all that the report shows."""
         return {"type": "str"}
 
     def part(self, name: str, link: str = "of") -> "Subject":

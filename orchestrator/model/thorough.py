@@ -7,5 +7,5 @@ ANNOTATION = "ceph-orchestrator/thorough"
 
 
 def is_thorough(cluster: Mapping[str, Any]) -> bool:
-    """Return whether each look must read everything, also what is otherwise read in turns."""
+    """Return whether fact gathering must read everything each time, and not a share per pass."""
     return bool((cluster["metadata"].get("annotations") or {}).get(ANNOTATION) == "true")

@@ -1,6 +1,6 @@
 """The view: the facts as the planners need them, beside what is decided or under way.
 
-Facts are what was seen, and no planner changes them. A view may leave out hosts, and show a host
+Facts are what was observed, and no planner changes them. A view may leave out hosts, and show one
 as it will be after an earlier step. `reconcile/views.py` builds the views of a plan.
 """
 
@@ -18,10 +18,10 @@ Turns = Mapping[tuple[HostName, DaemonName], Turn]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class View(Facts):
-    """A rule that needs no decision takes `Facts`, and so works with a view too.
+    """The facts, with the decisions so far. A rule that takes `Facts` works with a view too.
 
-    - `upgrade`: the upgrade that is due or under way
-    - `turns`: what an upgrade, a conversion or a maintenance asks of each daemon
+    - `upgrade`: the upgrade that is pending or under way
+    - `turns`: the directives: what an upgrade, a conversion or a maintenance asks of each daemon
     """
 
     upgrade: Upgrade | None = None
@@ -39,7 +39,7 @@ class View(Facts):
         return Turn(held=turn.held, rest=Rest.LABEL) if daemon.left_alone else turn
 
     def with_turns(self, turns: Turns) -> "View":
-        """Return the view in which these daemons have these turns."""
+        """Return the view in which these daemons have these directives."""
         return replace(self, turns={**self.turns, **turns}) if turns else self
 
     def with_hosts(self, hosts: Mapping[HostName, Host]) -> "View":

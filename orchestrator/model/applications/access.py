@@ -24,7 +24,7 @@ class Access:
     - `realm_secret`: set only for a realm: the name of the Secret with the realm's keys. `user`
       is then the name of the realm.
     - `values`: other values that the application needs, such as the name of a `pool`
-    - `variables`: the environment variables of a bucket claim, except its access key and secret key
+    - `variables`: the environment variables of an OBC, except its access key and secret key
     - `peer`: if set, a mirror peer token is read instead of the user's key; `peer` says which token
     - `example`: a command that works with these credentials
     - `problem`: why the resource is not usable yet, and how to fix that. If `problem` is set, all
@@ -80,8 +80,11 @@ _KEY_NEEDS = {
 
 
 def with_key_needs(access: Access, cluster: Cluster) -> Access:
-    """Add which clients can use a Ceph user's key. One that is too old only calls it malformed."""
-    kind = next((one.key_type for one in cluster.auth if one.entity == access.user), "")
+    """Return `access` with the type of the user's key, and the client versions that support it.
+
+    A client that is too old gives no useful error: it only calls the key malformed.
+    """
+    kind = next((user.key_type for user in cluster.auth if user.entity == access.user), "")
     if access.store or access.peer or kind not in _KEY_NEEDS:
         return access
     return replace(
@@ -97,7 +100,7 @@ def check_user_exists(access: Access, cluster: Cluster) -> Access:
     """
     if access.realm_secret or not access.user:
         return access
-    if access.problem or access.store or access.user in {one.entity for one in cluster.auth}:
+    if access.problem or access.store or access.user in {user.entity for user in cluster.auth}:
         return access
     text = f"the cluster has no user {access.user} yet; `orchestrator run` makes it"
     return Access(problem=text)

@@ -67,7 +67,7 @@ class SubvolumeGroup:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tree:
-    """What an MDS tells about its filesystem. None marks a directory or group that is gone.
+    """What an MDS reports about its filesystem. None marks a directory or group that is gone.
 
     - `directories`: those that exports need, by path
     - `groups`: those that we manage, by name

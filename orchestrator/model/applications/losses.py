@@ -1,8 +1,8 @@
-"""Says that a pool or another thing is new and empty, because Ceph had lost it.
+"""Reports that a pool or another thing is new and empty, because Ceph had lost it.
 
-A planner marks the change that makes the thing again. All else follows from that mark: a notice in
-the plan, a condition in the status, an Event, and a record in the mons. The record is written
-before the thing is made, since afterwards nothing else tells the new thing from the lost one.
+A planner marks the change that recreates the thing. All else follows from that mark: a notice in
+the plan, a condition in the status, an Event, and an entry in the mons' config-key store. The entry
+is written first, since afterwards nothing else distinguishes the new thing from the lost one.
 """
 
 import re
@@ -18,11 +18,11 @@ from orchestrator.model.stored_requests.records import Loss
 CODE = "NewAndEmpty"
 """The code of the notice, the type of the condition, and the reason of the Event."""
 DAYS = 7
-"""How long plan and status tell of a loss."""
+"""How many days the plan and the status report a loss."""
 
 
 def mark(change: Change, cost: str = "what it held is lost") -> Change:
-    """Mark a change that creates something which our record knows and Ceph has lost."""
+    """Mark a change as recreating something that we created before and that Ceph has lost."""
     return replace(change, loss=Loss(subject=str(change.subject), cost=cost))
 
 
@@ -42,14 +42,14 @@ def recorded(cluster: Cluster | None) -> Mapping[str, Sequence[Loss]]:
     return grouped(losses, lambda loss: loss.owner)
 
 
-def notices(due: Sequence[Loss], earlier: Iterable[Loss] = ()) -> tuple[Reason, ...]:
-    """Return the notices of what is still to be made again, and of what was.
+def notices(pending: Sequence[Loss], earlier: Iterable[Loss] = ()) -> tuple[Reason, ...]:
+    """Return notices for the things that must still be recreated, and for those that were.
 
     Losses with the same cost and time share one notice.
     """
-    missing = {_record_name(loss) for loss in due}
+    missing = {_record_name(loss) for loss in pending}
     made = (loss for loss in earlier if _record_name(loss) not in missing)
-    texts = [*map(_before_the_run, _alike(due)), *map(_after_the_run, _alike(made))]
+    texts = [*map(_before_the_run, _alike(pending)), *map(_after_the_run, _alike(made))]
     return tuple(Reason(code=CODE, message=text) for text in texts)
 
 
@@ -57,9 +57,9 @@ def _alike(losses: Iterable[Loss]) -> Iterable[Sequence[Loss]]:
     return grouped(losses, lambda loss: (loss.cost, loss.written)).values()
 
 
-def condition(due: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, str, str, str] | None:
+def condition(pending: Sequence[Loss], earlier: Iterable[Loss]) -> tuple[str, str, str, str] | None:
     """Return type, status, reason and message of the condition, or None if nothing was lost."""
-    text = "; ".join(notice.message for notice in notices(due, earlier))
+    text = "; ".join(notice.message for notice in notices(pending, earlier))
     return (CODE, "True", CODE, text) if text else None
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ImageGroup:
-    """All images with the same two states. `name` and `copied` are of that with the oldest copy.
+    """All images with the same two states. `name` and `copied` describe the most outdated one.
 
     `here` and `there` are what the rbd-mirror of this cluster and that of the peer report, such as
     `replaying`. It is `down` if none reports.

@@ -1,4 +1,4 @@
-"""What Ceph has of the realms and zones that we have set up."""
+"""The facts about the RGW realms and zones that we have set up."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -54,7 +54,11 @@ class Zone:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Realm:
-    """`groups` exist in this cluster. `members` has the zone group of each zone, at all sites."""
+    """An RGW realm.
+
+    `groups` are its zone groups in this cluster. `members` has the zone group of each zone, at all
+    sites.
+    """
 
     exists: bool = True
     default: bool = False

@@ -25,7 +25,7 @@ class Spread:
 
 
 def spread_of(rule: CrushRule | None) -> Spread | None:
-    """Return None for a rule that we cannot judge, such as one with a user's own bucket types."""
+    """Return how a CRUSH rule spreads copies, or None if unknown, as with custom bucket types."""
     if rule is None or rule.failure_domain not in LEVELS:
         return None
     steps = [step.split() for step in rule.steps]
@@ -101,7 +101,7 @@ def of_pool(pool: Pool, cluster: Cluster) -> Redundancy:
 
 
 def has_data(pool: Pool, cluster: Cluster) -> bool:
-    """Objects count too: the index of a bucket may be reported with no bytes."""
+    """Return whether a pool has bytes or objects. A bucket index may be reported with no bytes."""
     return pool.stored > 0 or pool.name in (cluster.df.get("pools") or ())
 
 

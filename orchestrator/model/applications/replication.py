@@ -1,7 +1,7 @@
 """Says how well a pool, a directory or a zone is copied between sites.
 
-A kind judges its objects in `Kind.replicated`. The status, the condition Replicating, the metrics
-and the notes of the plan are all made from that one value.
+Each resource kind evaluates its objects in `Kind.replicated`. The status, the condition
+Replicating, the metrics and the notes of the plan are all made from that one value.
 """
 
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""What Ceph has of the things that our records name in the object stores."""
+"""The facts about the users, accounts, buckets and topics that we created in object stores."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class User:
-    """`keys` has the digest of each active secret key. A quota of -1 sets no limit."""
+    """An RGW user. `keys` has the digest of each active secret key. A quota of -1 is no limit."""
 
     display_name: str
     keys: tuple[str, ...] = ()
@@ -38,9 +38,9 @@ class Notification:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Bucket:
-    """`owner` is empty for an account. `policy` is JSON, and `lifecycle` a digest.
+    """A bucket. `owner` is empty for an account. `policy` is JSON, and `lifecycle` a digest.
 
-    `versioning` and `retention` have the form that they have in a claim, and are empty if unset.
+    `versioning` and `retention` have the form that they have in an OBC, and are empty if unset.
     """
 
     owner: str
@@ -58,10 +58,12 @@ class Bucket:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contents:
-    """A thing is None if Ceph lacks it, and left out if this look did not read its settings.
+    """The users, accounts, buckets and topics of one object store, by name.
+
+    An entry is None if Ceph lacks it, and left out if its settings were not read this time.
 
     - `topics`: the digest of each setting, since any of them may be secret
-    - `revoked`: the bucket claims whose applications have keys that Ceph no longer knows
+    - `revoked`: the OBCs whose applications have keys that Ceph no longer knows
     - `error`: why nothing could be read
     """
 
@@ -75,9 +77,10 @@ class Contents:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectStores:
-    """`names` has each realm, zone group and zone, such as `zone paris`. None if unknown.
+    """The facts about all object stores.
 
-    `layouts` has the pool and the RADOS namespace of each part of each zone.
+    - `names`: each realm, zone group and zone, such as `zone paris`; None if unknown
+    - `layouts`: the pool and the RADOS namespace of each part of each zone
     """
 
     layouts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)

@@ -90,14 +90,14 @@ def _scale_subresource(kind: Kind) -> dict[str, Any]:
 
 
 def _column(column: Column) -> dict[str, Any]:
-    found = {
+    fields = {
         "name": column.name,
         "type": column.type,
         "jsonPath": column.path,
         "description": column.description,
         "priority": int(column.wide),
     }
-    return {key: value for key, value in found.items() if value}
+    return {key: value for key, value in fields.items() if value}
 
 
 def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, Any]:
@@ -106,9 +106,9 @@ def _annotated_schema(kind: Kind, descriptions: Mapping[str, str]) -> dict[str, 
     fields = dict(structural.walk(schema))
     for path, description in descriptions.items():
         fields[path]["description"] = description
-    for one in validations.BY_KIND.get(kind.name, ()):
-        rules = fields[f"spec.{one.path}"].setdefault("x-kubernetes-validations", [])
-        rules.append({"rule": one.rule, "message": one.message})
+    for validation in validations.BY_KIND.get(kind.name, ()):
+        rules = fields[f"spec.{validation.path}"].setdefault("x-kubernetes-validations", [])
+        rules.append({"rule": validation.rule, "message": validation.message})
     return schema
 
 

@@ -82,7 +82,7 @@ class _Writer:
 
     def _resolve_ref(self, raw: Mapping[str, Any]) -> Mapping[str, Any]:
         """Resolve the schema's `$ref`, and simplify `anyOf: [X, null]` to `X`."""
-        choices = [one for one in raw.get("anyOf", ()) if one.get("type") != "null"]
+        choices = [choice for choice in raw.get("anyOf", ()) if choice.get("type") != "null"]
         if len(choices) == 1:
             return self._resolve_ref({**raw, **choices[0], "anyOf": ()})
         if "$ref" in raw:

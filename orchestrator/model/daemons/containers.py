@@ -65,7 +65,7 @@ class Containers:
 
     @property
     def unmanaged(self) -> list[str]:
-        return [one.name for one in self.others]
+        return [container.name for container in self.others]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -84,7 +84,7 @@ class CephadmService:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cephadm:
-    """The state of cephadm while its module is on. `obstacles` prevent a take-over."""
+    """The state of cephadm while its module is on, with the blockers of a take-over."""
 
     hosts: Mapping[str, CephadmHost] = field(default_factory=dict)
     services: Mapping[str, CephadmService] = field(default_factory=dict)

@@ -177,4 +177,4 @@ def find_by_resources_key(key: str) -> Description | None:
     For example, the keys `osd` and `osd-ssd` both give the description of OSDs.
     """
     name = "" if key == _SIDECAR else key.partition("-")[0]
-    return next((one.about for one in DaemonType if name in one.about.resources), None)
+    return next((kind.about for kind in DaemonType if name in kind.about.resources), None)

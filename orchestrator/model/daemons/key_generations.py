@@ -91,7 +91,7 @@ def csi_users(entities: Iterable[str], base: str) -> dict[int, str]:
     For example, if `base` is `client.csi-rbd-node`, generation 2 is `client.csi-rbd-node.2`.
     The user without a number counts as generation 0.
     """
-    matches = (re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", one) for one in entities)
+    matches = (re.fullmatch(rf"{re.escape(base)}(?:\.([1-9]\d*))?", entity) for entity in entities)
     return dict(sorted((int(match[1] or 0), match[0]) for match in matches if match))
 
 
@@ -102,7 +102,7 @@ def cluster_status(facts: Facts) -> dict[str, Any]:
     groups = {
         field: dict(group_status(facts, group).document) for group, field in STATUS_FIELDS.items()
     }
-    types = {one.entity: one.key_type for one in facts.cluster.auth}
+    types = {user.entity: user.key_type for user in facts.cluster.auth}
     if RBD_PEER_USER in types:
         groups["rbdMirrorPeer"] = dict(peer_status(facts).document)
     return {"cephx": {**facts.cephx_status, **groups, **_csi_status(facts, types)}}

@@ -19,7 +19,7 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         return dict(previous)
     if not cluster.mgr.available:
         return {**previous, "available": False} if previous else {}
-    found = {
+    fields = {
         "active": cluster.mgr.active,
         "available": True,
         "host": _active_mgr_host(facts, cluster),
@@ -27,16 +27,18 @@ def report(facts: Facts, previous: Mapping[str, Any]) -> dict[str, Any]:
         "standbys": sorted(cluster.mgr.standbys),
         "unreachable": _on_unreachable_hosts(facts, cluster),
     }
-    return {name: value for name, value in found.items() if value not in ("", {}, [])}
+    return {name: value for name, value in fields.items() if value not in ("", {}, [])}
 
 
 def after_health_check(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
-    """Follow a mgr that has moved. Only a pass knows its host."""
+    """Update `status.mgr` after a failover. The host is left out: only a full pass knows it."""
     before, mgr = status.get("mgr") or {}, cluster.mgr
-    seen = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
-    if not (before and mgr.available) or all(before.get(x, {}) == seen[x] for x in seen):
+    current = {"active": mgr.active, "services": dict(sorted(mgr.services.items()))}
+    if not (before and mgr.available) or all(
+        before.get(key, {}) == current[key] for key in current
+    ):
         return status
-    fresh = {**seen, "available": True, "standbys": sorted(mgr.standbys)}
+    fresh = {**current, "available": True, "standbys": sorted(mgr.standbys)}
     return {**status, "mgr": {name: value for name, value in fresh.items() if value}}
 
 
@@ -47,8 +49,8 @@ def _on_unreachable_hosts(facts: Facts, cluster: Cluster) -> list[str]:
     """
     if all(host.reachable for host in facts.hosts.values()):
         return []
-    found = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
-    return sorted({cluster.mgr.active, *cluster.mgr.standbys} - found)
+    reachable_mgrs = {mgr.id for _, mgr in facts.daemons(DaemonType.MGR)}
+    return sorted({cluster.mgr.active, *cluster.mgr.standbys} - reachable_mgrs)
 
 
 def _active_mgr_host(facts: Facts, cluster: Cluster) -> str:

@@ -1,6 +1,6 @@
-"""Builds `status.overview`: which daemons serve, which hosts are silent, which requests are open.
+"""Builds `status.overview`: serving daemons, unreachable hosts, and open requests.
 
-What Ceph does not tell now keeps its last value. Each count has the time at which it was made.
+What Ceph does not report now keeps its last value. Each count has the time at which it was made.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -83,8 +83,10 @@ def after_look(
     dashboard: str = certificates.DASHBOARD,
 ) -> dict[str, Any]:
     """Return the status with a new overview."""
-    silent = [host for host in facts.hosts.values() if not (host.reachable or host.failed_in_run)]
-    overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in silent]}
+    unreachable = [
+        host for host in facts.hosts.values() if not (host.reachable or host.failed_in_run)
+    ]
+    overview = {**status.get(FIELD, {}), "silentHosts": [host.name for host in unreachable]}
     if facts.requests.are_known:
         overview["requests"] = list(_open_requests(facts))
         if (backup := facts.requests.last_backup) and backup.made:
@@ -107,8 +109,8 @@ def with_counts(
         # The facts have one Deployment for all replicas. Only Ceph counts each of them.
         versions = status.get("ceph", {}).get("versions", {})
         for kind in (DaemonType.RGW, DaemonType.RBD_MIRROR):
-            if counts[kind]["running"] and (seen := versions.get(kind)):
-                counts[kind]["running"] = sum(seen.values())
+            if counts[kind]["running"] and (by_version := versions.get(kind)):
+                counts[kind]["running"] = sum(by_version.values())
     for kind, number in wanted.items():
         counts.setdefault(kind, {})["wanted"] = number
     if FIELD in status and facts.cluster:
@@ -129,18 +131,20 @@ def after_health_check(status: Status, cluster: Cluster, stamp: str) -> dict[str
     return _merged(status, {kind: _count(roll, stamp) for kind, roll in in_maps(cluster).items()})
 
 
-def _with_move(seen: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
+def _with_move(overview: Status, cluster: Cluster, rate: int) -> dict[str, Any]:
     fresh = {
         "move": cluster.move and pace.progress_text(cluster.move, cluster, rate),
         pace.STATUS_FIELD: rate,
     }
-    return {name: value for name, value in {**seen, **fresh}.items() if value or name not in fresh}
+    return {
+        name: value for name, value in {**overview, **fresh}.items() if value or name not in fresh
+    }
 
 
 def numbers(status: Status) -> list[Status]:
     """Return the counts without their times, and the certificates."""
-    seen = status.get(FIELD, {})
-    rows = (*seen.get("daemons", ()), *seen.get("certificates", ()))
+    overview = status.get(FIELD, {})
+    rows = (*overview.get("daemons", ()), *overview.get("certificates", ()))
     return [{**row, "lastChecked": ""} for row in rows]
 
 
@@ -150,7 +154,7 @@ def _count(roll: Roll, stamp: str) -> dict[str, Any]:
 
 
 def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, Any]:
-    if FIELD not in status:  # nobody has looked yet, or the cluster is external
+    if FIELD not in status:  # no facts were gathered yet, or the cluster is external
         return dict(status)
     before = {row["type"]: row for row in status[FIELD].get("daemons", ())}
     rows = ({"type": str(k), **before.get(k, {}), **counts.get(k, {})} for k in DaemonType)
@@ -159,18 +163,21 @@ def _merged(status: Status, counts: Mapping[DaemonType, Status]) -> dict[str, An
 
 
 def _open_requests(facts: Facts) -> Iterator[dict[str, Any]]:
-    """A drain or a maintenance lasts until somebody ends it. A removal is over when it is done."""
+    """Yield the open requests for hosts and OSDs.
+
+    A drain or a maintenance lasts until somebody ends it. A removal is over when it is done.
+    """
     for request in retirement.host_requests(facts):
         if not request.done or request.host in facts.hosts:
             yield {"goal": str(request.goal), "host": request.host}
     for host in facts.requests.reboots:
         yield {"goal": "reboot", "host": host}
     for osd in retirement.osd_requests(facts):
-        if not (osd.done and osd.goal is OsdGoal.REMOVE) and not _has_heir(osd, facts):
+        if not (osd.done and osd.goal is OsdGoal.REMOVE) and not _is_id_reused(osd, facts):
             yield {"goal": str(osd.goal), "host": osd.host, "osd": osd.id}
 
 
-def _has_heir(request: OsdRequest, facts: Facts) -> bool:
+def _is_id_reused(request: OsdRequest, facts: Facts) -> bool:
     old = {request.uuid, retirement.DESTROYED}
     osds = facts.cluster.osds if facts.cluster else ()
     return any(osd.id == request.id and osd.uuid not in old for osd in osds)

@@ -48,7 +48,7 @@ class Row(Process):
 
     @property
     def set_name(self) -> str:
-        """That of the daemons that stand in for each other. Adopted gateways join by their zone."""
+        """The name of the daemons that stand in for each other. Adopted gateways use their zone."""
         is_adopted = self.cephadm_service or not self.id.rpartition(".")[2].isalpha()
         return f"{self.type}.{self.zone}" if self.zone and is_adopted else self.service
 
@@ -64,61 +64,64 @@ class Row(Process):
 
 def rows(facts: Facts) -> list[Row]:
     rolls = overview.serving(facts)
-    found = [
+    on_hosts = [
         _row(host, daemon, rolls.get(daemon.type), facts)
         for host in facts.hosts.values()
         for daemon in host.daemons
     ]
-    zones = _zones(facts, found)
-    found = [
-        replace(row, zone=zones[row.service]) if row.service in zones else row for row in found
+    zones = _zones(facts, on_hosts)
+    on_hosts = [
+        replace(row, zone=zones[row.service]) if row.service in zones else row for row in on_hosts
     ]
-    names = {row.name for row in found}
+    names = {row.name for row in on_hosts}
     unseen = {row.name: row for row in _known_to_ceph(facts) if row.name not in names}
     order = list(DaemonType)
     return sorted(
-        (*found, *unseen.values()),
+        (*on_hosts, *unseen.values()),
         key=lambda row: (order.index(row.type), row.service, len(row.id), row.id),
     )
 
 
-def _zones(facts: Facts, found: Sequence[Row]) -> dict[str, str]:
-    """Only a gateway that runs tells its zone, so it speaks for its service."""
+def _zones(facts: Facts, all_rows: Sequence[Row]) -> dict[str, str]:
+    """Return the zone of each RGW service. Only a running gateway reports it, for all siblings."""
     status = facts.cluster.status if facts.cluster else {}
     listed = mapping_at(status, "servicemap", "services", "rgw", "daemons").values()
-    zones = {text_at(x, "metadata", "id"): text_at(x, "metadata", "zone_name") for x in listed}
-    gateways = (row for row in found if row.type is DaemonType.RGW and zones.get(row.id))
+    zones = {
+        text_at(gateway, "metadata", "id"): text_at(gateway, "metadata", "zone_name")
+        for gateway in listed
+    }
+    gateways = (row for row in all_rows if row.type is DaemonType.RGW and zones.get(row.id))
     return {row.service: zones[row.id] for row in gateways}
 
 
 def addons(facts: Facts) -> list[Process]:
-    """Their names end with their host. Those that are only files or hooks are left out."""
-    found = (
+    """Return the add-ons, named with their host. Those that are only files or hooks are omitted."""
+    managed = (
         _addon(host, addon)
         for host in facts.hosts.values()
         for addon in host.addons
         if addon.ports or addon.name.startswith("keepalived.")
     )
     hosts = facts.hosts.values()
-    others = (_container(host, one) for host in hosts for one in host.containers.others)
-    return sorted((*found, *others), key=lambda one: one.name)
+    others = (_container(host, container) for host in hosts for container in host.containers.others)
+    return sorted((*managed, *others), key=lambda process: process.name)
 
 
 def beside_daemons(facts: Facts) -> list[Process]:
     """Return the crash collectors of hosts and the add-ons, for lists."""
     collectors = (
         Process(
-            type=one.name,
+            type=service.name,
             id=host.name,
             host=host.name,
-            state=_state(one),
-            serves=one.running,
-            age_seconds=int(one.uptime) if one.uptime >= 0 else None,
-            unit=one.unit,
+            state=_state(service),
+            serves=service.running,
+            age_seconds=int(service.uptime) if service.uptime >= 0 else None,
+            unit=service.unit,
         )
         for host in facts.hosts.values()
-        for one in host.services
-        if one.name == "crash" and one.unit and (one.running or one.record)
+        for service in host.services
+        if service.name == "crash" and service.unit and (service.running or service.record)
     )
     return [*collectors, *addons(facts)]
 
@@ -162,7 +165,7 @@ def _addon(host: Host, addon: FoundAddon) -> Process:
 def _row(host: Host, daemon: Daemon, roll: overview.Roll | None, facts: Facts) -> Row:
     runs = daemon.running and not supervisor.awaits_process(host, daemon)
     age = max(daemon.uptime, daemon.running_seconds)
-    ports = {held.port for held in host.held_ports if held.daemon == daemon.name and held.listens}
+    ports = {port.port for port in host.held_ports if port.daemon == daemon.name and port.listens}
     return Row(
         type=daemon.type,
         id=daemon.id,
@@ -200,12 +203,15 @@ def is_in_charge(daemon: Daemon, facts: Facts) -> bool:
 
 
 def _known_to_ceph(facts: Facts) -> Iterator[Row]:
-    """Keys also stay from former daemons, so they count only while a host is silent."""
+    """Yield the daemons that Ceph knows, from its maps and its cephx users.
+
+    Former daemons leave their users behind, so these count only while a host is unreachable.
+    """
     if facts.cluster is None:
         return
     detail = "on no reachable host"
-    if silent := [host.name for host in facts.hosts.values() if not host.reachable]:
-        detail += f" (unreachable: {join_limited(silent)})"
+    if unreachable := [host.name for host in facts.hosts.values() if not host.reachable]:
+        detail += f" (unreachable: {join_limited(unreachable)})"
         for kind in (DaemonType.MGR, DaemonType.MDS, DaemonType.RGW, DaemonType.NFS):
             prefix = kind.about.entity("")
             for user in (user for user in facts.cluster.auth if user.entity.startswith(prefix)):

@@ -55,7 +55,7 @@ def restart_command(unit: str) -> str:
 def log_command(host: Host, kind: DaemonType, daemon_id: str, namespace: str) -> str:
     if host.pods:
         return f"kubectl -n {namespace} logs deployment/{kind.about.names.deployment(daemon_id)}"
-    unit = next((one.unit for one in host.daemons_of(kind) if one.id == daemon_id), "")
+    unit = next((daemon.unit for daemon in host.daemons_of(kind) if daemon.id == daemon_id), "")
     return f"journalctl -u {(unit or kind.about.names.unit(daemon_id)).removesuffix('.service')}"
 
 
@@ -69,7 +69,7 @@ def runs_image(host: Host) -> bool:
 
 
 def shares_ceph_conf(host: Host) -> bool:
-    """Whether the daemons read the host's ceph.conf. If not, each is told all when it starts."""
+    """Whether the daemons read the host's ceph.conf. If not, each gets its options at its start."""
     return not host.pods
 
 

@@ -1,6 +1,6 @@
 """The parts of a cluster that can fail, and what the rules of the pools say about their loss.
 
-The rules need no look at the PGs, so each look can tell. They name the worst that can happen.
+The rules need no query of the PGs, so the usual facts are enough. They give the worst case.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -45,7 +45,10 @@ def levels(cluster: Cluster) -> list[str]:
 
 
 def location(host: Host, cluster: Cluster) -> dict[str, str]:
-    """A host without OSDs is not in the CRUSH map, so its labels or its mon must tell."""
+    """Return a host's CRUSH location.
+
+    A host without OSDs is not in the CRUSH map, so its labels or its mon's location are used.
+    """
     ids = {osd.id for osd in host.daemons_of(DaemonType.OSD)}
     names = (
         *(osd.host for osd in cluster.osds if str(osd.id) in ids),
@@ -53,12 +56,19 @@ def location(host: Host, cluster: Cluster) -> dict[str, str]:
     )
     bucket = next((name for name in names if name in cluster.crush_hosts), host.name)
     labels = mon_zones.TOPOLOGY_LABELS.items()
-    labelled = {kind: host.labels[x].replace(".", "-") for kind, x in labels if host.labels.get(x)}
+    labelled = {
+        kind: host.labels[label].replace(".", "-")
+        for kind, label in labels
+        if host.labels.get(label)
+    }
     mons = {mon.id for mon in host.daemons_of(DaemonType.MON)}
-    told = (
-        x.split("=") for mon in cluster.mons if mon.name in mons for x in mon.location.split(",")
+    mon_location = (
+        pair_text.split("=")
+        for mon in cluster.mons
+        if mon.name in mons
+        for pair_text in mon.location.split(",")
     )
-    of_mon = {pair[0]: pair[1] for pair in told if pair[1:]}
+    of_mon = {pair[0]: pair[1] for pair in mon_location if pair[1:]}
     return {**labelled, **of_mon, **cluster.crush_hosts.get(bucket, {}), "host": bucket}
 
 
@@ -84,7 +94,9 @@ class Rules:
         self._cluster, self._osds = cluster, rule_places.weighted(cluster)
         self._down = {osd.id for osd in cluster.osds if not osd.up}
         rules = {rule.name: rule for rule in cluster.crush_rules}
-        kinds = grouped(cluster.pools or (), lambda x: (x.rule, x.size, x.min_size, x.profile))
+        kinds = grouped(
+            cluster.pools or (), lambda pool: (pool.rule, pool.size, pool.min_size, pool.profile)
+        )
         self.alike = [
             Alike(pools, list(rule_places.takes(rules[rule], size)) if rule in rules else ())
             for (rule, size, *_), pools in kinds.items()
@@ -92,7 +104,8 @@ class Rules:
         states = _pg_states(cluster.status)
         lacks_one = "degraded" in states and not any(osd.id in self._down for osd in self._osds)
         self._copies = [
-            min(one.copies_on(self._osds), one.pools[0].size - lacks_one) for one in self.alike
+            min(group.copies_on(self._osds), group.pools[0].size - lacks_one)
+            for group in self.alike
         ]
         self._doubt = next((_DOUBTS[state] for state in _DOUBTS if state in states), "")
         self.damage_today = next((_DAMAGED[state] for state in _DAMAGED if state in states), "")
@@ -100,15 +113,15 @@ class Rules:
         self._moves = "remapped" in states
 
     def damage(self, lost: Collection[OsdId]) -> Damage:
-        gone = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
+        unavailable = [osd for osd in self._osds if osd.id in lost or osd.id in self._down]
         may_stop, may_lose = list[str](), list[str]()
-        for one, copies in zip(self.alike, self._copies, strict=True):
-            left, pool = copies - one.copies_on(gone), one.pools[0]
+        for group, copies in zip(self.alike, self._copies, strict=True):
+            left, pool = copies - group.copies_on(unavailable), group.pools[0]
             needed = redundancy.of_pool(pool, self._cluster).needed
             if left < needed:
-                may_lose += (pool.name for pool in one.pools)
-            if left < max(needed, 1 if self._has_one_site(one, gone) else pool.min_size):
-                may_stop += (pool.name for pool in one.pools)
+                may_lose += (pool.name for pool in group.pools)
+            if left < max(needed, 1 if self._has_one_site(group, unavailable) else pool.min_size):
+                may_stop += (pool.name for pool in group.pools)
         is_moving = self._moves and not self._is_harmless_anywhere(lost)
         doubt = self._doubt or ("data is being moved" if is_moving else "")
         return Damage(may_stop=tuple(may_stop), may_lose=tuple(may_lose), doubt=doubt)
@@ -124,20 +137,23 @@ class Rules:
         return len(lost) <= min((1, *spare))
 
     def healing(self, lost: Collection[OsdId], unknown: str) -> Healing:
-        """The rules tell whether there are places, but not whether these have room."""
+        """Return which pools would lack failure domains to heal. Free capacity is not checked."""
         staying = [osd for osd in self._osds if osd.id not in lost and osd.id not in self._down]
         short = (
-            x for one in self.alike if one.copies_on(staying) < one.pools[0].size for x in one.pools
+            pool
+            for group in self.alike
+            if group.copies_on(staying) < group.pools[0].size
+            for pool in group.pools
         )
         short_pgs = {pool.name: pool.pg_num for pool in short}
         return Healing(short_pgs=short_pgs, unknown="" if short_pgs else unknown)
 
-    def _has_one_site(self, one: Alike, gone: Sequence[Leaf]) -> bool:
-        """In stretch mode, the mons lower `min_size` when a whole site has gone."""
+    def _has_one_site(self, group: Alike, unavailable: Sequence[Leaf]) -> bool:
+        """Return whether one site of a stretch cluster is left. The mons then lower `min_size`."""
         if not self._cluster.tiebreaker:
             return False
-        ids = {osd.id for osd in gone}
-        return len({osd.location.get(one.domain) for osd in self._osds if osd.id not in ids}) == 1
+        ids = {osd.id for osd in unavailable}
+        return len({osd.location.get(group.domain) for osd in self._osds if osd.id not in ids}) == 1
 
 
 def _pg_states(status: Mapping[str, Any]) -> set[str]:

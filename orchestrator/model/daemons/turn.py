@@ -1,11 +1,11 @@
-"""What the open operations ask of one daemon. This stands beside the facts, which stay as seen."""
+"""The directive for one daemon: what open operations ask of it. It is kept apart from the facts."""
 
 from dataclasses import dataclass
 from enum import StrEnum
 
 
 class Rest(StrEnum):
-    """Why a daemon is neither started, nor repaired, nor restarted."""
+    """Why a daemon is suspended: it is neither started, nor repaired, nor restarted."""
 
     LABEL = "it has the label ceph.rook.io/do-not-reconcile"
     MAINTENANCE = "its host is in maintenance"
@@ -14,11 +14,12 @@ class Rest(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Turn:
-    """The usual turn asks nothing.
+    """What an upgrade, a conversion or a maintenance asks of one daemon. By default, nothing.
 
     - `upgrade_to`: the Ceph version that it must get now
-    - `held`: it must not restart, because a restart would upgrade it too early
-    - `renewal`: why it must restart to follow its host's runtime or image
+    - `held`: it is pinned to its version, because a restart would upgrade it too early
+    - `renewal`: why it must be redeployed to follow its host's runtime or image
+    - `rest`: why it is suspended
     """
 
     upgrade_to: str = ""

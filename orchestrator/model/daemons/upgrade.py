@@ -60,7 +60,7 @@ class Part:
 class Obstacle:
     """The reason why the next daemon cannot be upgraded now.
 
-    A transient obstacle may go away without any action by the user.
+    A transient blocker may go away without any action by the user.
     """
 
     code: str

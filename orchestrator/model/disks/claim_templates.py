@@ -25,7 +25,7 @@ def by_role(device_set: StorageClassDeviceSet) -> Mapping[str, VolumeClaimTempla
     templates = device_set.volume_claim_templates
     if len(templates) == 1:
         return {DATA: templates[0]}
-    return {one.metadata.name or DATA: one for one in templates}
+    return {template.metadata.name or DATA: template for template in templates}
 
 
 def annotation(device_set: StorageClassDeviceSet, name: str) -> str:
@@ -39,8 +39,10 @@ def for_mon(spec: CephClusterSpec, node_labels: Mapping[str, str]) -> VolumeClai
     """
     mon, zones = spec.mon, mon_zones.from_spec(spec)
     listed = mon.stretch_cluster.zones if mon.stretch_cluster else mon.zones
-    own = (one for one in listed if zones and one.name == zones.of(node_labels))
-    return next((one.volume_claim_template for one in own), None) or mon.volume_claim_template
+    matching = (zone for zone in listed if zones and zone.name == zones.of(node_labels))
+    return (
+        next((zone.volume_claim_template for zone in matching), None) or mon.volume_claim_template
+    )
 
 
 def size(template: VolumeClaimTemplate) -> int:
@@ -57,9 +59,9 @@ def describe(template: VolumeClaimTemplate) -> str:
 
 
 def is_outdated(claim: VolumeClaim, template: VolumeClaimTemplate | None) -> bool:
-    """Return whether a claim still waits for a volume that the manifest no longer asks for.
+    """Return whether a PVC still waits for a volume that the manifest no longer asks for.
 
-    Kubernetes lets nobody edit such a claim, so it must be made anew. Its own spec cannot be
+    Kubernetes lets nobody edit such a PVC, so it must be made anew. Its own spec cannot be
     compared, because Kubernetes adds to it, for example the default storage class.
     """
     if not claim.unbound or claim.deleting or claim.template is None:

@@ -40,11 +40,11 @@ def drop_redundant_volumes(decisions: Sequence[Decision]) -> tuple[Decision, ...
     For example, the entry for /dev/sdb already shows osd.3. Then the list leaves out the
     LVM volume of osd.3 on that disk.
     """
-    known = {(one.host, one.disk.name): one for one in decisions}
+    known = {(decision.host, decision.disk.name): decision for decision in decisions}
     return tuple(
-        one
-        for one in decisions
-        if not _is_shown_by_parent(one, known.get((one.host, one.disk.parent)))
+        decision
+        for decision in decisions
+        if not _is_shown_by_parent(decision, known.get((decision.host, decision.disk.parent)))
     )
 
 
@@ -81,9 +81,9 @@ def status_fields(decisions: Sequence[Decision]) -> dict[str, Any]:
     omitted = len(decisions) - len(shown)
     return {
         "deviceCounts": {
-            str(state): sum(one.state is state for one in decisions) for state in State
+            str(state): sum(decision.state is state for decision in decisions) for state in State
         },
-        "devices": [device_entry(one) for one in shown],
+        "devices": [device_entry(decision) for decision in shown],
         **({"devicesOmitted": omitted} if omitted else {}),
     }
 

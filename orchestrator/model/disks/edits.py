@@ -1,4 +1,4 @@
-"""The keys by which the forecast groups the edits of Ceph's maps, and judges each group.
+"""The keys by which the forecast groups the edits of Ceph's maps, and evaluates each group.
 
 The edits of a pool have the subject of that pool as their key.
 """

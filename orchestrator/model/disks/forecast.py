@@ -28,7 +28,10 @@ class OsdFill:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PoolForecast:
-    """`moved_bytes` counts each copy. `recovered_bytes` counts an object once, as Ceph does."""
+    """How much data of one pool would move, and its free capacity before and afterwards.
+
+    `moved_bytes` counts each copy. `recovered_bytes` counts an object once, as Ceph does.
+    """
 
     name: str
     pgs: int = 0
@@ -79,7 +82,7 @@ class Forecast:
     """The answer to one question.
 
     - `harms`: why the edits with a key should not be made
-    - `no_upmaps`: why data cannot be moved gently
+    - `no_upmaps`: why the backfill cannot be throttled with upmap entries
     - `error`, `transient`: why there is no answer, and whether waiting helps
     - `asked`, `pace`: the edits, and the bytes per second that the cluster has recovered
     - `flags`: those of the cluster's flags that hold data back, such as `nobackfill`
@@ -112,12 +115,13 @@ class Forecast:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Move:
-    """How far a gentle move is.
+    """The progress of a throttled backfill.
 
-    - `osds`, `unborn`: those that come or go; new ones that are out, or have not started
+    - `osds`: the OSDs that are being filled or drained
+    - `unborn`: new OSDs that are out, or have not started
     - `waiting_pgs`: not sent yet. Of these, `stuck_pgs` need an OSD that is down.
-    - `maintenances`: the hosts whose OSDs may stop at any moment; the move rests for them
-    - `due`: whether the module ceph_move has work, such as sending the `next_pgs`
+    - `maintenances`: the hosts whose OSDs may stop at any moment; the backfill pauses for them
+    - `due`: whether the module ceph_move has pending work, such as sending the `next_pgs`
     """
 
     osds: tuple[OsdId, ...] = ()

@@ -8,7 +8,7 @@ WAYS_OUT = "Add disks, delete data, or raise spec.storage.fullRatio a little to 
 
 
 def describe(cluster: Cluster | None) -> str:
-    """Return "" if no OSD is full. As in Ceph, only OSDs that are up and in count."""
+    """Describe the full OSDs, or return "". As in Ceph, only OSDs that are up and in count."""
     full = [osd for osd in cluster.osds if osd.full and osd.up and osd.in_] if cluster else []
     if not (cluster and full):
         return ""

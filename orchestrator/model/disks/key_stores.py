@@ -42,7 +42,7 @@ _NAMES = {
 
 
 def is_needed(spec: CephClusterSpec) -> bool:
-    return any(one.encrypted for one in spec.storage.storage_class_device_sets)
+    return any(device_set.encrypted for device_set in spec.storage.storage_class_device_sets)
 
 
 def details(spec: CephClusterSpec) -> dict[str, str]:
@@ -63,14 +63,14 @@ def from_spec(spec: CephClusterSpec) -> dict[str, Any]:
     return {"provider": name, "details": known, "secret": secret}
 
 
-def for_osd(spec: CephClusterSpec, held: Mapping[str, Any]) -> dict[str, Any]:
+def for_osd(spec: CephClusterSpec, current: Mapping[str, Any]) -> dict[str, Any]:
     """Return the key store settings for an existing encrypted OSD.
 
-    `held` has the OSD's current settings. If the manifest still selects the same provider, return
-    the manifest's settings. Otherwise return `held`, because we never move a key to another
-    provider automatically.
+    `current` has the OSD's current settings. If the manifest still selects the same provider,
+    return the manifest's settings. Otherwise return `current`, because we never move a key to
+    another provider automatically.
     """
-    return from_spec(spec) if held.get("provider") == provider(spec) else dict(held)
+    return from_spec(spec) if current.get("provider") == provider(spec) else dict(current)
 
 
 def describe(store: Mapping[str, Any]) -> str:

@@ -20,7 +20,7 @@ _PERCENT = re.compile(r"(100|[0-9]{1,2}(?:\.[0-9]{1,3})?) ?%")
 _CLOCK = "([01][0-9]|2[0-3]):([0-5][0-9])"
 _SPAN = re.compile(rf"{_CLOCK}-{_CLOCK}(?: (\S+))?")
 _DAY = 24 * 60
-_WEIGHT_OF_NEWS = 0.2
+_WEIGHT_OF_LATEST_RATE = 0.2
 _TRICKLE = 1 << 16
 """New pools and restarts recover a few tiny objects. That says nothing of the pace."""
 
@@ -51,7 +51,7 @@ def wanted(annotations: Mapping[str, str]) -> Pace | None:
 
 
 def _share(text: str) -> float:
-    return float(found[1]) / 100 if (found := _PERCENT.fullmatch(text)) else 0.0
+    return float(match[1]) / 100 if (match := _PERCENT.fullmatch(text)) else 0.0
 
 
 def mistakes(annotations: Mapping[str, str]) -> Iterator[tuple[str, str, str]]:
@@ -90,8 +90,8 @@ def shown(cluster: Cluster | None, status: Mapping[str, Any]) -> int:
     """Return the bytes per second that Ceph has recovered lately, or 0 if it was never seen to."""
     now = value_at(cluster and cluster.status, "pgmap", "recovering_bytes_per_sec")
     before = value_at(status, "overview", STATUS_FIELD)
-    seen = [rate for rate in (before, now) if isinstance(rate, int) and _TRICKLE < rate < 1 << 60]
-    return round(seen[0] + (seen[-1] - seen[0]) * _WEIGHT_OF_NEWS) if seen else 0
+    rates = [rate for rate in (before, now) if isinstance(rate, int) and _TRICKLE < rate < 1 << 60]
+    return round(rates[0] + (rates[-1] - rates[0]) * _WEIGHT_OF_LATEST_RATE) if rates else 0
 
 
 def holding_flags(cluster: Cluster) -> tuple[str, ...]:

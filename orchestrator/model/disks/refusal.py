@@ -24,6 +24,6 @@ def with_refused_since(status: Mapping[str, Any], since: datetime | None) -> dic
     """Return the status with `storage.restartsRefusedSince` set. None removes the field."""
     before = mapping_at(status, "storage")
     others = {name: value for name, value in before.items() if name != FIELD}
-    own = {FIELD: timestamp(since)} if since else {}
-    after = {**others, **own}
+    entry = {FIELD: timestamp(since)} if since else {}
+    after = {**others, **entry}
     return dict(status) if after == before else {**status, "storage": after}

@@ -44,15 +44,22 @@ def are_requests_unanswered(facts: Facts) -> bool:
 
 
 def maintenances(facts: Facts) -> tuple[HostRequest, ...]:
-    return tuple(one for one in host_requests(facts) if one.goal is HostGoal.MAINTENANCE)
+    return tuple(
+        request for request in host_requests(facts) if request.goal is HostGoal.MAINTENANCE
+    )
 
 
 def unexpected_outages(facts: Facts) -> Mapping[str, Outage]:
     """Return the outages of those mons that are known not to be in maintenance."""
     if not facts.outages or are_requests_unknown(facts):
         return {}
-    away = {mon for one in maintenances(facts) if one.host in facts.hosts for mon in one.mons}
-    return {name: outage for name, outage in facts.outages.items() if name not in away}
+    in_maintenance = {
+        mon
+        for request in maintenances(facts)
+        if request.host in facts.hosts
+        for mon in request.mons
+    }
+    return {name: outage for name, outage in facts.outages.items() if name not in in_maintenance}
 
 
 def is_drained(facts: Facts, host: HostName) -> bool:

@@ -26,12 +26,12 @@ class Leaf:
 
 
 def leaf(osd: Osd, cluster: Cluster) -> Leaf:
-    own = {"host": osd.host, "osd": f"osd.{osd.id}"}
+    lowest_levels = {"host": osd.host, "osd": f"osd.{osd.id}"}
     return Leaf(
         id=osd.id,
         device_class=osd.device_class,
-        location={**cluster.crush_hosts.get(osd.host, {}), **own},
-        links=tuple({**above, **own} for above in cluster.crush_links.get(osd.host, ())),
+        location={**cluster.crush_hosts.get(osd.host, {}), **lowest_levels},
+        links=tuple({**above, **lowest_levels} for above in cluster.crush_links.get(osd.host, ())),
     )
 
 

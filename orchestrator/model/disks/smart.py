@@ -20,7 +20,7 @@ _DEFECTS = f"""sum([
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Smart:
-    """`wear` is the used part of a flash disk's rated life, in percent."""
+    """The SMART health of a disk. `wear` is the used part of its rated life, in percent."""
 
     passed: bool
     wear: int | None
@@ -28,7 +28,7 @@ class Smart:
 
 
 def read(report: object) -> Smart | None:
-    """Return None if the disk tells nothing, as virtual and sleeping disks do."""
+    """Parse smartctl's report. Return None without a health, as for virtual or sleeping disks."""
     passed = jmespath.search("smart_status.passed", report)
     if passed is None:
         return None

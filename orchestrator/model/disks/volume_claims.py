@@ -118,6 +118,6 @@ def osd_uuids(claims: Iterable[VolumeClaim] | None) -> frozenset[str]:
     A new OSD takes the Kubernetes `uid` of its claim as its uuid. So the result also
     contains the `uid` of each OSD claim.
     """
-    of_sets = [one for one in claims or () if one.device_set]
-    made = (one.osd.uuid for one in of_sets if one.osd)
-    return frozenset((*made, *(one.uid for one in of_sets)))
+    osd_pvcs = [pvc for pvc in claims or () if pvc.device_set]
+    made = (pvc.osd.uuid for pvc in osd_pvcs if pvc.osd)
+    return frozenset((*made, *(pvc.uid for pvc in osd_pvcs)))

@@ -125,9 +125,9 @@ class FactsQuery:
     - `osds_to_stop`: the OSDs for which to ask `ok-to-stop`, in this order
     - `stops_at_once`: the maximum number of them that stop together
     - `osd_sizes`: whether to ask which OSDs are now larger than their CRUSH weight
-    - `thorough`: whether to read all that is otherwise read in turns
-    - `placement_question`: what to ask about the places of data
-    - `only_claims`: in Kubernetes, the bucket claims whose buckets are read; None for all
+    - `thorough`: whether to read everything now, also what is otherwise spread over several runs
+    - `placement_question`: what to ask CRUSH about the placement of data
+    - `only_claims`: in Kubernetes, the OBCs whose buckets are read; None for all
     """
 
     osds_to_stop: tuple[OsdId, ...] = ()
@@ -216,9 +216,9 @@ class Facts:
     cephx_status: Mapping[str, Any] = field(default_factory=dict)
     pace: int = 0
 
-    def merged(self, seen: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
-        """Return a copy with what was seen later of the given hosts and of the cluster."""
-        return replace(self, hosts=MappingProxyType({**self.hosts, **seen}), cluster=cluster)
+    def merged(self, newer: Mapping[HostName, Host], cluster: Cluster | None) -> "Facts":
+        """Return a copy with newer facts about the given hosts and about the cluster."""
+        return replace(self, hosts=MappingProxyType({**self.hosts, **newer}), cluster=cluster)
 
     @property
     def requests(self) -> StoredRequests:

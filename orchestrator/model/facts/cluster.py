@@ -1,4 +1,4 @@
-"""What the mons and the mgr tell about the cluster."""
+"""The facts that the mons and the mgr report about the cluster."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -156,7 +156,7 @@ class StopAnswer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestState:
-    """The progress of a request to retire an OSD, or to put a host into maintenance.
+    """The progress of a request to decommission an OSD, or to put a host into maintenance.
 
     - `objection`: why the OSD must not be destroyed yet; empty if it can be destroyed safely
     - `restarted`: whether the host's OSDs have restarted since the maintenance began
@@ -289,11 +289,11 @@ class Cluster:
     - `failure_domains`: the failure domains of the pools, such as `host`
     - `safe_to_destroy`: OSDs that are down and out, and whose data has copies on other OSDs; None
       if unknown
-    - `request_states`: the progress of each unfinished request to retire an OSD or to maintain a
-      host; the keys are the same as in `intents`
+    - `request_states`: the progress of each unfinished request to decommission an OSD or to
+      maintain a host; the keys are the same as in `intents`
     - `grown_osds`: OSDs whose size is larger than their CRUSH weight
     - `osd_usage`: empty if no mgr answered; None if the pools are too empty to ask
-    - `forecast`, `move`: None unless there was a question, or a gentle move is stored
+    - `forecast`, `move`: None unless there was a question, or a throttled backfill is stored
     - `full_ratios`: the ratios at which OSDs count as `nearfull`, `backfillfull` and `full`
     - `required_osd_release`: the oldest Ceph release that OSDs may run
     - `pg_limit`: what the mons say of `mon_max_pg_per_osd`; None if unknown
@@ -304,7 +304,7 @@ class Cluster:
     - `pools`, `filesystems`: None if unknown
     - `intents`: the saved progress of work that takes several runs, such as a key rotation. The
       keys have the form "topic/name". None if unknown. Read them as `requests`.
-    - `made`: our records of the resources that we created, such as RGW users. The mons cannot list
+    - `made`: our markers of the resources that we created, such as RGW users. The mons cannot list
       such resources. Maps kind and name to a hash of the settings. None if unknown.
     - `rados_namespaces`: those of each pool in which we manage some; None if it could not be read
     - `object_stores`: what Ceph has of the users, buckets and topics in `made`

@@ -1,4 +1,4 @@
-"""What a host tells about its daemons and services."""
+"""The facts that a host reports about its daemons and services."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field

@@ -1,4 +1,4 @@
-"""What a host tells about its devices and logical volumes."""
+"""The facts that a host reports about its devices and logical volumes."""
 
 from dataclasses import dataclass
 
@@ -59,7 +59,11 @@ class Device:
 
     @property
     def is_removable_medium(self) -> bool:
-        """Some servers mark the SATA and SAS disks in their hot-plug bays as removable too."""
+        """Whether this is a removable medium, such as a USB stick.
+
+        Some servers mark the SATA and SAS disks in their hot-plug bays as removable too. These do
+        not count.
+        """
         names = [link.rpartition("/")[2] for link in self.links if self.removable]
         is_in_bay = any(name.startswith(("ata-", "scsi-")) for name in names)
         return self.removable and (not is_in_bay or any("usb-" in name for name in names))

@@ -1,4 +1,4 @@
-"""All that was seen on one host."""
+"""All facts about one host."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -59,7 +59,7 @@ class Listener:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Certificate:
-    """That of a Secret. `problem` says why no server can use it."""
+    """The certificate in a Secret. `problem` says why no server can use it."""
 
     expires: str = ""
     problem: str = ""
@@ -299,7 +299,7 @@ class Host:
     @property
     def removed_mons(self) -> tuple[str, ...]:
         """Ids of mons that were removed from this host. New mons do not get these ids."""
-        return tuple(one.id for one in self.put_aside if one.type is DaemonType.MON)
+        return tuple(daemon.id for daemon in self.put_aside if daemon.type is DaemonType.MON)
 
     def daemons_of(self, kind: DaemonType) -> tuple[Daemon, ...]:
         return tuple(daemon for daemon in self.daemons if daemon.type is kind)

@@ -21,8 +21,8 @@ def value_at(raw: object, *path: str) -> object:
 
 def text_at(raw: object, *path: str) -> str:
     """Return the string at a path in nested mappings, or "" if there is no string."""
-    found = value_at(raw, *path)
-    return found if isinstance(found, str) else ""
+    value = value_at(raw, *path)
+    return value if isinstance(value, str) else ""
 
 
 def texts_at(raw: object, *path: str) -> dict[str, str]:

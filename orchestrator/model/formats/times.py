@@ -9,7 +9,7 @@ def timestamp(now: datetime) -> str:
 
 
 def parse_time(text: object) -> datetime | None:
-    """Return None for anything but a time with its zone."""
+    """Parse an ISO 8601 time. Return None if it is invalid or has no time zone."""
     try:
         time = datetime.fromisoformat(str(text))
     except ValueError:

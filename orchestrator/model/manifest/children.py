@@ -111,17 +111,19 @@ def read(objects: Iterable[Object], cluster: CephCluster) -> Reading:
     children: dict[names.ObjectKey, Child[Section]] = {}
     places: dict[names.ObjectKey, Place] = {}
     refused: list[Problem] = []
-    told: list[Problem] = []
-    for one in objects:
-        child, errors, warnings = _parse_resource(one, cluster)
+    all_warnings: list[Problem] = []
+    for resource in objects:
+        child, errors, warnings = _parse_resource(resource, cluster)
         if child.key in children:
-            first = places[child.key].seen_from(one.place.source)
+            first = places[child.key].seen_from(resource.place.source)
             errors = (*errors, _duplicate_name_error(child.key, first))
         if not errors:
-            children[child.key], places[child.key] = child, one.place
-        refused.extend(one.place.problems(errors))
-        told.extend(_all_warnings(one, child, warnings))
-    return Reading(children=tuple(children.values()), refused=tuple(refused), told=tuple(told))
+            children[child.key], places[child.key] = child, resource.place
+        refused.extend(resource.place.problems(errors))
+        all_warnings.extend(_all_warnings(resource, child, warnings))
+    return Reading(
+        children=tuple(children.values()), refused=tuple(refused), told=tuple(all_warnings)
+    )
 
 
 def parse_one(
@@ -144,9 +146,11 @@ def _all_warnings(
     A field that already has its own warning is not listed again.
     """
     yield from resource.place.problems(warnings)
-    found = resource.kind.effects.unsupported(child.spec, resource.platform)
-    told = [warning.path[1:] for warning in warnings if warning.path[1:]]
-    paths = tuple(path for path in found if not any(path[: len(at)] == at for at in told))
+    unsupported = resource.kind.effects.unsupported(child.spec, resource.platform)
+    warned_paths = [warning.path[1:] for warning in warnings if warning.path[1:]]
+    paths = tuple(
+        path for path in unsupported if not any(path[: len(at)] == at for at in warned_paths)
+    )
     if paths:
         line, column = min(resource.place.locate(("spec", *path)) for path in paths)
         message = support.no_effect_message(paths)
@@ -163,11 +167,11 @@ def wrong_namespace_warnings(
     Each item of `documents` is a pair: the resource's YAML document, and the namespace in which
     the resource expects its CephCluster.
     """
-    namespaces = {one.key.namespace for one in clusters}
-    for one, expected in documents:
+    namespaces = {cluster.key.namespace for cluster in clusters}
+    for document, expected in documents:
         if expected not in namespaces:
-            found = _wrong_namespace(one, expected, selected_cluster.key.namespace)
-            yield from one.place.problems([found])
+            finding = _wrong_namespace(document, expected, selected_cluster.key.namespace)
+            yield from document.place.problems([finding])
 
 
 def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
@@ -180,34 +184,34 @@ def _wrong_namespace(document: Document, expected: str, right: str) -> Finding:
 
 
 def _parse_resource(
-    one: Object, cluster: CephCluster
+    resource: Object, cluster: CephCluster
 ) -> tuple[Child[Section], tuple[Finding, ...], tuple[Finding, ...]]:
     """Parse one resource, and return (resource, errors, warnings).
 
     Invalid values are left out of the returned resource.
     """
-    kind = one.kind
-    raw, oversized = limits.cut_resource(one.raw, of_tenant=bool(kind.cluster_namespace))
+    kind = resource.kind
+    raw, oversized = limits.cut_resource(resource.raw, of_tenant=bool(kind.cluster_namespace))
     meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
     spec = validation.check(kind.spec, raw.get("spec", {}), ("spec",), kind.name)
-    child = _child(one, meta.model, spec.model)
-    if one.errors or oversized:
-        return child, (*one.errors, *oversized), ()
-    strange = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
+    child = _child(resource, meta.model, spec.model)
+    if resource.errors or oversized:
+        return child, (*resource.errors, *oversized), ()
+    unknown = (*frame.find_unknown_fields(raw, kind.name, kind.spec), *spec.unknown)
     errors = texts.merge_findings(
         (
             *frame.check_required_fields(
                 raw if kind.needs_spec else {"spec": {}, **raw}, kind.api_version, kind.name
             ),
-            *_metadata_errors(meta, one.platform),
+            *_metadata_errors(meta, resource.platform),
             *spec.refused,
             *_cross_field_errors(kind, spec, cluster),
             *(() if spec.refused or meta.refused else kind.check_context(child, cluster.spec)),
         ),
-        texts.check_strings(raw, strange),
+        texts.check_strings(raw, unknown),
     )
     warnings = (
-        *(replace(one, message=f"{one.message}: ignored") for one in strange),
+        *(replace(finding, message=f"{finding.message}: ignored") for finding in unknown),
         *rule.apply(kind.warnings, spec.model, spec.refused),
     )
     return child, tuple(errors), warnings
@@ -234,9 +238,9 @@ def _cross_field_errors(
 
     If the resource's spec is valid, also check that it is compatible with the CephCluster.
     """
-    found = rule.apply(kind.refusals, spec.model, spec.refused)
-    yield from found
-    if not found and not spec.refused:
+    errors = rule.apply(kind.refusals, spec.model, spec.refused)
+    yield from errors
+    if not errors and not spec.refused:
         yield from rule.in_spec(kind.fits(spec.model, cluster.spec))
 
 

@@ -15,7 +15,7 @@ def apply_overrides(
 
     Return the remaining documents, and a warning for each one that was replaced.
     """
-    last = {(one.group, one.kind, one.key): one for one in documents}
+    last = {(document.group, document.kind, document.key): document for document in documents}
     kept, warnings = [], []
     for document in documents:
         later = last[document.group, document.kind, document.key]
@@ -33,7 +33,11 @@ def select_cluster(documents: Sequence[Document], *, source: str, name: str) -> 
 
     `source` is what messages call the manifest as a whole.
     """
-    match [one for one in documents if one.is_cluster and (not name or one.answers_to(name))]:
+    match [
+        document
+        for document in documents
+        if document.is_cluster and (not name or document.answers_to(name))
+    ]:
         case [cluster]:
             return cluster
         case []:
@@ -61,7 +65,7 @@ def _no_cluster_error(documents: Sequence[Document], *, source: str, name: str) 
 def _several_clusters_error(clusters: Sequence[Document]) -> Problem:
     second = clusters[1]
     differ = len({cluster.key for cluster in clusters}) == len(clusters)
-    holds = "holds" if all(one.source == second.source for one in clusters) else "is one of"
+    holds = "holds" if all(cluster.source == second.source for cluster in clusters) else "is one of"
     return second.problem(
         f"{holds} {len(clusters)} CephClusters: {_listed(clusters, second.source)}",
         "choose one with --name" if differ else "keep one of them",

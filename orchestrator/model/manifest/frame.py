@@ -31,8 +31,8 @@ def find_unknown_fields(
     for key, value in raw.items():
         if key not in _TOP:
             near = fields.suggest_name(key, _TOP, raw)
-            found = misplaced.unknown_top_level_field(key, value, kind, spec)
-            yield replace(found, remedy=near) if near else found
+            finding = misplaced.unknown_top_level_field(key, value, kind, spec)
+            yield replace(finding, remedy=near) if near else finding
 
 
 def check_metadata(meta: validation.Checked[metadata.Metadata]) -> Iterable[Finding]:

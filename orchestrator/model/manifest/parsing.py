@@ -86,49 +86,57 @@ def parse_files(  # noqa: PLR0913 - all but two are optional
     - `settings`: those of the operator that will read the objects
     """
     written, broken = documents.read(files)
-    found, replaced = choice.apply_overrides(written, overriding)
-    earlier = (*broken, *unread.errors(found, kinds))
+    effective, replaced = choice.apply_overrides(written, overriding)
+    earlier = (*broken, *unread.errors(effective, kinds))
     try:
-        chosen = choice.select_cluster(found, source=source, name=name)
+        chosen = choice.select_cluster(effective, source=source, name=name)
     except SpecError as error:
         raise SpecError(earlier or error.problems) from None
     reader = _Reader(place=chosen.place, platform=platform)
     manifest = reader.read(chosen.raw, earlier)
-    index, own = documents.Index(found), chosen.key.namespace
+    index, namespace = documents.Index(effective), chosen.key.namespace
     around = Surroundings(get=index.get, platform=platform, settings=settings)
     known = [
-        (one, kind, children.cluster_namespace(one, kind, around) or own)
-        for one in found
-        if (kind := children.kind_of(one, kinds))
+        (document, kind, children.cluster_namespace(document, kind, around) or namespace)
+        for document in effective
+        if (kind := children.kind_of(document, kinds))
     ]
-    beside = children.read(
-        (children.from_document(one, kind, around) for one, kind, at in known if at == own),
+    resources = children.read(
+        (
+            children.from_document(document, kind, around)
+            for document, kind, at in known
+            if at == namespace
+        ),
         manifest.cluster,
     )
-    if beside.refused:
-        raise SpecError(beside.refused)
-    options = [one for one in found if override.is_override_config_map(one, chosen)]
-    objects = [(one, at) for one, _, at in known]
-    understood = {id(one) for one in (*options, *index.used, *(one for one, _ in objects))}
-    clusters = [one for one in found if one.is_cluster]
+    if resources.refused:
+        raise SpecError(resources.refused)
+    options = [
+        document for document in effective if override.is_override_config_map(document, chosen)
+    ]
+    objects = [(document, at) for document, _, at in known]
+    understood = {
+        id(document) for document in (*options, *index.used, *(resource for resource, _ in objects))
+    }
+    clusters = [document for document in effective if document.is_cluster]
     astray = children.wrong_namespace_warnings(objects, clusters, chosen)
-    others = unread.warnings(one for one in found if id(one) not in understood)
+    others = unread.warnings(document for document in effective if id(document) not in understood)
     lost = (
         ()
         if platform is Platform.KUBERNETES
         else _override_warnings(options, manifest.cluster.spec)
     )
     warnings = sort_by_position(
-        (*replaced, *others, *astray, *lost, *beside.told, *manifest.warnings)
+        (*replaced, *others, *astray, *lost, *resources.told, *manifest.warnings)
     )
-    return replace(manifest, children=beside.children, warnings=warnings)
+    return replace(manifest, children=resources.children, warnings=warnings)
 
 
 def _override_warnings(
     options: Iterable[documents.Document], spec: CephClusterSpec
 ) -> Iterable[Problem]:
-    for one in options:
-        yield from override.ignored_option_warnings(one, spec)
+    for config_map in options:
+        yield from override.ignored_option_warnings(config_map, spec)
 
 
 def parse_object(raw: Mapping[str, object], *, source: str) -> Manifest:
@@ -152,21 +160,21 @@ class _Reader:
             raise SpecError((*earlier, *self.place.problems(oversized)))
         meta = validation.check(metadata.Metadata, raw.get("metadata", {}), ("metadata",))
         spec = validation.check(CephClusterSpec, raw.get("spec", {}), ("spec",))
-        strange = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)
+        unknown = (*frame.find_unknown_fields(raw, KIND, CephClusterSpec), *spec.unknown)
         errors = (
             *frame.check_required_fields(raw, API_VERSION, KIND),
             *frame.check_metadata(meta),
-            *_spec_errors(spec, strange, self.platform),
+            *_spec_errors(spec, unknown, self.platform),
         )
         costly = [error for error in errors if effects.matters(error, self.platform)]
         refused = (
             *earlier,
-            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw, strange))),
+            *self.place.problems(texts.merge_findings(costly, texts.check_strings(raw, unknown))),
         )
         if refused:
             raise SpecError(refused)
         harmless = [error for error in errors if not effects.matters(error, self.platform)]
-        warned = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, strange))
+        warned = (*map(effects.add_no_effect_note, harmless), *_warnings(spec, unknown))
         ignored = tuple(warning.path for warning in warned if warning.ignored)
         return Manifest(
             cluster=_cluster(meta.model, spec.model),
@@ -183,9 +191,11 @@ class _Reader:
 
         The fields in `already_warned` are left out, together with their subfields.
         """
-        found = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
+        unsupported = [("spec", *path) for path in support.unsupported_fields(spec, self.platform)]
         below = [
-            path for path in found if not any(path[: len(one)] == one for one in already_warned)
+            path
+            for path in unsupported
+            if not any(path[: len(warned)] == warned for warned in already_warned)
         ]
         if not below:
             return ()

@@ -30,8 +30,8 @@ _SETTINGS = (
 )
 _SELECTORS = ("wholeDisks", *(filter_key(use, name) for use in FILTER_USES for name in FILTERS))
 # The pod types that may be used as keys in sections such as `spec.placement`.
-_KEPT = tuple(one.about for one in DaemonType if one.about.kept)
-_PODS = ("all", *(str(one) for one in DaemonType if one.about.kept))
+_KEPT = tuple(kind.about for kind in DaemonType if kind.about.kept)
+_PODS = ("all", *(str(kind) for kind in DaemonType if kind.about.kept))
 _BESIDE = ("crashcollector", "exporter")
 _JOBS = ("prepareosd", "cleanup")
 
@@ -91,8 +91,8 @@ ACTED_ON = frozenset(
         "network.addressRanges.public",
         "placement.all",
         "placement.arbiter",
-        *(f"placement.{key}" for one in _KEPT for key in one.placement),
-        *(f"resources.{key}" for one in _KEPT for key in one.resources),
+        *(f"placement.{key}" for about in _KEPT for key in about.placement),
+        *(f"resources.{key}" for about in _KEPT for key in about.resources),
         "resources.crashcollector",
         "resources.logcollector",
         "network.connections.compression.enabled",
@@ -251,8 +251,8 @@ class FieldEffects:
 
     def unsupported(self, spec: Section, platform: Platform) -> tuple[Path, ...]:
         """Return the fields that are set in `spec` but have no effect, and so need a warning."""
-        silent = frozenset((*self._supported_fields(platform), *self.in_plan))
-        return tuple(_Search(silent, self.given).section((), "", spec))
+        without_warning = frozenset((*self._supported_fields(platform), *self.in_plan))
+        return tuple(_Search(without_warning, self.given).section((), "", spec))
 
     def _supported_fields(self, platform: Platform) -> tuple[str, ...]:
         return (*self.everywhere, *(self.in_pods if platform is Platform.KUBERNETES else ()))
@@ -302,7 +302,9 @@ class _Search:
     def _key_pattern(self, pattern: str, key: str) -> str:
         """Return `<pattern>.<key>` if that is a supported field, otherwise `<pattern>.*`."""
         exact = f"{pattern}.{key}"
-        known = any(one == exact or one.startswith(f"{exact}.") for one in self.acted_on)
+        known = any(
+            supported == exact or supported.startswith(f"{exact}.") for supported in self.acted_on
+        )
         return exact if known else f"{pattern}.*"
 
     def _has_supported_child(self, prefix: str) -> bool:

@@ -47,16 +47,18 @@ def check(model: type[Model], raw: object, root: Path, kind: str = KIND) -> Chec
             valid = model.model_validate(raw, by_alias=True, by_name=False)
         except ValidationError as error:
             round_ = error.errors(include_url=False)
-            strange = [one for one in round_ if one["type"] == "extra_forbidden"]
-            known = [one for one in round_ if one["type"] != "extra_forbidden"]
-            found = [_unknown_field_finding(model, details, raw, root, kind) for details in strange]
-            unknown |= {finding.path: finding for finding in found}
+            extra_fields = [details for details in round_ if details["type"] == "extra_forbidden"]
+            known = [details for details in round_ if details["type"] != "extra_forbidden"]
+            findings = [
+                _unknown_field_finding(model, details, raw, root, kind) for details in extra_fields
+            ]
+            unknown |= {finding.path: finding for finding in findings}
             refused.extend(
                 _drop_repeated_errors(
                     (wording.from_pydantic_error(details, root) for details in known), refused
                 )
             )
-            if any(one["type"] == "missing" and len(one["loc"]) == 1 for one in round_):
+            if any(details["type"] == "missing" and len(details["loc"]) == 1 for details in round_):
                 model = _with_optional_fields(
                     model
                 )  # there is no enclosing section that could be removed
@@ -94,12 +96,12 @@ def _drop_repeated_errors(findings: Iterable[Finding], earlier: Iterable[Finding
     An error about a whole section is a follow-up error if a field in that section already has
     an error.
     """
-    found = tuple(findings)
+    new = tuple(findings)
     before = {finding.path for finding in earlier}
-    below = {finding.path[:depth] for finding in found for depth in range(len(finding.path))}
+    below = {finding.path[:depth] for finding in new for depth in range(len(finding.path))}
     above = {path[:depth] for path in before for depth in range(len(path) + 1)}
     repeated = above | below
-    return [finding for finding in found if finding.path not in repeated]
+    return [finding for finding in new if finding.path not in repeated]
 
 
 def _remove_invalid_values(raw: object, errors: Iterable[ErrorDetails]) -> object:

@@ -41,18 +41,18 @@ def address_vector(address: str, ports: Ports) -> str:
 
 def parse_address_vector(text: str) -> tuple[tuple[str, str, int], ...]:
     """Parse an address vector or a `mon_host` value into (messenger, IP, port) tuples."""
-    found = _PARTS.findall(text)
-    return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in found)
+    parts = _PARTS.findall(text)
+    return tuple((kind or "any", host.strip("[]"), int(port)) for kind, host, port in parts)
 
 
 def parse_ip_and_ports(addrs: Sequence[str]) -> tuple[str, Ports]:
     """Parse the addresses of one mon, such as `v2:192.0.2.1:3300/0`, into its IP and ports."""
-    found = [part for text in addrs for part in parse_address_vector(text)]
-    if not found:
+    parsed = [part for text in addrs for part in parse_address_vector(text)]
+    if not parsed:
         return "", BOTH
-    ports = {kind: port for kind, _, port in reversed(found)}
+    ports = {kind: port for kind, _, port in reversed(parsed)}
     legacy = ports.get("v1", ports.get("any", 0))
-    return found[0][1], Ports(v2=ports.get("v2", 0), v1=legacy)
+    return parsed[0][1], Ports(v2=ports.get("v2", 0), v1=legacy)
 
 
 def is_address(text: str) -> bool:

@@ -51,7 +51,7 @@ def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, 
     if not outages:
         return {}
     entries = [
-        {"name": name, "since": timestamp(one.since)} for name, one in sorted(outages.items())
+        {"name": name, "since": timestamp(outage.since)} for name, outage in sorted(outages.items())
     ]
     return {"outOfQuorum": entries, "lastChecked": timestamp(now)}
 
@@ -59,7 +59,11 @@ def build_mon_status(outages: Mapping[str, Outage], now: datetime) -> dict[str, 
 def ended(status: Mapping[str, Any], cluster: Cluster) -> Mapping[str, Any]:
     """Return the status without the outages of mons that are in quorum again."""
     stored = status.get("mon") or {}
-    left = [x for x in stored.get("outOfQuorum", ()) if x.get("name") not in cluster.quorum_names]
+    left = [
+        outage
+        for outage in stored.get("outOfQuorum", ())
+        if outage.get("name") not in cluster.quorum_names
+    ]
     rest = {name: value for name, value in status.items() if name != "mon"}
     return {**rest, "mon": {**stored, "outOfQuorum": left}} if left else rest
 
@@ -85,8 +89,10 @@ def _quorum_start_time(cluster: Cluster, now: datetime) -> datetime:
 def _is_same_outage(
     quorum_start: datetime, stored_status: Mapping[str, Any], now: datetime
 ) -> bool:
-    looked = parse_time(stored_status.get("lastChecked"))
-    return looked is not None and (quorum_start <= looked or now - looked <= MOMENT)
+    last_checked = parse_time(stored_status.get("lastChecked"))
+    return last_checked is not None and (
+        quorum_start <= last_checked or now - last_checked <= MOMENT
+    )
 
 
 def _stored_outage_starts(stored_status: Mapping[str, Any]) -> dict[str, datetime]:
@@ -95,9 +101,9 @@ def _stored_outage_starts(stored_status: Mapping[str, Any]) -> dict[str, datetim
     Entries that cannot be read are ignored, for example after a manual change.
     """
     entries = stored_status.get("outOfQuorum")
-    found = {
-        str(one.get("name")): parse_time(one.get("since"))
-        for one in (entries if isinstance(entries, list) else ())
-        if isinstance(one, Mapping)
+    starts = {
+        str(entry.get("name")): parse_time(entry.get("since"))
+        for entry in (entries if isinstance(entries, list) else ())
+        if isinstance(entry, Mapping)
     }
-    return {name: since for name, since in found.items() if since is not None}
+    return {name: since for name, since in starts.items() if since is not None}

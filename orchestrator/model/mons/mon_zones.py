@@ -52,7 +52,7 @@ def from_spec(spec: CephClusterSpec) -> Zones | None:
     if stretch and stretch.zones:
         arbiter = next(zone.name for zone in stretch.zones if zone.arbiter)
         seats = {arbiter: 1} | {
-            one.name: mon.count // 2 for one in stretch.zones if not one.arbiter
+            zone.name: mon.count // 2 for zone in stretch.zones if not zone.arbiter
         }
         label = stretch.failure_domain_label or DEFAULT_LABEL
         return Zones(label=label, seats=seats, arbiter=arbiter)

@@ -98,7 +98,7 @@ class RecoveryInputs:
 
 
 class StepKind(StrEnum):
-    """The look, and the steps of the module `ceph_recovery`."""
+    """The scan of the hosts, and the steps of the module `ceph_recovery`."""
 
     LOOK = "look"
     ASIDE = "aside"

@@ -67,12 +67,12 @@ def check_unquoted_values(check: Callable[[str], object]) -> Callable[[object], 
     message from `check` lists the valid values.
     """
 
-    def judged(value: object) -> object:
+    def validate(value: object) -> object:
         if isinstance(value, bool | int | float):
             check(json.dumps(value))
         return value
 
-    return judged
+    return validate
 
 
 def zero_means(default: int | str) -> AfterValidator:

@@ -38,12 +38,16 @@ def parse(text: str) -> SizeRange:
     low, colon, high = text.partition(":")
     if not colon:
         return _rounding_range(text)
-    found = SizeRange(_parse_bytes(low) if low else None, _parse_bytes(high) if high else None)
-    if found.low is None and found.high is None:
+    size_range = SizeRange(_parse_bytes(low) if low else None, _parse_bytes(high) if high else None)
+    if size_range.low is None and size_range.high is None:
         raise SizeError("has neither a lowest nor a highest size")
-    if found.low is not None and found.high is not None and found.low > found.high:
+    if (
+        size_range.low is not None
+        and size_range.high is not None
+        and size_range.low > size_range.high
+    ):
         raise SizeError("has a lowest size above the highest")
-    return found
+    return size_range
 
 
 def _rounding_range(text: str) -> SizeRange:

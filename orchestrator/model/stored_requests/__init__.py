@@ -68,8 +68,10 @@ class StoredRequests:
 
     def documents_after(self, added: Iterable[Request], removed: Iterable[str]) -> dict[str, Any]:
         """Return all documents, with `added` stored and the keys in `removed` deleted."""
-        gone = set(removed)
-        kept = {key: document for key, document in self._documents.items() if key not in gone}
+        removed_keys = set(removed)
+        kept = {
+            key: document for key, document in self._documents.items() if key not in removed_keys
+        }
         return kept | {request.key: request.document for request in added}
 
 

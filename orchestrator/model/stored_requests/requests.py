@@ -1,4 +1,4 @@
-"""The stored requests of restarts, reboots, gentle moves and upgrades."""
+"""The stored requests of restarts, reboots, throttled backfills and upgrades."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -53,7 +53,7 @@ class RebootRequest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StoredMove:
-    """What planning needs of the state of a gentle move. The module `ceph_move` writes it.
+    """The stored state of a throttled backfill, for planning. The module `ceph_move` writes it.
 
     - `share`, `hours`: the pace
     - `replaced`: the ids of OSDs that come in again
@@ -78,7 +78,7 @@ class StoredMove:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MoveRequest:
-    """An admin's request for the gentle move. Its `state` is `pause` or `undo`."""
+    """An admin's request for the throttled backfill. Its `state` is `pause` or `undo`."""
 
     state: str
 

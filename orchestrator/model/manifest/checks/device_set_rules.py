@@ -28,15 +28,17 @@ _SETTINGS = {
 
 def check_device_sets(spec: CephClusterSpec) -> Iterator[Finding]:
     names: set[str] = set()
-    for index, one in enumerate(spec.storage.storage_class_device_sets):
+    for index, device_set in enumerate(spec.storage.storage_class_device_sets):
         path: Path = ("storage", "storageClassDeviceSets", index)
-        if (name := one.name.replace(".", "-")) in names:
-            yield Finding((*path, "name"), "is the name of another set", "rename it", one.name)
+        if (name := device_set.name.replace(".", "-")) in names:
+            yield Finding(
+                (*path, "name"), "is the name of another set", "rename it", device_set.name
+            )
         names.add(name)
-        yield from _check_names(path, one)
-        yield from _check_roles((*path, "volumeClaimTemplates"), one)
-        yield from _check_pods(path, one)
-        for place, template in enumerate(one.volume_claim_templates):
+        yield from _check_names(path, device_set)
+        yield from _check_roles((*path, "volumeClaimTemplates"), device_set)
+        yield from _check_pods(path, device_set)
+        for place, template in enumerate(device_set.volume_claim_templates):
             yield from _check_template((*path, "volumeClaimTemplates", place), template)
 
 
@@ -50,7 +52,10 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
             yield Finding(field, problem, "use a short name of a-z, 0-9 and -", templates[index])
             return
     names = [f"{device_set.name.replace('.', '-')}-{suffix}" for suffix in suffixes]
-    valid = all(re.fullmatch(kube_names.PART, x) and len(x) <= LONGEST_NAMES for x in names)
+    valid = all(
+        re.fullmatch(kube_names.PART, claim_name) and len(claim_name) <= LONGEST_NAMES
+        for claim_name in names
+    )
     if not valid or not kube_names.VALID.fullmatch(device_set.name):
         remedy = (
             f"use a-z, 0-9 and -; with a template's name it may have {LONGEST_NAMES} characters"
@@ -59,7 +64,7 @@ def _check_names(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Find
 
 
 def _check_roles(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Finding]:
-    names = [one.metadata.name or DATA for one in device_set.volume_claim_templates]
+    names = [template.metadata.name or DATA for template in device_set.volume_claim_templates]
     alone = len(names) == 1 and names[0] not in {METADATA, WAL}
     known = DATA in names and len(names) == len({DATA, METADATA, WAL}.intersection(names))
     if not alone and not known:
@@ -72,8 +77,8 @@ def _check_pods(path: Path, device_set: StorageClassDeviceSet) -> Iterator[Findi
         (*path, "resources"), DaemonType.OSD, device_set.resources
     )
     yield from placement_rules.check_placement((*path, "placement"), device_set.placement)
-    if own := device_set.prepare_placement:
-        yield from placement_rules.check_placement((*path, "preparePlacement"), own)
+    if placement := device_set.prepare_placement:
+        yield from placement_rules.check_placement((*path, "preparePlacement"), placement)
 
 
 def _check_template(path: Path, template: VolumeClaimTemplate) -> Iterator[Finding]:
@@ -93,10 +98,10 @@ def _check_template(path: Path, template: VolumeClaimTemplate) -> Iterator[Findi
 def check_mon_templates(spec: CephClusterSpec) -> Iterator[Finding]:
     mon = spec.mon
     stretched = mon.stretch_cluster.zones if mon.stretch_cluster else ()
-    found: list[tuple[Path, VolumeClaimTemplate | None]] = [((), mon.volume_claim_template)]
+    templates: list[tuple[Path, VolumeClaimTemplate | None]] = [((), mon.volume_claim_template)]
     for path, zones in ((("zones",), mon.zones), (("stretchCluster", "zones"), stretched)):
-        found += [((*path, at), one.volume_claim_template) for at, one in enumerate(zones)]
-    for place, template in found:
+        templates += [((*path, at), zone.volume_claim_template) for at, zone in enumerate(zones)]
+    for place, template in templates:
         if template and template.spec.volume_mode not in {None, "Filesystem"}:
             yield Finding(
                 ("mon", *place, "volumeClaimTemplate", "spec", "volumeMode"),

@@ -70,9 +70,11 @@ def check_key_store(spec: CephClusterSpec) -> Iterator[Finding]:
     elif details:
         yield from check_details(name, details, _DETAILS)
         by_account = name == key_stores.VAULT and details.get("VAULT_AUTH_METHOD") == "kubernetes"
-        held = _IN_TOKEN_SECRET.get(name)
-        if held and not by_account and not spec.security.kms.token_secret_name:
-            yield Finding((*_KMS, "tokenSecretName"), "is required", f"name a Secret with {held}")
+        secret_keys = _IN_TOKEN_SECRET.get(name)
+        if secret_keys and not by_account and not spec.security.kms.token_secret_name:
+            yield Finding(
+                (*_KMS, "tokenSecretName"), "is required", f"name a Secret with {secret_keys}"
+            )
 
 
 def check_details(provider: str, details: Mapping[str, str], path: Path) -> Iterator[Finding]:
@@ -92,8 +94,10 @@ def _required(provider: str, details: Mapping[str, str]) -> Iterator[tuple[str, 
     if details.get("VAULT_AUTH_METHOD") == "kubernetes":
         yield "VAULT_AUTH_KUBERNETES_ROLE", "name Vault's role for the account rook-ceph-osd"
     pair = ("VAULT_CLIENT_CERT", "VAULT_CLIENT_KEY")
-    if any(one in details for one in pair):
-        yield from ((one, "name the Secrets of both the certificate and its key") for one in pair)
+    if any(option in details for option in pair):
+        yield from (
+            (option, "name the Secrets of both the certificate and its key") for option in pair
+        )
 
 
 def check_schedule(spec: CephClusterSpec) -> Iterator[Finding]:

@@ -171,5 +171,9 @@ _EXAMPLES: Mapping[str, str] = {
     "primaryAffinity": "0.5",
     "walSizeMB": "1024",
     "wholeDisks": "true",
-    **{filter_key(use, x): text for use in FILTER_USES for x, text in _FILTER_EXAMPLES.items()},
+    **{
+        filter_key(use, name): text
+        for use in FILTER_USES
+        for name, text in _FILTER_EXAMPLES.items()
+    },
 }

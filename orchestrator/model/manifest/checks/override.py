@@ -37,11 +37,11 @@ def ignored_option_warnings(document: Document, spec: CephClusterSpec) -> Iterat
     name = document.key.name
     for section, options in _options_by_section(document).items():
         target = _ceph_config_section(name, section)
-        held = {
+        configured = {
             _normalize_option_name(key): value
             for key, value in spec.ceph_config.get(target, {}).items()
         }
-        missing = [key for key, value in options.items() if held.get(key) != value]
+        missing = [key for key, value in options.items() if configured.get(key) != value]
         if missing:
             yield document.problem(
                 at=_TEXT,

@@ -57,20 +57,24 @@ def _check_node_affinity(path: Path, affinity: NodeAffinity) -> Iterator[Finding
     required = affinity.required_during_scheduling_ignored_during_execution
     for index, term in enumerate(required.node_selector_terms if required else ()):
         yield from _check_node_term((*path, REQUIRED_AFFINITY, "nodeSelectorTerms", index), term)
-    for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _check_weight((*path, PREFERRED_AFFINITY, index), one.weight)
+    for index, preferred in enumerate(
+        affinity.preferred_during_scheduling_ignored_during_execution
+    ):
+        yield from _check_weight((*path, PREFERRED_AFFINITY, index), preferred.weight)
         yield from _check_node_term(
-            (*path, PREFERRED_AFFINITY, index, "preference"), one.preference
+            (*path, PREFERRED_AFFINITY, index, "preference"), preferred.preference
         )
 
 
 def _check_node_term(path: Path, term: NodeSelectorTerm) -> Iterator[Finding]:
-    for index, one in enumerate(term.match_expressions):
-        yield from _check_requirement((*path, "matchExpressions", index), one, _NODE_OPERATORS)
-    for index, one in enumerate(term.match_fields):
+    for index, requirement in enumerate(term.match_expressions):
+        yield from _check_requirement(
+            (*path, "matchExpressions", index), requirement, _NODE_OPERATORS
+        )
+    for index, requirement in enumerate(term.match_fields):
         here = (*path, "matchFields", index)
-        yield from _check_one_of((*here, "key"), one.key, ("metadata.name",))
-        yield from _check_requirement(here, one, _FIELD_OPERATORS)
+        yield from _check_one_of((*here, "key"), requirement.key, ("metadata.name",))
+        yield from _check_requirement(here, requirement, _FIELD_OPERATORS)
 
 
 def _check_requirement(
@@ -92,10 +96,12 @@ def _check_requirement(
 def _check_pod_affinity(path: Path, affinity: PodAffinity) -> Iterator[Finding]:
     for index, term in enumerate(affinity.required_during_scheduling_ignored_during_execution):
         yield from _check_pod_term((*path, REQUIRED_AFFINITY, index), term)
-    for index, one in enumerate(affinity.preferred_during_scheduling_ignored_during_execution):
-        yield from _check_weight((*path, PREFERRED_AFFINITY, index), one.weight)
+    for index, preferred in enumerate(
+        affinity.preferred_during_scheduling_ignored_during_execution
+    ):
+        yield from _check_weight((*path, PREFERRED_AFFINITY, index), preferred.weight)
         yield from _check_pod_term(
-            (*path, PREFERRED_AFFINITY, index, "podAffinityTerm"), one.pod_affinity_term
+            (*path, PREFERRED_AFFINITY, index, "podAffinityTerm"), preferred.pod_affinity_term
         )
 
 
@@ -106,8 +112,10 @@ def _check_pod_term(path: Path, term: PodAffinityTerm) -> Iterator[Finding]:
 
 
 def _check_label_selector(path: Path, selector: LabelSelector | None) -> Iterator[Finding]:
-    for index, one in enumerate(selector.match_expressions if selector else ()):
-        yield from _check_requirement((*path, "matchExpressions", index), one, _LABEL_OPERATORS)
+    for index, requirement in enumerate(selector.match_expressions if selector else ()):
+        yield from _check_requirement(
+            (*path, "matchExpressions", index), requirement, _LABEL_OPERATORS
+        )
 
 
 def _check_toleration(path: Path, toleration: Toleration) -> Iterator[Finding]:

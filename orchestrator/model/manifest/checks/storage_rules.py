@@ -25,7 +25,7 @@ def check_full_ratio_order(spec: CephClusterSpec) -> Iterator[Finding]:
     given = [(name, value) for name, value in named.items() if value is not None]
     for (lower, value), (higher, limit) in combinations(given, 2):
         if value > limit:
-            name, other = (str(Storage.model_fields[one].alias) for one in (lower, higher))
+            name, other = (str(Storage.model_fields[ratio].alias) for ratio in (lower, higher))
             yield Finding(
                 ("storage", name),
                 f"must not be above {other}, which is {limit:g}",
@@ -40,11 +40,17 @@ def warn_overridden_selectors(spec: CephClusterSpec) -> Iterator[Finding]:
 
     For example, `deviceFilter` is ignored if `devices` is also set.
     """
-    for path, own in selections(spec):
-        given = [one for one in _CHOICES if getattr(own, one) or getattr(spec.storage, one)]
+    for path, selection in selections(spec):
+        given = [
+            choice
+            for choice in _CHOICES
+            if getattr(selection, choice) or getattr(spec.storage, choice)
+        ]
         for name in given[1:]:
-            if value := getattr(own, name):
-                winner, field = (str(Storage.model_fields[one].alias) for one in (given[0], name))
-                place = "" if getattr(own, given[0]) else "spec.storage."
+            if value := getattr(selection, name):
+                winner, field = (
+                    str(Storage.model_fields[choice].alias) for choice in (given[0], name)
+                )
+                place = "" if getattr(selection, given[0]) else "spec.storage."
                 message = f"is ignored: {place}{winner} wins"
                 yield Finding((*path, field), message, "keep one of them", value)

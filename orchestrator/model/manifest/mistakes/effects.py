@@ -52,7 +52,7 @@ def _has_effect(path: Path, supported_fields: frozenset[str]) -> bool:
         pattern = _extend_pattern(pattern, part, supported_fields)
         if pattern in supported_fields:
             return True
-        if not any(one.startswith((f"{pattern}.", f"{pattern}[")) for one in supported_fields):
+        if not any(field.startswith((f"{pattern}.", f"{pattern}[")) for field in supported_fields):
             return False
     return True
 
@@ -67,4 +67,4 @@ def _extend_pattern(pattern: str, part: str | int, supported_fields: frozenset[s
         return f"{pattern}[]"
     exact = f"{pattern}.{part}".lstrip(".")
     any_key = f"{pattern}.*"
-    return any_key if any(one.startswith(any_key) for one in supported_fields) else exact
+    return any_key if any(field.startswith(any_key) for field in supported_fields) else exact

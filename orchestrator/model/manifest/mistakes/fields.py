@@ -52,8 +52,8 @@ def closest_match(name: str, candidates: Collection[str]) -> str:
     """
     by_lower = {candidate.lower(): candidate for candidate in candidates}
     plain = unicodedata.normalize("NFKC", name).lower().replace("_", "")
-    found = difflib.get_close_matches(plain, by_lower, 1, _ALIKE)
-    return by_lower[found[0]] if found else ""
+    matches = difflib.get_close_matches(plain, by_lower, 1, _ALIKE)
+    return by_lower[matches[0]] if matches else ""
 
 
 def suggest_name(name: str, known: Collection[str], beside: Container[str]) -> str:
@@ -86,7 +86,7 @@ def _unwrap_type(annotation: object) -> object:
         annotation = get_args(annotation)[0]
     if get_origin(annotation) is None or type(None) not in get_args(annotation):
         return annotation
-    return _unwrap_type(next(one for one in get_args(annotation) if one is not type(None)))
+    return _unwrap_type(next(member for member in get_args(annotation) if member is not type(None)))
 
 
 def _is_model(annotation: object) -> bool:

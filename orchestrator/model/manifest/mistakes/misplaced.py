@@ -85,8 +85,8 @@ def _suggest_inner_section(
     The advice is given if the field is valid inside a section next to it. For example,
     `spec.useAllNodes` belongs in `spec.storage`.
     """
-    found = tuple(_sections_with_field(model, parent_path, name, value))
-    return wording.indentation_advice(name, *found) if 0 < len(found) <= len(_PLACED) else ""
+    sections = tuple(_sections_with_field(model, parent_path, name, value))
+    return wording.indentation_advice(name, *sections) if 0 < len(sections) <= len(_PLACED) else ""
 
 
 def _sections_with_field(
@@ -102,10 +102,10 @@ def _sections_with_field(
 
 def unknown_top_level_field(key: str, value: object, kind: str, spec: type[BaseModel]) -> Finding:
     """Report an unknown top-level field of a resource, and suggest a fix."""
-    found = Finding((key,), f"is not a field of {kind}", "", value)
+    finding = Finding((key,), f"is not a field of {kind}", "", value)
     if key in fields.names_at(spec, ()):
-        return replace(found, remedy=wording.indentation_advice(key, ()))
-    return replace(found, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")
+        return replace(finding, remedy=wording.indentation_advice(key, ()))
+    return replace(finding, remedy=_suggest_inner_section(spec, (), key, value) or "remove it")
 
 
 def seems_to_limit_osds(finding: Finding) -> bool:

@@ -27,7 +27,7 @@ Each kind maps to the command that prints the generated YAML.
 
 def no_cluster_error(documents: Sequence[Document]) -> Problem:
     """Return an error that names the most likely cause, such as a misspelt `kind`."""
-    for judge in (
+    for diagnose in (
         _obsolete_kind_error,
         _misspelt_kind_error,
         other_tools.chart_values,
@@ -37,7 +37,7 @@ def no_cluster_error(documents: Sequence[Document]) -> Problem:
         other_tools.cephadm_spec,
     ):
         for document in documents:
-            if problem := judge(document):
+            if problem := diagnose(document):
                 return problem
     return _wrong_kind_error(documents[0])
 

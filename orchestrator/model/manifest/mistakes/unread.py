@@ -1,4 +1,4 @@
-"""Judges the documents of a manifest that are of no kind that we read.
+"""Checks the documents of a manifest that are of no kind that we read.
 
 Most only get a warning, because Rook's files hold Services, roles and much else. A document is
 refused if it was meant for Ceph, and the cluster would be a different one without it.
@@ -30,7 +30,7 @@ _EDITS = (
 def errors(documents: Sequence[Document], kinds: Collection[Kind]) -> Iterator[Problem]:
     """Yield an error for each document that must not be ignored beside a CephCluster."""
     namespaces = {document.key.namespace for document in documents if document.is_cluster}
-    known = {one.name: one for kind in kinds for one in (kind, *kind.companions)}
+    known = {related.name: related for kind in kinds for related in (kind, *kind.companions)}
     for document in documents if namespaces else ():
         if other_tools.cephadm_service(document) == "osd":
             yield from filter(None, [other_tools.cephadm_spec(document)])

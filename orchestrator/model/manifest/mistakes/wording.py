@@ -55,7 +55,7 @@ def indentation_advice(name: str, *parents: Path) -> str:
 
     The paths of these sections are relative to `spec`.
     """
-    places = " or ".join(".".join(("spec", *(str(part) for part in one))) for one in parents)
+    places = " or ".join(".".join(("spec", *(str(part) for part in parent))) for parent in parents)
     return f"{name} belongs under {places}: correct the indentation"
 
 

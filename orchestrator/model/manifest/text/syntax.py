@@ -18,15 +18,15 @@ _TAB = ("is indented with a tab, which YAML does not allow", "indent with spaces
 
 def illegal_character_error(text: str, source: str) -> Problem | None:
     """Return an error for the first character that YAML does not allow, or None."""
-    found = _UNPRINTABLE.search(text)
-    if found is None:
+    match = _UNPRINTABLE.search(text)
+    if match is None:
         return None
-    before = text[: found.start()]
+    before = text[: match.start()]
     return Problem(
         source=source,
         line=before.count("\n") + 1,
-        column=found.start() - before.rfind("\n"),
-        message=f"holds a character that YAML does not allow: U+{ord(found.group()):04X}",
+        column=match.start() - before.rfind("\n"),
+        message=f"holds a character that YAML does not allow: U+{ord(match.group()):04X}",
         remedy="save the file as plain UTF-8 text",
     )
 
@@ -63,8 +63,8 @@ def _find_common_mistake(lines: list[str], line: int) -> tuple[int, str, str] | 
         return line, *_TAB
     if _depth_of_brackets(lines[line - 1]) > MAX_DEPTH:  # the parser has a limit of its own
         return line, *TOO_DEEP
-    if found := unfilled.find_placeholder(lines[line - 1]):
-        return line, *found
+    if placeholder := unfilled.find_placeholder(lines[line - 1]):
+        return line, *placeholder
     return traces.find_syntax_error_cause(lines, line)
 
 

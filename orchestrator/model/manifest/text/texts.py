@@ -63,7 +63,7 @@ def merge_findings(
 
     If a field has a finding from a string check, drop the other errors of that field.
     """
-    places = {one.path for one in string_findings}
+    places = {finding.path for finding in string_findings}
     yield from string_findings
     yield from (error for error in errors if error.path not in places)
 

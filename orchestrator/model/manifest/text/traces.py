@@ -24,8 +24,8 @@ _BEFORE = 2
 def find_pasted_character(text: str) -> tuple[str, str] | None:
     """Return (message, remedy) for the first invisible or typographic character, or None."""
     for pattern, message, remedy in _TRACES:
-        if found := pattern.search(text):
-            sign = found.group()
+        if match := pattern.search(text):
+            sign = match.group()
             return message.format(ord(sign) if "U+" in message else sign), remedy
     return None
 
@@ -40,6 +40,6 @@ def find_syntax_error_cause(lines: list[str], error_line: int) -> tuple[int, str
         fence = _FENCE.match(code)
         if fence:
             return number, f"begins with {fence[1]}, the mark of a code block", "remove it"
-        if found := find_pasted_character(code):
-            return number, *found
+        if pasted := find_pasted_character(code):
+            return number, *pasted
     return None

@@ -44,8 +44,8 @@ def _placeholder_message(text: str, variable: re.Pattern[str]) -> Words | None:
 
 def find_template_position(text: str) -> tuple[int, int] | None:
     """Return the line and column of the first unquoted `{{` in `text`, or None."""
-    found = _UNQUOTED_TEMPLATE.search(text)
-    if not found:
+    match = _UNQUOTED_TEMPLATE.search(text)
+    if not match:
         return None
-    start = found.start(1)
+    start = match.start(1)
     return text.count("\n", 0, start) + 1, start - text.rfind("\n", 0, start)
