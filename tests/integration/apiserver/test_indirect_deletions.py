@@ -278,7 +278,8 @@ def force_away_and_apply(scene: Scene, *names: str) -> None:
     """Remove the finalizers of deleted CRDs, as people do, and create the CRDs again."""
     for name in names:
         scene.api.patch(CRD, "", name, {"metadata": {"finalizers": None}})
-    scene.kubectl("create", *(f"--filename={demo.DEPLOY}/crds/{name}.yaml" for name in names))
+    files = (f"--filename={demo.DEPLOY}/crds/{name}.yaml" for name in names)
+    scene.kubectl("create", "--validate=false", *files)  # an old kubectl refuses rules in CEL
     scene.kubectl("wait", "--for=condition=Established", "--timeout=90s", "crd", *names)
 
 
