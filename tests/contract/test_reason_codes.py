@@ -88,7 +88,7 @@ def told_in_conditions_and_events():
         yield from re.findall(r'reason="(\w+)"', text)
         yield from re.findall(r'"(Health[A-Z]\w+|NotAnswered|Reconcile[A-Z]\w+)"', text)
         yield from re.findall(r'"(FieldWithoutEffect)"', text)
-    for name in ("model/applications/redundancy.py", "controller/object_passes.py"):
+    for name in ("model/applications/redundancy.py", "controller/object_reports.py"):
         yield from re.findall(r'"(\w*OneFailure\w*|LessSafe)"', (SOURCES / name).read_text())
     yield from re.findall(
         r'"(ReplicationWorks)"', (SOURCES / "model/applications/replication.py").read_text()

@@ -1,10 +1,12 @@
-"""The lane of the resources counts their daemons for the CephCluster's status."""
+"""The pass over the resources counts their daemons for the CephCluster's status."""
 
 from datetime import UTC, datetime
 from types import SimpleNamespace
 
-from orchestrator.controller.object_passes import ObjectPasses
+from orchestrator.controller.object_reports import Reporter
+from orchestrator.controller.object_work import make_plan
 from orchestrator.kinds.table import CHILDREN
+from orchestrator.model.facts import USUAL_QUERY
 from orchestrator.model.manifest import parse_manifest
 from orchestrator.model.objects import Objects
 from tests.fakes import facts
@@ -32,11 +34,13 @@ def test_only_new_numbers_change_the_status_and_the_command_line_gets_the_plan()
         world=SimpleNamespace(now=lambda: datetime(2030, 1, len(stored), tzinfo=UTC)),
         statuses=SimpleNamespace(change=lambda _key, change: stored.append(change(stored[-1]))),
     )
-    passes = ObjectPasses(objects=None, tell=None, view=SimpleNamespace(on_result=results.append))
+    reporter = Reporter(
+        writer=None, managed=managed, view=SimpleNamespace(on_result=results.append)
+    )
 
-    plan = passes._plan(managed, wanted, (), facts.healthy())
+    plan = make_plan(managed, wanted, (), facts.healthy(), USUAL_QUERY)
     for _ in range(2):
-        passes._show(managed, wanted, facts.healthy(), plan)
+        reporter.show(wanted, facts.healthy(), plan)
 
     rows = stored[1]["overview"]["daemons"]
     counts = {row["type"]: (row["running"], row["wanted"]) for row in rows if "wanted" in row}

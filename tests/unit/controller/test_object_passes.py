@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from orchestrator.controller import object_passes
-from orchestrator.controller.object_passes import ObjectPasses
+from orchestrator.controller import ceph_health, external_objects, object_passes, object_writer
+from orchestrator.controller.object_writer import ObjectWriter
 from orchestrator.kinds import states
 from orchestrator.kinds.pools import BLOCK_POOL
 from orchestrator.kinds.states import Phase, State
@@ -26,7 +26,7 @@ STAYS = (
 @pytest.mark.parametrize(
     ("state", "expected"),
     [
-        (object_passes.BEGUN, []),
+        (object_writer.BEGUN, []),
         (
             object_passes.WAITING,
             [("Normal", "ReconcileRequeuing", f"{NAME} waits: the CephCluster is not ready yet")],
@@ -59,10 +59,10 @@ STAYS = (
 def test_each_new_state_has_its_event(state, expected):
     told, changed = [], [True, False]
     store = SimpleNamespace(put=lambda _found, _state: changed.pop(0))
-    passes = ObjectPasses(objects=store, tell=lambda _raw, *event: told.append(event))
+    writer = ObjectWriter(objects=store, tell=lambda _raw, *event: told.append(event))
     found = Found(kind=BLOCK_POOL, raw=RAW, child=child("images"))
-    passes._write_status(found, state)
-    passes._write_status(found, state)  # the status is the same as before
+    writer.write_status(found, state)
+    writer.write_status(found, state)  # the status is the same as before
     assert told == expected
 
 
@@ -79,13 +79,13 @@ def test_each_new_state_has_its_event(state, expected):
 def test_only_errors_of_the_whole_cluster_stop_all_objects(checks, expected):
     details = {code: {"severity": severity} for code, severity in checks.items()}
     status = {"ceph": {"health": "HEALTH_ERR", "details": details}}
-    assert object_passes.is_ceph_usable(status) is expected
+    assert ceph_health.is_ceph_usable(status) is expected
 
 
 def test_a_claim_that_an_external_cluster_keeps_is_not_released_in_silence():
     given, told = bound_by_rook(), []
     given["ObjectBucketClaim"]["metadata"]["deletionTimestamp"] = "now"
-    passes = ObjectPasses(objects=store_of(given), tell=lambda _raw, *event: told.append(event))
-    passes._reconcile_external(None, cluster(), passes.objects.found(cluster()))
+    writer = ObjectWriter(objects=store_of(given), tell=lambda _raw, *event: told.append(event))
+    external_objects.reconcile_without_ceph(writer, cluster(), writer.objects.found(cluster()))
     assert [event[:2] for event in told] == [("Warning", "LeftInCeph")]
     assert given["ObjectBucketClaim"]["metadata"]["finalizers"] == []

@@ -1,0 +1,39 @@
+"""Decides whether Ceph is healthy enough for changes to pools and other child resources."""
+
+from collections.abc import Mapping
+from typing import Any
+
+USABLE = frozenset({"HEALTH_OK", "HEALTH_WARN"})
+HARMLESS = frozenset(
+    {
+        "MGR_MODULE_ERROR",
+        "AUTH_INSECURE_SERVICE_KEY_TYPE",
+        "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE",
+        "AUTH_INSECURE_SERVICE_TICKETS",
+    }
+)
+"""Ceph health checks that do not delay the creation of pools.
+
+Normally, pools and other child resources wait while Ceph reports HEALTH_ERR. The checks
+in this list are an exception, as in Rook.
+"""
+
+OF_FILESYSTEMS = ("MDS_", "FS_")
+"""The prefixes of health checks that concern only one filesystem, such as MDS_ALL_DOWN.
+
+Pools and other child resources are still reconciled while these checks fail.
+"""
+
+
+def is_ceph_usable(cluster_status: Mapping[str, Any]) -> bool:
+    """Return whether Ceph is healthy enough to create pools and other child resources.
+
+    `cluster_status` is the status of the CephCluster.
+    """
+    ceph = cluster_status.get("ceph") or {}
+    checks = (ceph.get("details") or {}).items()
+    errors = {code for code, check in checks if check.get("severity") != "HEALTH_WARN"}
+    harmless = all(code in HARMLESS or code.startswith(OF_FILESYSTEMS) for code in errors)
+    return ceph.get("health") in USABLE or (
+        ceph.get("health") == "HEALTH_ERR" and bool(errors) and harmless
+    )
