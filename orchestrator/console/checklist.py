@@ -1,7 +1,7 @@
 """Ticks off the lines of the plan during a run.
 
-A playbook that succeeds proves little. A line is done when the plan after the next look no longer
-has it. If it sets up a daemon, that look must also show that the daemon serves.
+A playbook that succeeds proves little. A line is done when the plan from new facts no longer has
+it. If it sets up a daemon, those facts must also show that the daemon serves.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -28,7 +28,7 @@ from orchestrator.model.subjects import Noun, Subject
 from orchestrator.reconcile.one_round import Result
 
 _STARTS = {Action.CREATE, Action.START, Action.PREPARE, Action.ACTIVATE}
-_RENEWS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
+_REDEPLOYS = {Action.REPAIR, Action.UPDATE, Action.UPGRADE, Action.RESTART}
 _ONE_HOST = {"HostUnreachable", "HostFailed"}
 _SERVES = {DaemonType.MON: "in quorum", DaemonType.MGR: "up", DaemonType.OSD: "up"}
 
@@ -84,25 +84,25 @@ class Checklist:
             line.applied |= line.step is result.step and not result.failed
         if result.facts is None or not self._open:
             return
-        plan, rolls = result.plan, overview.serving(result.facts)
+        plan, serving = result.plan, overview.serving(result.facts)
         self._count(plan)
-        due = {_key(change) for change in self._changes(plan)}
+        pending = {_key(change) for change in self._changes(plan)}
         queued = {name for names in _queues(plan).values() for name in names}
         self.time_left = self.time_left if queued else ""
-        held = {reason.subject for reason in plan.blocked if reason.subject}
-        unfinished = {*held, *(change.subject for change in self._changes(plan))}
+        blocked = {reason.subject for reason in plan.blocked if reason.subject}
+        unfinished = {*blocked, *(change.subject for change in self._changes(plan))}
         touched = {whole for subject in unfinished for whole in subject.lineage}
         osds = {(device.host, device.disk.stable_path): device.osds for device in plan.devices}
         for key, line in tuple(self._open.items()):
             subject, daemons = line.change.subject, _daemons(line, osds)
-            if key in due or subject in held or daemons is None:
+            if key in pending or subject in blocked or daemons is None:
                 continue
             if subject in queued and line.change.action in {Action.RESTART, Action.UPGRADE}:
                 continue
             proven = (daemons and line.change.action in _STARTS) or (
-                rolls and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
+                serving and touched.isdisjoint(subject.lineage) and _was_compared(line, plan)
             )
-            serve = (rolls.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
+            serve = (serving.get(DaemonType(d.noun), {}).get(d.name) for d in daemons)
             if (line.applied or proven) and all(serve):
                 yield self._tick(line, daemons)
 
@@ -157,7 +157,11 @@ def label(change: Change) -> str:
 
 
 def _was_compared(line: _Line, plan: Plan) -> bool:
-    """A playbook that failed may have done a part. But a line also leaves a blocked plan."""
+    """Return whether the planner has compared the line's subject with its desired state.
+
+    Only then does a missing line prove that a failed playbook has done this part. A line is also
+    missing from a plan that is blocked.
+    """
     change, kind = line.change, type(line.step)
     causes = [reason for reason in plan.blocked if reason.code != "StepFailed"]
     if kind is OsdStep and plan.restarts is not None and not plan.upgrade:
@@ -191,5 +195,5 @@ def _daemons(
     if change.action is Action.PREPARE and change.host and subject.of:
         made = osds.get((change.host, subject.of.name), ())
         return [Subject(DaemonType.OSD, osd) for osd in made] or None
-    stays = change.action in _STARTS | _RENEWS and not isinstance(line.step, RetirementStep)
+    stays = change.action in _STARTS | _REDEPLOYS and not isinstance(line.step, RetirementStep)
     return [subject] if stays and isinstance(subject.noun, DaemonType) else []

@@ -109,9 +109,9 @@ def as_environment(credentials: Credentials) -> str:
         "fsid": credentials.fsid,
         "mon-host": credentials.mon_host,
     }
-    own = {f"CEPH_{name.upper()}": value for name, value in values.items()}
+    variables = {f"CEPH_{name.upper()}": value for name, value in values.items()}
     arguments = " ".join(f"--{name}={value}" for name, value in words.items())
-    return _shell_assignments({**own, "CEPH_ARGS": arguments})
+    return _shell_assignments({**variables, "CEPH_ARGS": arguments})
 
 
 def _shell_assignments(lines: Mapping[str, str]) -> str:
@@ -128,8 +128,8 @@ def _credential_fields(credentials: Credentials) -> dict[str, str]:
     if credentials.access.peer:
         return {**credentials.secrets, **credentials.access.values}
     if credentials.access.store:
-        own = {"user": credentials.access.user, "store": credentials.access.store}
-        return {**own, **credentials.secrets, **credentials.access.values}
+        owner = {"user": credentials.access.user, "store": credentials.access.store}
+        return {**owner, **credentials.secrets, **credentials.access.values}
     return {
         "user": credentials.access.user.removeprefix("client."),
         **credentials.secrets,

@@ -27,26 +27,26 @@ def devices_table(listing: Listing) -> RenderableType:
     health = ("HEALTH", "WEAR") if listing.smart else ()
     for name in ("HOST", "DEVICE", "SIZE", "MODEL", *health, "STATE", "CODE", "REASON"):
         table.add_column(name, overflow="fold")
-    for one in listing.devices:
+    for device in listing.devices:
         cells = (
-            one.host,
-            one.disk.stable_path,
-            wording.format_bytes(one.disk.size),
-            one.disk.model,
-            *(_smart_cells(listing.smart.get((one.host, one.disk.path))) if health else ()),
+            device.host,
+            device.disk.stable_path,
+            wording.format_bytes(device.disk.size),
+            device.disk.model,
+            *(_smart_cells(listing.smart.get((device.host, device.disk.path))) if health else ()),
         )
-        state = styled.text(one.standing, style=STYLES[one.state])
-        reason = "see below" if has_command(one.reason) else one.reason
-        table.add_row(*map(styled.text, cells), state, *map(styled.text, (one.code, reason)))
+        state = styled.text(device.standing, style=STYLES[device.state])
+        reason = "see below" if has_command(device.reason) else device.reason
+        table.add_row(*map(styled.text, cells), state, *map(styled.text, (device.code, reason)))
     others = (*listing.aside, *listing.unmatched)
-    found = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
+    help_lines = [f"help: {links.help_link('devices')}", *links.help_lines(others)]
     # A cell is too narrow for a command, which must stay on one line.
     remedies = (
-        f"{one.host}:{one.disk.stable_path}: {one.reason}"
-        for one in listing.devices
-        if has_command(one.reason)
+        f"{device.host}:{device.disk.stable_path}: {device.reason}"
+        for device in listing.devices
+        if has_command(device.reason)
     )
-    below = (*remedies, *map(_reason_line, others), *found)
+    below = (*remedies, *map(_reason_line, others), *help_lines)
     return Group(table, Rows([("", escaping.line(line)) for line in below]))
 
 
@@ -60,21 +60,21 @@ def devices_document(listing: Listing) -> dict[str, Any]:
     """
     return {
         "devices": [
-            device_entry(one) | ({"smart": asdict(found)} if found else {})
-            for one in listing.devices
-            for found in [listing.smart.get((one.host, one.disk.path))]
+            device_entry(device) | ({"smart": asdict(smart)} if smart else {})
+            for device in listing.devices
+            for smart in [listing.smart.get((device.host, device.disk.path))]
         ],
-        "hosts": [_reason_document(one) for one in listing.aside],
-        "unmatched": [_reason_document(one) for one in listing.unmatched],
+        "hosts": [_reason_document(reason) for reason in listing.aside],
+        "unmatched": [_reason_document(reason) for reason in listing.unmatched],
     }
 
 
-def _smart_cells(found: Smart | None) -> tuple[str, str]:
-    if found is None:
+def _smart_cells(smart: Smart | None) -> tuple[str, str]:
+    if smart is None:
         return "", ""
-    defects = f", {wording.pluralize(found.defects, 'defect')}" if found.defects else ""
-    wear = "" if found.wear is None else f"{found.wear}%"
-    return f"{'passed' if found.passed else 'FAILING'}{defects}", wear
+    defects = f", {wording.pluralize(smart.defects, 'defect')}" if smart.defects else ""
+    wear = "" if smart.wear is None else f"{smart.wear}%"
+    return f"{'passed' if smart.passed else 'FAILING'}{defects}", wear
 
 
 def _reason_line(reason: Reason) -> str:

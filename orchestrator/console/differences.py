@@ -14,8 +14,8 @@ def dry_run_text(step_outcomes: Iterable[tuple[Step, Outcome]]) -> str:
     """Format the result of a dry run: the diffs of each step, in the order of the plan."""
     return escaping.lines(
         line
-        for number, one in enumerate(step_outcomes, 1)
-        for line in _step_diff_lines(number, *one)
+        for number, step_and_outcome in enumerate(step_outcomes, 1)
+        for line in _step_diff_lines(number, *step_and_outcome)
     )
 
 
@@ -43,7 +43,7 @@ def dry_run_documents(step_outcomes: Iterable[tuple[Step, Outcome]]) -> list[dic
     return [
         {
             "playbook": playbook(step),
-            "differences": [asdict(one) for one in outcome.differences],
+            "differences": [asdict(difference) for difference in outcome.differences],
             "failures": list(map(failure_document, outcome.failures)),
         }
         for step, outcome in step_outcomes

@@ -23,11 +23,14 @@ def plan_document(plan: Plan) -> dict[str, Any]:
     return {
         "fsid": plan.fsid,
         "steps": [
-            {"playbook": playbook(step), "changes": [_change_document(one) for one in step.changes]}
+            {
+                "playbook": playbook(step),
+                "changes": [_change_document(change) for change in step.changes],
+            }
             for step in plan.steps
         ],
-        "blocked": [_reason_document(one) for one in plan.blocked],
-        "notices": [_reason_document(one) for one in plan.notices],
+        "blocked": [_reason_document(reason) for reason in plan.blocked],
+        "notices": [_reason_document(notice) for notice in plan.notices],
         **({"later": [_change_document(change) for change in plan.later]} if plan.later else {}),
         **(
             {"data": forecasts.document(plan.forecast)}

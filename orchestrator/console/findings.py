@@ -16,12 +16,12 @@ from orchestrator.shared.wording import pluralize
 
 _UNMANAGED = "ceph_orchestrator_unmanaged_daemon_up", "1 while a daemon that cephadm has left runs"
 _IN_FULL, _MOST_LINES = 2, 3
-"""With more, the output would not fit a screen."""
+"""How many findings are shown in full, and how many lines of each list. More fill the screen."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shown:
-    """An audit whose findings the user has sorted. `unknown` says what could not be judged."""
+    """The findings of an audit, apart from the accepted ones. `unknown` lists unchecked things."""
 
     cluster: Cluster
     findings: Sequence[Finding]
@@ -53,7 +53,10 @@ def _heading(cluster: Cluster) -> str:
 def _count(findings: Sequence[Finding]) -> str:
     counts = Counter(str(finding.severity) for finding in findings)
     return (
-        ", ".join(pluralize(counts[x], x, "critical" * (x == "critical")) for x in counts)
+        ", ".join(
+            pluralize(counts[severity], severity, "critical" * (severity == "critical"))
+            for severity in counts
+        )
         or "no finding"
     )
 
@@ -65,7 +68,7 @@ def text(shown: Shown, *, whole: bool) -> str:
         [shown.headline],
         *(list(_in_full(finding, None if whole else _MOST_LINES)) for finding in full),
         [*map(line, rest), *(["With --all, each finding has its remedy."] if rest else [])],
-        [f"not known: {one}" for one in shown.unknown],
+        [f"not known: {subject}" for subject in shown.unknown],
     )
     return "\n\n".join(escaping.lines(lines) for lines in paragraphs if lines)
 
@@ -79,10 +82,10 @@ def _in_full(finding: Finding, most: int | None) -> Iterator[str]:
     check = finding.check
     yield f"{finding.severity!s:<9}{check.name}: {finding.evidence[0]}"
     rows = (
-        *(("also", one) for one in _first(finding.evidence[1:], most and most - 1)),
+        *(("also", evidence) for evidence in _first(finding.evidence[1:], most and most - 1)),
         ("danger", check.danger),
         ("remedy", check.remedy),
-        *(("", one) for one in _first(finding.commands, most)),
+        *(("", command) for command in _first(finding.commands, most)),
         ("field", check.field),
     )
     yield from (f"  {name:<7}{value}" for name, value in rows)
@@ -118,11 +121,13 @@ def _document(finding: Finding) -> dict[str, Any]:
 
 def metrics(labels: Mapping[str, str], facts: Facts | None) -> str:
     """Return a file for the textfile collector of Prometheus' node exporter."""
-    severities = [({**labels, "code": code}, x) for code, x in audit.severities(facts).items()]
+    severities = [
+        ({**labels, "code": code}, severity) for code, severity in audit.severities(facts).items()
+    ]
     others = [
-        ({**labels, "host": host.name, "daemon": one.name}, int(one.running))
+        ({**labels, "host": host.name, "daemon": daemon.name}, int(daemon.running))
         for host in (facts.hosts.values() if facts else ())
-        for one in host.containers.others
+        for daemon in host.containers.others
     ]
     return _gauge(audit.METRIC, audit.METRIC_HELP, severities) + _gauge(*_UNMANAGED, others)
 

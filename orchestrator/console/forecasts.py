@@ -14,11 +14,13 @@ _MOST_POOLS = 3
 def lines(forecast: Forecast | None) -> Iterator[str]:
     if not (forecast and forecast.pools):
         return
-    is_blocked = all(x["key"] in forecast.harms and not x.get("forced") for x in forecast.asked)
+    is_blocked = all(
+        edit["key"] in forecast.harms and not edit.get("forced") for edit in forecast.asked
+    )
     yield from ("", f"data{', if it were not blocked' * is_blocked}:")
     yield from (f"  {name:<12} {text}" for name, text in summary(forecast))
     alike = grouped(
-        forecast.pools, lambda x: (format_bytes(x.room_before), format_bytes(x.room_after))
+        forecast.pools, lambda pool: (format_bytes(pool.room_before), format_bytes(pool.room_after))
     )
     for (before, after), pools in alike.items():
         if before != after:

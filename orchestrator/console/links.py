@@ -27,7 +27,7 @@ def help_link(code: str) -> str:
 
 def help_lines(reasons: Iterable[Reason]) -> list[str]:
     """Return one line with a documentation link for each distinct reason code."""
-    return [f"help: {help_link(code)}" for code in dict.fromkeys(one.code for one in reasons)]
+    return [f"help: {help_link(code)}" for code in dict.fromkeys(reason.code for reason in reasons)]
 
 
 def _troubleshooting_url() -> str:

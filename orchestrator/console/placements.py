@@ -7,26 +7,26 @@ from orchestrator.console import escaping
 from orchestrator.model.daemons.placements import HostVerdict
 
 
-def placements_text(verdicts: Sequence[HostVerdict]) -> str:
+def placements_text(decisions: Sequence[HostVerdict]) -> str:
     """Return one line per daemon type and host that says why the host was chosen or not."""
-    width = max((len(one.host) for one in verdicts), default=0)
+    width = max((len(decision.host) for decision in decisions), default=0)
     lines = [
-        f"  {one.daemon:<3}  {one.host:<{width}}  {one.standing:<8}  {one.reason}".rstrip()
-        for one in verdicts
+        f"  {row.daemon:<3}  {row.host:<{width}}  {row.standing:<8}  {row.reason}".rstrip()
+        for row in decisions
     ]
     return escaping.lines(["", "placement:", *lines])
 
 
-def placements_document(verdicts: Sequence[HostVerdict]) -> dict[str, Any]:
+def placements_document(decisions: Sequence[HostVerdict]) -> dict[str, Any]:
     """Return the document `{placement: [{daemon, host, standing, reason}]}`."""
     return {
         "placement": [
             {
-                "daemon": str(one.daemon),
-                "host": str(one.host),
-                "standing": str(one.standing),
-                "reason": one.reason,
+                "daemon": str(decision.daemon),
+                "host": str(decision.host),
+                "standing": str(decision.standing),
+                "reason": decision.reason,
             }
-            for one in verdicts
+            for decision in decisions
         ]
     }

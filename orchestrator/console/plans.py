@@ -60,8 +60,8 @@ def _summarize_takeovers(changes: tuple[Change, ...], plan: Plan) -> tuple[Chang
 
     One entry is enough, because the plan also has a `TakenOver` notice for each affected host.
     """
-    hosts = {one.host for one in plan.notices if one.code == "TakenOver"}
-    rest = tuple(one for one in changes if not one.takes_over or one.host not in hosts)
+    hosts = {notice.host for notice in plan.notices if notice.code == "TakenOver"}
+    rest = tuple(change for change in changes if not change.takes_over or change.host not in hosts)
     if rest == changes:
         return changes
     subject = Subject(Noun.PART, wording.pluralize(len(changes) - len(rest), "daemon"))
@@ -104,9 +104,11 @@ def blocked_lines(reasons: Iterable[Reason]) -> Iterator[str]:
 
 
 def merged_lines(word: str, reasons: Iterable[Reason]) -> Iterator[str]:
-    """Equal reasons about several hosts share one line, with a list of them."""
-    for (code, message), equal in grouped(reasons, lambda one: (one.code, one.message)).items():
-        hosts = ", ".join(dict.fromkeys(one.host for one in equal if one.host))
+    """Yield a line for each reason. Equal reasons about several hosts share one line."""
+    for (code, message), equal in grouped(
+        reasons, lambda reason: (reason.code, reason.message)
+    ).items():
+        hosts = ", ".join(dict.fromkeys(reason.host for reason in equal if reason.host))
         yield escaping.line(": ".join(filter(None, (word, code, hosts, message))))
 
 

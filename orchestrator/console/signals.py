@@ -15,7 +15,8 @@ def temporary_handler(
     because a signal can interrupt the main thread at any point.
     """
     before = [
-        signal.signal(number, lambda found, _frame: on_signal(found)) for number in signal_numbers
+        signal.signal(number, lambda received, _frame: on_signal(received))
+        for number in signal_numbers
     ]
     try:
         yield

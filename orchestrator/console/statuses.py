@@ -26,7 +26,7 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     """Return one row for the cluster, then its message, then the details."""
     ceph = status.get("ceph") or {}
     # Like Rook, the status has HEALTH_ERR if Ceph did not answer.
-    health = "unknown" if _is_silent(ceph) else str(ceph.get("health", ""))
+    health = "unknown" if _is_unreachable(ceph) else str(ceph.get("health", ""))
     table = Table(box=box.SIMPLE, header_style="bold", pad_edge=False, show_edge=False)
     for name in ("NAMESPACE", "NAME", "PHASE", "HEALTH"):
         table.add_column(name, overflow="fold")
@@ -40,7 +40,7 @@ def status_table(key: ClusterKey, status: Mapping[str, Any], not_ready: str = ""
     return Group(table, Rows([("", message and f"\n{escaping.quoted(message)}\n")]), Rows(details))
 
 
-def _is_silent(ceph: Mapping[str, Any]) -> bool:
+def _is_unreachable(ceph: Mapping[str, Any]) -> bool:
     return "error" in (ceph.get("details") or {})
 
 
@@ -51,7 +51,7 @@ def _details(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> list[tuple[s
         *_hosts_and_requests(ceph, status.get(overview.FIELD) or {}),
         *_services(ceph, status),
         *_capacity(ceph),
-        *(() if _is_silent(ceph) else _data(status.get(overview.FIELD) or {})),
+        *(() if _is_unreachable(ceph) else _data(status.get(overview.FIELD) or {})),
         *_last_backup(status.get(overview.FIELD) or {}),
         *_certificates(status.get(overview.FIELD) or {}),
         *_health_check_rows(ceph),
@@ -66,14 +66,16 @@ def _daemons(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tup
     if not ceph and not any("running" in count for count in counts.values()):
         return  # no cluster was ever seen
     for kind in counts or (kind for kind in versions if kind != "overall"):
-        count, seen = counts.get(kind, {}), versions.get(kind, {})
-        text = ", ".join(f"{number} on {_version_number(name)}" for name, number in seen.items())
+        count, by_version = counts.get(kind, {}), versions.get(kind, {})
+        text = ", ".join(
+            f"{number} on {_version_number(name)}" for name, number in by_version.items()
+        )
         if count:
-            release = f"Ceph {_version_number(*seen)}" if len(seen) == 1 else text
+            release = f"Ceph {_version_number(*by_version)}" if len(by_version) == 1 else text
             text = _count_text(count, _AT_WORK.get(kind, "serving"))
             text += f", {release}" if release and count.get("running") else ""
-        text = f"was {text}" if _is_silent(ceph) and "running" in count else text
-        age = _as_of(count.get("lastChecked", ""), outdated=_is_silent(ceph))
+        text = f"was {text}" if _is_unreachable(ceph) and "running" in count else text
+        age = _as_of(count.get("lastChecked", ""), outdated=_is_unreachable(ceph))
         yield kind, "; ".join((text, *_missing(kind, count, status))) + age
 
 
@@ -87,10 +89,10 @@ def _count_text(count: Mapping[str, Any], state: str) -> str:
 
 
 def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[str]:
-    down, silent = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
+    down, unreachable = count.get("down", ()), (status.get(overview.FIELD) or {}).get("silentHosts")
     unseen = count.get("wanted", 0) - count.get("running", 0) - len(down)
-    if silent and unseen > 0 and "running" in count and len(down) < overview.MOST_NAMES:
-        yield f"{unseen} not seen, perhaps on {wording.join_limited(silent, _MOST_NAMES)}"
+    if unreachable and unseen > 0 and "running" in count and len(down) < overview.MOST_NAMES:
+        yield f"{unseen} not seen, perhaps on {wording.join_limited(unreachable, _MOST_NAMES)}"
     if kind == "mon" and (mons := (status.get("mon") or {}).get("outOfQuorum")):
         since = dict.fromkeys(down, "") | {mon.get("name"): str(mon.get("since")) for mon in mons}
         yield from (f"mon.{name} is out of quorum{_age_suffix(since[name])}" for name in since)
@@ -103,20 +105,23 @@ def _missing(kind: str, count: Mapping[str, Any], status: Mapping[str, Any]) -> 
 
 
 def _hosts_and_requests(
-    ceph: Mapping[str, Any], seen: Mapping[str, Any]
+    ceph: Mapping[str, Any], summary: Mapping[str, Any]
 ) -> Iterator[tuple[str, str]]:
-    """Tell planned work from a failure: a host in maintenance may well be switched off."""
-    silent, requests = seen.get("silentHosts", ()), seen.get("requests", ())
+    """Yield rows for unreachable hosts and for operations.
+
+    A host in maintenance is not listed as unreachable, because it may well be switched off.
+    """
+    unreachable, requests = summary.get("silentHosts", ()), summary.get("requests", ())
     planned = {request["host"] for request in requests if request["goal"] == "maintenance"}
-    if failed := [host for host in silent if host not in planned]:
+    if failed := [host for host in unreachable if host not in planned]:
         yield "unreachable", wording.join_limited(failed, _MOST_NAMES)
-    age = _as_of("", outdated=_is_silent(ceph))
-    for operation in seen.get("operations", ()):
+    age = _as_of("", outdated=_is_unreachable(ceph))
+    for operation in summary.get("operations", ()):
         yield operation["kind"], f"{_operation_text(operation)}{age}"
-    for request in () if "operations" in seen else requests:  # a status of release 0.2
+    for request in () if "operations" in summary else requests:  # a status of release 0.2
         host, goal = request["host"], request["goal"]
         if goal == "maintenance":
-            yield goal, f"{host}{age}{', which is unreachable' if host in silent else ''}"
+            yield goal, f"{host}{age}{', which is unreachable' if host in unreachable else ''}"
         else:
             subject = f"osd.{request['osd']} on" if "osd" in request else "host"
             yield "request", f"{goal} {subject} {host}{age}"
@@ -143,7 +148,10 @@ def _services(ceph: Mapping[str, Any], status: Mapping[str, Any]) -> Iterator[tu
     if mgr.get("active"):
         host = f" on {mgr['host']}" if mgr.get("host") else ""
         absent = "" if mgr.get("available") else ", and no mgr is active now"
-        yield "active mgr", f"{mgr['active']}{host}{absent}{_as_of('', outdated=_is_silent(ceph))}"
+        yield (
+            "active mgr",
+            f"{mgr['active']}{host}{absent}{_as_of('', outdated=_is_unreachable(ceph))}",
+        )
     for name, url in (mgr.get("services") or {}).items():
         yield "mgr metrics" if name == "prometheus" else name, str(url)
 
@@ -152,28 +160,28 @@ def _capacity(ceph: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     capacity = ceph.get("capacity") or {}
     if capacity.get("bytesTotal"):
         used, total = (capacity.get(name, 0) / 1024**3 for name in ("bytesUsed", "bytesTotal"))
-        age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_silent(ceph))
+        age = _as_of(capacity.get("lastUpdated", ""), outdated=_is_unreachable(ceph))
         yield "capacity", f"{used:.1f} of {total:.1f} GiB used{age}"
 
 
-def _data(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    if found := seen.get("survives"):
-        level, warning = found.get("level", "").replace("osd", "OSD"), found.get("warning")
+def _data(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if survival := summary.get("survives"):
+        level, warning = survival.get("level", "").replace("osd", "OSD"), survival.get("warning")
         text = f"the loss of any one {level}" if level else "perhaps no further loss"
-        if unknown := found.get("unknown"):
+        if unknown := survival.get("unknown"):
             text += f"; {'for more, ' if level else ''}it is not known {unknown}"
         yield "survives", f"{text}; WARNING: {warning}" if warning else text
-    if seen.get("move") and "operations" not in seen:
-        yield "move", seen["move"]
+    if summary.get("move") and "operations" not in summary:
+        yield "move", summary["move"]
 
 
-def _last_backup(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    if made := seen.get("lastBackup"):
+def _last_backup(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    if made := summary.get("lastBackup"):
         yield "last backup", f"{made}{_as_of(made, outdated=True)}"
 
 
-def _certificates(seen: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    for entry in seen.get("certificates", ()):
+def _certificates(summary: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    for entry in summary.get("certificates", ()):
         days = -(_seconds_since(entry["expires"]) or 0) // 86400
         left = f"{wording.pluralize(days, 'day')} left ({entry['expires']})"
         state = left if days >= 0 else "EXPIRED, or refused; `orchestrator plan` says why"
@@ -194,7 +202,7 @@ def _replication_rows(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """Leave out what the phase, the health, the message and `survives` have said already."""
+    """Yield a row for each condition that adds to the phase, health, message and `survives`."""
     message = str(status.get("message", ""))
     for condition in status.get("conditions") or ():
         is_safe = (condition.get("type"), condition.get("status")) == ("Redundant", "True")
@@ -206,7 +214,7 @@ def _conditions(status: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
 
 
 def _as_of(stamp: str, *, outdated: bool = False) -> str:
-    """Return the age of a value that is old, or that the last look could not renew."""
+    """Return the age of a value that is old, or that the last check could not refresh."""
     seconds = _seconds_since(stamp)
     if seconds is None:
         return " (last known)" if outdated else ""

@@ -19,7 +19,7 @@ def has_command(text: str) -> bool:
 
 
 def lines(text: str, width: int) -> Iterator[str]:
-    """A command or a word that is longer than `width` sticks out."""
+    """Yield the wrapped lines. A command or a word that is longer than `width` sticks out."""
     for line in text.split("\n"):
         parts = escaping.line(line.expandtabs()).split("`")
         parts[1:-1:2] = [command.replace(" ", _GLUE) for command in parts[1:-1:2]]

@@ -1,7 +1,7 @@
-"""Decides whether a change needs a pass over all bucket claims, or only over some.
+"""Decides whether a change needs a pass over all ObjectBucketClaims (OBCs), or only over some.
 
-A cluster may have thousands of claims. To read them, their parts and their buckets takes longer
-than to make one new object.
+A cluster may have thousands of OBCs. Reading them, with their Secrets, ConfigMaps and buckets,
+takes longer than creating one new object.
 """
 
 from orchestrator.kinds.buckets import names
@@ -36,5 +36,5 @@ def claims_concerned(kind: str, raw: Raw) -> Claims:
     return frozenset() if kind in APART_FROM_CLAIMS else None
 
 
-def merged(one: Claims, other: Claims) -> Claims:
-    return None if one is None or other is None else one | other
+def merged(first: Claims, second: Claims) -> Claims:
+    return None if first is None or second is None else first | second

@@ -1,4 +1,4 @@
-"""Turns the notes and reasons of a plan into Events, so that kubectl tells what `plan` tells."""
+"""Writes the notes and blockers of a plan as Events, so that kubectl shows what `plan` shows."""
 
 import textwrap
 from collections.abc import Iterable
@@ -22,7 +22,7 @@ EXPECTED = frozenset(
         "UpgradePaused",
     }
 )
-"""What a user has asked for is no Warning."""
+"""The notes about states that a user has asked for. Their Events are Normal, not Warning."""
 
 
 class Tell(Protocol):
@@ -34,7 +34,7 @@ class Tell(Protocol):
 
 
 def announce_plan(tell: Tell, raw: Raw, plan: Plan) -> None:
-    """Announce a plan. What passes by itself is left out while there are steps to run."""
+    """Write Events for a plan. Transient blockers are left out while there are steps to run."""
     notices = (notice for notice in plan.notices if notice.code not in ABOUT_THE_PLAN)
     blocked = (reason for reason in plan.blocked if not (reason.transient and plan.steps))
     announce(tell, raw, (*notices, *blocked))
@@ -43,10 +43,10 @@ def announce_plan(tell: Tell, raw: Raw, plan: Plan) -> None:
 def announce(tell: Tell, raw: Raw, reasons: Iterable[Reason]) -> None:
     """Keep one Event for each code and host, and more only if the texts do not fit into one."""
     by_topic = grouped(dict.fromkeys(reasons), lambda reason: (reason.code, reason.host))
-    for (code, host), same in by_topic.items():
-        harmless = code in EXPECTED or all(reason.transient for reason in same)
+    for (code, host), topic_reasons in by_topic.items():
+        harmless = code in EXPECTED or all(reason.transient for reason in topic_reasons)
         start = f"{host}: " if host else ""
-        text = "; ".join(reason.message for reason in same)
+        text = "; ".join(reason.message for reason in topic_reasons)
         parts = textwrap.wrap(text, LONGEST_MESSAGE - len(start), break_on_hyphens=False)
         for number, part in enumerate(parts):
             tell(raw, NORMAL if harmless else WARNING, code, start + part, f"{start}{number}")

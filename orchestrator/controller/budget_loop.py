@@ -1,6 +1,6 @@
-"""Keeps the disruption budgets and `noout` of one cluster true, whatever its passes are doing.
+"""Keeps the PodDisruptionBudgets and `noout` of one cluster up to date, in a separate thread.
 
-A pass may wait for hours, or not start because of a bad edit. Evictions wait for neither.
+A pass may wait for hours, or not start because of a bad edit. Evictions of pods go on meanwhile.
 """
 
 import threading
@@ -36,12 +36,15 @@ from orchestrator.stores.kubernetes.identities import owns_ceph_cluster
 PULSE_SECONDS = 2.0
 FAILURE_SECONDS = 10.0
 WATCHED = (PDB_STATE, "rook-ceph-osd", "rook-ceph-mon-pdb")
-"""How the names of the budgets begin, and those of the OSDs' Deployments."""
+"""The prefixes of the names of the budgets and of the OSDs' Deployments."""
 
 
 @dataclass(slots=True, kw_only=True)
 class BudgetLoop:
-    """Feels Ceph's pulse, and takes a full look only after a change, a wake or a planned time."""
+    """Polls a cheap summary of Ceph (`pulse`), and rewrites the budgets when needed.
+
+    It gathers all facts only if the summary has changed, after `wake`, or at a planned time.
+    """
 
     managed: ManagedCluster
     tell: Tell
@@ -49,15 +52,17 @@ class BudgetLoop:
     _woken: threading.Event = field(default_factory=threading.Event)
     _lock: threading.Lock = field(default_factory=threading.Lock)
     _spec: CephClusterSpec | None = None
-    _seen: object = None
-    _due: float = 0.0
+    _last_summary: object = None
+    _next_check: float = 0.0
 
     def start(self) -> None:
-        """Take the budgets out of the cluster's passes, which would write them from old facts."""
+        """Start the thread. Passes then leave the budgets alone, as their facts may be old."""
         world, on_step = self.managed.world, self.managed.world.on_step
 
         def before_step(plan: Plan, step: Step) -> None:
-            nodes = frozenset(one.host for one in step.changes if one.stops and one.host)
+            nodes = frozenset(
+                change.host for change in step.changes if change.stops and change.host
+            )
             self.managed.restarting = self.managed.cancellation.token, nodes
             if any(name.startswith("osd.") for name in step.stops):
                 self.follow()  # the budgets may still leave the last drained node free
@@ -86,39 +91,47 @@ class BudgetLoop:
                 self.managed.stopped.wait(FAILURE_SECONDS)
 
     def follow(self) -> None:
-        """Return when the budgets fit the cluster. Raises StoreError, OSError or CanceledError."""
+        """Bring the budgets up to date. Raises StoreError, OSError or CanceledError."""
         with self._lock:
-            is_due = self._woken.is_set() or self.clock() >= self._due
+            is_due = self._woken.is_set() or self.clock() >= self._next_check
             if is_due:
                 self._woken.clear()
-                self._due = 0.0  # an error leaves it due
+                self._next_check = 0.0  # after an error, the next call tries again
                 self._spec = self._read_spec()
             if self._spec is None:
-                self._due = self._due or self.clock() + RESYNC_SECONDS
+                self._next_check = self._next_check or self.clock() + RESYNC_SECONDS
             elif (pulse := self.managed.child_runner.inner.pulse()) is not None:
-                seen = _essence(pulse, self._spec)
-                if is_due or seen != self._seen:
-                    self._due = 0.0
-                    self._due, self._seen = self.clock() + self._write(self._spec), seen
+                summary = _summarize_pulse(pulse, self._spec)
+                if is_due or summary != self._last_summary:
+                    self._next_check = 0.0
+                    self._next_check, self._last_summary = (
+                        self.clock() + self._write(self._spec),
+                        summary,
+                    )
 
     def _read_spec(self) -> CephClusterSpec | None:
-        """Return None if there is nothing to keep. An error in another field must not matter."""
+        """Return the settings for budgets, or None if this cluster needs no budgets.
+
+        An error in another field of the spec must not matter.
+        """
         key, connection = self.managed.key, self.managed.source.connection
         raw = connection.get(CEPH_CLUSTER, key.namespace, key.name)
         if not raw or cluster_view(raw).skipped or value_at(raw, "spec", "external", "enable"):
             return None
-        held = condition_times.find_condition(raw.get("status") or {}, DELETION_IS_BLOCKED)
-        if cluster_view(raw).deleting and held.get("status") != "True":
-            self._due = self.clock() + FAILURE_SECONDS  # the pass may still find it blocked
+        deletion_blocked = condition_times.find_condition(
+            raw.get("status") or {}, DELETION_IS_BLOCKED
+        )
+        if cluster_view(raw).deleting and deletion_blocked.get("status") != "True":
+            self._next_check = self.clock() + FAILURE_SECONDS  # the pass may still find it blocked
             return None
-        spec = _own_fields(raw)
+        spec = _budget_settings(raw)
         is_wanted = spec.disruption_management.manage_pod_budgets
         if not (is_wanted or connection.get(CONFIG_MAP, key.namespace, PDB_STATE)):
             return None
         return spec if owns_ceph_cluster(connection, key.namespace, self.managed.uid) else None
 
     def _write(self, spec: CephClusterSpec) -> float:
-        """Return the seconds until the next look."""
+        """Gather facts and write the budgets. Return the seconds until the next check."""
         child_runner = self.managed.child_runner
         facts = child_runner.facts(FactsQuery(only_claims=()))
         plan = budgets.plan(spec, facts)
@@ -133,7 +146,7 @@ class BudgetLoop:
         return plan.again or (RESYNC_SECONDS if facts.cluster else drains.UNKNOWN_SECONDS)
 
 
-def _own_fields(raw: Raw) -> CephClusterSpec:
+def _budget_settings(raw: Raw) -> CephClusterSpec:
     interval = value_at(raw, "spec", "healthCheck", "daemonHealth", "osd", "interval")
     checks = {"healthCheck": {"daemonHealth": {"osd": {"interval": interval}}}} if interval else {}
     given = mapping_at(raw, "spec", "disruptionManagement")
@@ -144,8 +157,11 @@ def _own_fields(raw: Raw) -> CephClusterSpec:
         return CephClusterSpec.model_validate({"disruptionManagement": wanted})
 
 
-def _essence(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
-    """Leave out what changes all the time, such as the number of PGs that are being scrubbed."""
+def _summarize_pulse(pulse: Mapping[str, Any], spec: CephClusterSpec) -> object:
+    """Return the parts of a pulse that matter for budgets.
+
+    It leaves out what changes all the time, such as the number of PGs that are being scrubbed.
+    """
     pgmap, pattern = pulse["pgmap"], spec.disruption_management.pg_healthy_regex
     data = stop_consent.have_all_copies(pgmap), stop_consent.are_pgs_healthy(pgmap, pattern)
     return pulse["osds"], pulse["hosts"], data

@@ -1,4 +1,4 @@
-"""Follows the CSI drivers, which may be installed at any time: the condition VolumesServed."""
+"""Polls the CSI drivers, which may be installed at any time, for the condition VolumesServed."""
 
 import threading
 from collections.abc import Callable, Iterable
@@ -41,7 +41,7 @@ class DriverWatch:
         if self._installed and not before:
             self.on_installed()
         try:
-            served = self._judge()
+            served = self._evaluate_drivers()
         except ForbiddenError as error:
             served = "Unknown", "DriversUnread", str(error)
         for managed in self.clusters():
@@ -50,7 +50,7 @@ class DriverWatch:
             with suppress(StoreError):  # one namespace without rights must not stop the others
                 _write(managed, ("False", "DriversNotReady", text) if lost else served)
 
-    def _judge(self) -> Served:
+    def _evaluate_drivers(self) -> Served:
         home = self.drivers.home
         names = self.drivers.names() if self._installed else []
         if self._installed and self.creates:
@@ -68,11 +68,11 @@ def _write(managed: ManagedCluster, served: Served) -> None:
 
     def with_condition(status: dict[str, Any]) -> dict[str, Any]:
         before = status.get("conditions") or []
-        own = condition_times.add_or_keep_timestamps(entry, before, managed.world.now())
-        if own in before or status.get("phase") not in {"Ready", "Connected", "Progressing"}:
+        stamped = condition_times.add_or_keep_timestamps(entry, before, managed.world.now())
+        if stamped in before or status.get("phase") not in {"Ready", "Connected", "Progressing"}:
             return status
         others = (condition for condition in before if condition.get("type") != VOLUMES_SERVED)
-        return {**status, "conditions": [own, *others]}
+        return {**status, "conditions": [stamped, *others]}
 
     if not cluster_view(managed.source.latest).skipped:
         managed.statuses.change(managed.key, with_condition)

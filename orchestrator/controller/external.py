@@ -53,19 +53,19 @@ def connect_and_report(
     """
     if managed.statuses.get(managed.key).get("phase") != "Connected":
         set_condition(status.connecting_condition())
-    found, why = _query_cluster(managed)
-    if found is None:
+    ceph_state, why = _query_cluster(managed)
+    if ceph_state is None:
         set_condition(status.unreachable_condition(why))
         return Verdict(ending=Ending.FAILED, backoff=True, text=why), None
     now = managed.world.now()
-    facts = Facts(hosts={}, cluster=found)
+    facts = Facts(hosts={}, cluster=ceph_state)
     managed.statuses.change(
         managed.key,
         lambda before: status.build_status(
             cluster, facts, status.connected_condition(), before, now
         ),
     )
-    return Verdict(ending=Ending.CONVERGED, again=RESYNC_SECONDS), found
+    return Verdict(ending=Ending.CONVERGED, again=RESYNC_SECONDS), ceph_state
 
 
 def delete_imported_objects(connection: Connection, managed: ManagedCluster) -> None:
@@ -83,5 +83,5 @@ def _query_cluster(managed: ManagedCluster) -> tuple[Cluster | None, str]:
         raw = managed.health()
     except (StoreError, OSError, ValueError) as error:
         return None, f"{UNANSWERED} ({error})"
-    found = answers.parse_cluster(raw) if raw else None
-    return found, "" if found else UNANSWERED
+    ceph_state = answers.parse_cluster(raw) if raw else None
+    return ceph_state, "" if ceph_state else UNANSWERED

@@ -120,8 +120,8 @@ class ChildRunner:
     def facts(self, query: FactsQuery = USUAL_QUERY) -> Facts:
         """Return the current facts from the API server and from Ceph."""
         self.cancellation.check()
-        seen = self.inner.glance(self.cancellation.canceled, query)
-        return replace(answers.build_facts(self.inner.members(), seen), namespace=self.namespace)
+        outcome = self.inner.glance(self.cancellation.canceled, query)
+        return replace(answers.build_facts(self.inner.members(), outcome), namespace=self.namespace)
 
     def apply(self, variables: Variables, *, check: bool = False) -> Outcome:
         """Run a playbook that needs no disks. Raises CanceledError if the run was cancelled."""

@@ -48,7 +48,7 @@ def _first_positive_duration(texts: tuple[str, ...], default: float) -> float:
     If none is positive, return the default, as Rook does.
     """
     for text in texts:
-        found = float(durations.seconds(text))
-        if found > 0:
-            return max(SHORTEST_SECONDS, found)
+        seconds = float(durations.seconds(text))
+        if seconds > 0:
+            return max(SHORTEST_SECONDS, seconds)
     return default

@@ -1,4 +1,7 @@
-"""Keeps the data and daemons of child resources whose deletion was not aimed at them."""
+"""Keeps the data and daemons of child resources that were deleted only indirectly.
+
+For example, a user has deleted their namespace or their CRD, and not the resources themselves.
+"""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -22,7 +25,7 @@ class IndirectDeletions:
     retry: set[ObjectKey]
 
     def aimed(self, deleted: Sequence[Found]) -> list[Found]:
-        """Return the deleted resources that are meant to go from Ceph, and keep the others."""
+        """Return the resources that a user has deleted on purpose. Keep the data of the others."""
         intents, orphans = Intents(self.objects.connection), Orphans(self.objects.connection)
         return [
             resource
@@ -31,7 +34,10 @@ class IndirectDeletions:
         ]
 
     def adopt(self, resources: Sequence[Found]) -> list[Found]:
-        """Give new resources what their predecessors left. Return those that may be planned now."""
+        """Let new resources adopt what earlier ones of their name have left behind.
+
+        Returns the resources that may be planned in this pass.
+        """
         orphans, earlier = Orphans(self.objects.connection), set(self.retry)
         for resource in resources:
             is_new = not (resource.held or (resource.problems and resource.phase))

@@ -128,7 +128,7 @@ class Source:
         watching = bool(arguments.get("watch"))
         if watching and self.failures >= TRIED_BEFORE_LISTING:
             raise ApiException(status=GONE, reason="the watch failed again and again")
-        asked = partial(
+        request = partial(
             self.connection.resource(self.subject.kind).get,
             serialize=False,
             namespace=self.subject.namespace or None,
@@ -143,8 +143,8 @@ class Source:
         if watching:
             # Bookmarks keep our resourceVersion current while nothing changes. The server would
             # refuse a version that is too old.
-            return CutEvents(asked(allow_watch_bookmarks=True), cut)
-        items, version = pages.read_list(asked, cut)
+            return CutEvents(request(allow_watch_bookmarks=True), cut)
+        items, version = pages.read_list(request, cut)
         self.failures = 0
         return Listing(items=items, metadata=Version(version))
 
@@ -205,16 +205,16 @@ class Informer:
             self.synced.set()
             self._throttle_watch()
         try:
-            found = self._source.read(**arguments)
+            response = self._source.read(**arguments)
         except (ApiException, DynamicApiError, NotServedError) as error:
             if not (self.subject.optional and _is_missing_or_forbidden(error)):
                 raise
             return self._simulate_empty_list(watching=watching)
         if watching:
-            self._stream, self._was_served = found, True
+            self._stream, self._was_served = response, True
         if self._stopped.is_set():
             _shut_down_stream(self._stream)
-        return found
+        return response
 
     def _simulate_empty_list(self, *, watching: bool) -> Listing:
         """Pretend that an optional resource kind has no objects.

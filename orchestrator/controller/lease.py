@@ -108,9 +108,9 @@ class Lease:
         If the renewal fails, this operator still holds the Lease until its deadline.
         """
         with self._lock:
-            asked = self.clock()
+            requested_at = self.clock()
             if self._try_acquire_or_renew():
-                self._renewed = asked
+                self._renewed = requested_at
             return self.held
 
     def release(self) -> None:
@@ -121,16 +121,16 @@ class Lease:
             self._renewed = None
             lock = self._election.election_config.lock
             try:
-                found, record = lock.get(lock.name, lock.namespace)
-                if found and record.holder_identity == self.identity:
+                exists, record = lock.get(lock.name, lock.namespace)
+                if exists and record.holder_identity == self.identity:
                     lock.update(lock.name, lock.namespace, self._released_record(record))
             except (*NO_ANSWER, *NO_LEASE):
                 return
 
     def holder(self) -> str:
         """Return the name of the operator that holds the Lease. Empty if nobody holds it."""
-        found = self.connection.get(LEASE, self.namespace, NAME) or {}
-        return str((found.get("spec") or {}).get("holderIdentity") or "")
+        lease = self.connection.get(LEASE, self.namespace, NAME) or {}
+        return str((lease.get("spec") or {}).get("holderIdentity") or "")
 
     def _try_acquire_or_renew(self) -> bool:
         """Try once to take or renew the Lease. Any error counts as a failed attempt.
@@ -161,7 +161,7 @@ def _api_with_short_timeout(api: client.CoordinationV1Api, times: Times) -> Simp
     The timeout leaves time for two renewal attempts before `times.deadline` expires.
     """
     seconds = max(LEAST_SECONDS, times.deadline / 2)
-    asked = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")
+    methods = ("read_namespaced_lease", "create_namespaced_lease", "replace_namespaced_lease")
     return SimpleNamespace(
-        **{name: partial(getattr(api, name), _request_timeout=seconds) for name in asked}
+        **{name: partial(getattr(api, name), _request_timeout=seconds) for name in methods}
     )

@@ -54,7 +54,7 @@ class ManagedCluster:
         return outdated
 
     def cordoned(self, node: str) -> None:
-        """Cancel a step that would wait for a pod which this node may evict, and not take back."""
+        """Cancel a step that restarts a pod on this node, which would not schedule it again."""
         token, nodes = self.restarting
         if node in nodes:
             token.cancel(f"the node {node} was cordoned")

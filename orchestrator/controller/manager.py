@@ -183,16 +183,24 @@ class Manager:
             managed_clusters = tuple(self.managed_clusters.values())
         for managed in managed_clusters:
             managed.stop(reason)
-        enders = [threading.Thread(target=one.stop, daemon=True) for one in self.informers]
-        for ender in enders:
-            ender.start()
+        stoppers = [
+            threading.Thread(target=informer.stop, daemon=True) for informer in self.informers
+        ]
+        for stopper in stoppers:
+            stopper.start()
         ended = self.worker.stop()
-        lanes = [one.ended(LANE_SECONDS) for one in tuple(self.lanes.values())]
+        resource_threads_ended = [
+            thread.ended(LANE_SECONDS) for thread in tuple(self.lanes.values())
+        ]
         if self.inputs.namespace_guard:
             self.inputs.namespace_guard.report_at_exit(managed_clusters)
-        for ender in enders:
-            ender.join(5.0)
-        return ended and all(lanes) and not any(one.is_alive() for one in enders)
+        for stopper in stoppers:
+            stopper.join(5.0)
+        return (
+            ended
+            and all(resource_threads_ended)
+            and not any(stopper.is_alive() for stopper in stoppers)
+        )
 
     def trouble(self) -> str:
         """Return the reason why this manager can't work any more. Empty if it works."""
@@ -203,7 +211,11 @@ class Manager:
 
         Returns "" if all informers have synced.
         """
-        names = [str(one.subject.kind) for one in self.informers if not one.synced.is_set()]
+        names = [
+            str(informer.subject.kind)
+            for informer in self.informers
+            if not informer.synced.is_set()
+        ]
         return f"not listed yet: {', '.join(names)}" if names else ""
 
     def _make_pass(self, managed: ManagedCluster, token: Token) -> Verdict:
@@ -215,13 +227,13 @@ class Manager:
         guard = self.inputs.namespace_guard
         if guard:
             guard.protect(managed)
-        found = self.inputs.make_pass(managed, token)
+        pass_result = self.inputs.make_pass(managed, token)
         if guard:  # the pass may have made PVCs
             guard.protect(managed)
-        upgrade = found.result.plan.upgrade if found.result else None
+        upgrade = pass_result.result.plan.upgrade if pass_result.result else None
         if upgrade and not upgrade.obstacles and not upgrade.current.about.kept:
             self._wake_child_reconcilers(managed.key.namespace)
-        return found
+        return pass_result
 
     def _informers(self) -> list[Informer]:
         clusters = Subject(
@@ -231,7 +243,7 @@ class Manager:
             announced=True,
         )
         nodes = Subject(kind=NODE, view=object_changes.node_view)
-        found = Subject(
+        discovered_disks = Subject(
             kind=CONFIG_MAP,
             view=object_changes.owned_view,
             namespace=self.inputs.operator_namespace or self.inputs.namespace,
@@ -286,17 +298,24 @@ class Manager:
             ),
             self._informer(settings, self._on_settings),
             self._informer(nodes, self._on_node),
-            self._informer(found, self._on_discovery),
-            *(self._informer(one, self._on_owned) for one in owned),
-            *(self._informer(one, partial(self._on_child, one.kind.name)) for one in children),
+            self._informer(discovered_disks, self._on_discovery),
+            *(self._informer(subject, self._on_owned) for subject in owned),
             *(
-                self._informer(replace(one, namespace=""), partial(self._on_child_anywhere, kind))
-                for kind, one in zip(CHILDREN, children, strict=True)
+                self._informer(subject, partial(self._on_child, subject.kind.name))
+                for subject in children
+            ),
+            *(
+                self._informer(
+                    replace(subject, namespace=""), partial(self._on_child_anywhere, kind)
+                )
+                for kind, subject in zip(CHILDREN, children, strict=True)
                 if kind.cluster_namespace
             ),
             *(
-                self._informer(one, partial(self._wake_all_lanes, one.kind.name))
-                for one in _PARTS_OF_CLAIMS
+                self._informer(
+                    subject, partial(self._wake_all_child_reconcilers, subject.kind.name)
+                )
+                for subject in _PARTS_OF_CLAIMS
             ),
         ]
 
@@ -399,7 +418,7 @@ class Manager:
             self.queue.nudge(key, NODE_SECONDS)
 
     def _on_volume_claim(self, kind: Kind, change: News, raw: Raw) -> None:
-        """Queue a pass for a deleted claim at once: its daemon can be saved only while it runs."""
+        """Queue a pass for a deleted PVC at once: its daemon can be saved only while it runs."""
         if self.inputs.namespace_guard and change is not News.DELETED:
             self.inputs.namespace_guard.release_if_deleted(kind, raw)
         for key in tuple(self.managed_clusters):
@@ -455,14 +474,18 @@ class Manager:
         The watch returns only metadata, so we don't know the resource's CephCluster. Therefore
         every cluster reconciles its child resources.
         """
-        self._wake_all_lanes(kind.name, change, raw)
+        self._wake_all_child_reconcilers(kind.name, change, raw)
         if change is not News.DELETED and is_being_deleted(raw):
-            own = self.inputs.namespace
+            watched_namespace = self.inputs.namespace
             with ExitStack() as releases:  # it calls all, also if one raises
-                for namespace in {own} if own else self.inputs.awaited_namespaces(kind):
+                for namespace in (
+                    {watched_namespace}
+                    if watched_namespace
+                    else self.inputs.awaited_namespaces(kind)
+                ):
                     releases.callback(self._release_orphans, namespace)
 
-    def _wake_all_lanes(self, kind: str, change: News, raw: Raw) -> None:
+    def _wake_all_child_reconcilers(self, kind: str, change: News, raw: Raw) -> None:
         del change
         for lane in tuple(self.lanes.values()):
             lane.wake(affected_claims.claims_concerned(kind, raw))

@@ -144,14 +144,14 @@ class Monitor:
 
     def _wake_on_osd_change(self, cluster: Cluster) -> None:
         """Trigger a reconcile pass if the state of the OSDs or of their data has changed."""
-        found = DataState(
+        data_state = DataState(
             down=frozenset(int(osd.id) for osd in cluster.osds if not osd.up),
             whole=planning.is_whole(cluster),
             spare=frozenset(map(int, cluster.safe_to_destroy or ())),
             has_osds=bool(cluster.osds),
         )
-        if found != self._data:
-            self._data = found
-            down = sorted(found.down)
-            log.info("the state of the OSDs is another now", down=down, whole=found.whole)
+        if data_state != self._data:
+            self._data = data_state
+            down = sorted(data_state.down)
+            log.info("the state of the OSDs is another now", down=down, whole=data_state.whole)
             self.wake(self.managed.key)

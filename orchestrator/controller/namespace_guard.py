@@ -17,12 +17,15 @@ from orchestrator.stores.kubernetes.connection import Connection, Kind
 from orchestrator.stores.kubernetes.deletion_intent import INDIRECT, Intents, namespace_message
 
 REPORT_SECONDS = 5.0
-"""A silent API server must not delay the operator's end for longer."""
+"""The timeout for the last status, so that an unreachable API server cannot delay the exit."""
 
 
 @dataclass(frozen=True, slots=True)
 class NamespaceGuard:
-    """Only a running operator has one, because nothing else would remove these finalizers."""
+    """Manages the finalizers of PVCs and disk keys.
+
+    Only a running operator has a guard, because nothing else would remove these finalizers.
+    """
 
     connection: Connection
 

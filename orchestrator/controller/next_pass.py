@@ -65,8 +65,8 @@ def _classify_result(result: Result) -> Verdict:
         return Verdict(ending=Ending.BLOCKED, again=TRANSIENT_SECONDS)
     if result.plan.blocked:
         text = "; ".join(reason.message for reason in result.plan.blocked)
-        passing = all(reason.transient for reason in result.plan.blocked)
-        pause = TRANSIENT_SECONDS if passing else BLOCKED_SECONDS
-        return Verdict(ending=Ending.BLOCKED, again=pause, text="" if passing else text)
+        is_transient = all(reason.transient for reason in result.plan.blocked)
+        pause = TRANSIENT_SECONDS if is_transient else BLOCKED_SECONDS
+        return Verdict(ending=Ending.BLOCKED, again=pause, text="" if is_transient else text)
     again = max(TRANSIENT_SECONDS, result.plan.again or RESYNC_SECONDS)
     return Verdict(ending=Ending.CONVERGED, again=min(RESYNC_SECONDS, again))

@@ -117,16 +117,17 @@ def node_view(raw: Raw) -> Hashable:
     """Return the fields of a Node that affect daemon placement. Heartbeats are left out."""
     meta, spec, status = (mapping_at(raw, name) for name in ("metadata", "spec", "status"))
     ready = [
-        (text_at(one, "type"), text_at(one, "status"))
-        for one in _items(status, "conditions")
-        if one.get("type") == "Ready"
+        (text_at(condition, "type"), text_at(condition, "status"))
+        for condition in _items(status, "conditions")
+        if condition.get("type") == "Ready"
     ]
     taints = [
-        tuple(text_at(one, name) for name in ("key", "value", "effect"))
-        for one in _items(spec, "taints")
+        tuple(text_at(taint, name) for name in ("key", "value", "effect"))
+        for taint in _items(spec, "taints")
     ]
     addresses = [
-        (text_at(one, "type"), text_at(one, "address")) for one in _items(status, "addresses")
+        (text_at(address, "type"), text_at(address, "address"))
+        for address in _items(status, "addresses")
     ]
     return (
         _sorted_pairs(mapping_at(meta, "labels")),
@@ -154,22 +155,26 @@ def owned_view(raw: Raw) -> Hashable:
 def owner_of(raw: Raw) -> ClusterKey | None:
     """Return the CephCluster that owns an object, or None."""
     meta = mapping_at(raw, "metadata")
-    for one in _items(meta, "ownerReferences"):
-        if one.get("kind") == "CephCluster":
-            return ClusterKey(text_at(meta, "namespace"), text_at(one, "name"))
+    for owner in _items(meta, "ownerReferences"):
+        if owner.get("kind") == "CephCluster":
+            return ClusterKey(text_at(meta, "namespace"), text_at(owner, "name"))
     return None
 
 
 def is_owned_by(raw: Raw, kinds: Collection[str]) -> bool:
     """Return whether the object has an owner of one of the given kinds, such as CephFilesystem."""
     owners = _items(mapping_at(raw, "metadata"), "ownerReferences")
-    return any(one.get("kind") in kinds for one in owners)
+    return any(owner.get("kind") in kinds for owner in owners)
 
 
 def _items(raw: Raw, name: str) -> list[Raw]:
     """Return the objects in a list field. A `null` field counts as an empty list."""
-    found = raw.get(name)
-    return [one for one in found if isinstance(one, Mapping)] if isinstance(found, list) else []
+    entries = raw.get(name)
+    return (
+        [entry for entry in entries if isinstance(entry, Mapping)]
+        if isinstance(entries, list)
+        else []
+    )
 
 
 def _sorted_pairs(raw: Raw) -> tuple[tuple[str, str], ...]:

@@ -62,16 +62,16 @@ class ObjectLane:
 
     def _loop(self) -> None:
         with structlog.contextvars.bound_contextvars(cluster=str(self.managed.key)):
-            due = 0.0  # the time of the next pass over all claims
+            next_full_pass = 0.0  # the time of the next pass over all OBCs
             while not self.managed.stopped.is_set():
                 with self._lock:
-                    is_early = self._wanted.is_set() and time.monotonic() < due
+                    is_early = self._wanted.is_set() and time.monotonic() < next_full_pass
                     claims = self._claims if is_early else None
                     self._claims = frozenset()
                     self._wanted.clear()
                 again = self.once(claims) + time.monotonic()
-                due = again if claims is None else min(due, again)
-                self._wanted.wait(due - time.monotonic())
+                next_full_pass = again if claims is None else min(next_full_pass, again)
+                self._wanted.wait(next_full_pass - time.monotonic())
 
     def once(self, claims: affected_claims.Claims = None) -> float:
         """Run one reconcile pass. Returns the seconds until the next pass."""

@@ -93,7 +93,7 @@ def runner_for(
 ) -> AnsibleFor:
     """Return a factory that creates the Ansible runner for a CephCluster. See `ClusterRunner`."""
 
-    def made(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
+    def make_runner(source: OneCluster, callbacks: Callbacks) -> ClusterAnsible:
         return ClusterRunner(
             cluster=lambda: source.counts_as(source.latest),
             connection=source.connection,
@@ -108,7 +108,7 @@ def runner_for(
             operator_namespace=settings.operator_namespace,
         )
 
-    return made
+    return make_runner
 
 
 def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
@@ -129,8 +129,8 @@ def serve(settings: Settings, ansible_for: AnsibleFor) -> None:
         lease=lease, make=lambda: Manager(inputs), signals=signals, metrics=metrics
     )
     pages = Pages(metrics=metrics.text, alive=leadership.trouble, ready=leadership.behind)
-    for doubt in operator_settings.invalid_value_warnings(settings.environment):
-        log.warning(doubt)
+    for warning in operator_settings.invalid_value_warnings(settings.environment):
+        log.warning(warning)
     log.info("the operator begins", identity=lease.identity, namespace=settings.namespace or "*")
     with signals.noticed():
         if settings.listen is None:
@@ -162,7 +162,7 @@ def manager_inputs(
         ansible_for=ansible_for,
     )
     drivers = client_profiles(settings, connection)
-    beside = object_passes(connection, drivers, settings.environment)
+    child_passes = object_passes(connection, drivers, settings.environment)
     return ManagerInputs(
         connection=connection,
         metrics=metrics,
@@ -170,10 +170,10 @@ def manager_inputs(
         make_pass=Passes(
             connection=connection, tell=event_writer(connection), profiles=drivers
         ).run,
-        make_object_pass=replace(beside, patience=tenant_reads.PATIENCE_SECONDS).run,
+        make_object_pass=replace(child_passes, patience=tenant_reads.PATIENCE_SECONDS).run,
         make_budget_loop=lambda managed: BudgetLoop(managed=managed, tell=event_writer(connection)),
-        release_orphans=beside.objects.release_orphans,
-        awaited_namespaces=beside.objects.awaited_namespaces,
+        release_orphans=child_passes.objects.release_orphans,
+        awaited_namespaces=child_passes.objects.awaited_namespaces,
         environment=settings.environment,
         namespace=settings.namespace,
         operator_namespace=settings.operator_namespace,
@@ -315,9 +315,9 @@ class ManagedClusters:
 
 
 def _report_version_detection(statuses: StatusSubresource, key: ClusterKey) -> None:
-    found = status.detecting_version_condition()
+    condition = status.detecting_version_condition()
     statuses.change(
-        key, lambda before: {**before, **condition_times.status_fields(found, before, _now())}
+        key, lambda before: {**before, **condition_times.status_fields(condition, before, _now())}
     )
 
 

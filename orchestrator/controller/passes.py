@@ -3,7 +3,7 @@
 The pass starts with these checks:
 
 - Does the CephCluster have the label do-not-reconcile?
-- If it is being deleted, was that aimed at it?
+- If it is being deleted, did a user delete it on purpose, and not just its namespace or CRD?
 - Is there a second CephCluster in the namespace?
 - If the CephCluster is being deleted, do other resources still depend on it?
 
@@ -93,8 +93,10 @@ class Passes:
             return self._report_invalid_spec(managed, raw, str(error))
 
     def _check_and_reconcile(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
-        if is_being_deleted(raw) and (verdict := self._keep_unless_aimed(managed, raw)):
-            return verdict
+        if is_being_deleted(raw) and (
+            pass_result := self._keep_if_deleted_indirectly(managed, raw)
+        ):
+            return pass_result
         rivals = self._other_cluster_names(managed)
         if is_being_deleted(raw) and rivals and not self._owns_ceph_cluster(managed):
             managed.source.release()
@@ -114,7 +116,7 @@ class Passes:
             return self._connect_external(managed, cluster, raw)
         return self._converge_and_report(managed, raw, token)
 
-    def _keep_unless_aimed(self, managed: ManagedCluster, raw: Object) -> Verdict | None:
+    def _keep_if_deleted_indirectly(self, managed: ManagedCluster, raw: Object) -> Verdict | None:
         """Keep the daemons and data of a deleted cluster. Return None if they are meant to go."""
         answer, orphans = managed.source.judge(raw), Orphans(self.connection)
         if answer.intent is Intent.DELETE:
@@ -139,16 +141,16 @@ class Passes:
     def _connect_external(
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object
     ) -> Verdict:
-        found, seen = external.connect_and_report(
+        pass_result, ceph_state = external.connect_and_report(
             managed, cluster, lambda condition: self._write_condition(managed, condition)
         )
-        if seen:
-            self._write_metrics_objects(cluster, raw, seen)
-            self._write_csi_objects(cluster, raw, seen)
-            for reason in external_drivers.map_warnings(cluster.spec, seen):
+        if ceph_state:
+            self._write_metrics_objects(cluster, raw, ceph_state)
+            self._write_csi_objects(cluster, raw, ceph_state)
+            for reason in external_drivers.map_warnings(cluster.spec, ceph_state):
                 self.tell(raw, WARNING, reason.code, reason.message)
-        self._write_result_events(managed, raw, found)
-        return found
+        self._write_result_events(managed, raw, pass_result)
+        return pass_result
 
     def _write_metrics_objects(
         self, cluster: CephCluster, raw: Object, ceph_state: Cluster
@@ -185,8 +187,10 @@ class Passes:
         A namespace allows only one CephCluster, because the names of Secrets and mons would
         collide.
         """
-        found = self.connection.list(CEPH_CLUSTER, managed.key.namespace)
-        return tuple(sorted(key_of(one).name for one in found if uid_of(one) != managed.uid))
+        clusters = self.connection.list(CEPH_CLUSTER, managed.key.namespace)
+        return tuple(
+            sorted(key_of(other).name for other in clusters if uid_of(other) != managed.uid)
+        )
 
     def _owns_ceph_cluster(self, managed: ManagedCluster) -> bool:
         """Return whether this CephCluster may manage the Ceph installation in its namespace.
@@ -228,9 +232,9 @@ class Passes:
         self, managed: ManagedCluster, cluster: CephCluster, raw: Object, token: Token
     ) -> Verdict:
         """Delete the cluster, but wait while child resources or PersistentVolumes depend on it."""
-        held = self._dependents(cluster)
-        if held:
-            blocked = condition_times.deletion_blocked_condition(managed.key, held)
+        blocking = self._dependents(cluster)
+        if blocking:
+            blocked = condition_times.deletion_blocked_condition(managed.key, blocking)
             if "foregroundDeletion" in raw["metadata"].get("finalizers", ()):  # it stays to the end
                 blocked = replace(blocked, message=f"{blocked.message}. {DAEMONS_REMOVED}")
                 self.tell(raw, WARNING, "DaemonsRemoved", DAEMONS_REMOVED)
@@ -244,8 +248,12 @@ class Passes:
         if cluster.spec.external.enable:
             external.delete_imported_objects(self.connection, managed)
             return self._finish_deletion(managed)
-        found = self._converge_and_report(managed, raw, token)
-        return self._finish_deletion(managed) if found.ending is Ending.CONVERGED else found
+        pass_result = self._converge_and_report(managed, raw, token)
+        return (
+            self._finish_deletion(managed)
+            if pass_result.ending is Ending.CONVERGED
+            else pass_result
+        )
 
     def _finish_deletion(self, managed: ManagedCluster) -> Verdict:
         """Delete the cluster's ClientProfile and CephConnection, then remove its finalizer.
@@ -253,11 +261,11 @@ class Passes:
         If these two cannot be deleted, the error is logged and the finalizer is still removed.
         """
         try:
-            gone = self.profiles.forgotten(managed.key.namespace, managed.world.now())
+            profiles_deleted = self.profiles.forgotten(managed.key.namespace, managed.world.now())
         except StoreError as error:
             log.warning("CSI drivers still know the deleted cluster", why=str(error))
-            gone = True
-        if not gone:
+            profiles_deleted = True
+        if not profiles_deleted:
             return Verdict(ending=Ending.BLOCKED, again=next_pass.TRANSIENT_SECONDS)
         data_protection.release_all(self.connection, managed.key.namespace)
         managed.source.release()
@@ -265,11 +273,11 @@ class Passes:
 
     def _dependents(self, cluster: CephCluster) -> dict[str, tuple[str, ...]]:
         namespace = cluster.key.namespace
-        found = dict(dependents.children(self.connection, namespace))
+        names_by_kind = dict(dependents.children(self.connection, namespace))
         if not cluster.spec.cleanup_policy.allow_uninstall_with_volumes:
             volumes = dependents.volumes(self.connection, namespace)
-            found |= {"PersistentVolumes": volumes} if volumes else {}
-        return found
+            names_by_kind |= {"PersistentVolumes": volumes} if volumes else {}
+        return names_by_kind
 
     def _converge_and_report(self, managed: ManagedCluster, raw: Object, token: Token) -> Verdict:
         managed.world.cache.facts.pop(managed.key, None)
@@ -278,9 +286,9 @@ class Passes:
             managed.key, managed.world, Patience(seconds=self.patience_seconds, sleep=token.sleep)
         )
         token.check()
-        found = next_pass.from_result(result)
-        self._write_result_events(managed, raw, found)
-        return found
+        pass_result = next_pass.from_result(result)
+        self._write_result_events(managed, raw, pass_result)
+        return pass_result
 
     def _check_new_image(self, managed: ManagedCluster, raw: Object, token: Token) -> None:
         """Until a new image has passed its check, all other work goes on with the one that runs."""

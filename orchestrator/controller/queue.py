@@ -34,7 +34,7 @@ class WorkQueue:
     _at_work: set[ClusterKey] = field(default_factory=set)
     _added: set[ClusterKey] = field(default_factory=set)
     _nudged: set[ClusterKey] = field(default_factory=set)
-    _held: set[ClusterKey] = field(default_factory=set)
+    _in_backoff: set[ClusterKey] = field(default_factory=set)
     _changed: threading.Condition = field(default_factory=threading.Condition)
     _closed: bool = False
 
@@ -51,7 +51,7 @@ class WorkQueue:
         with self._changed:
             if key in self._at_work:
                 self._nudged.add(key)
-            elif key not in self._held:
+            elif key not in self._in_backoff:
                 self._schedule(key, self.clock() + seconds)
 
     def wake(self, key: ClusterKey, seconds: float) -> None:
@@ -74,7 +74,7 @@ class WorkQueue:
                 key = self._pop_due(now)
                 if key is not None:
                     return key
-                moments = [one for one in (end, self._next_due_time()) if one is not None]
+                moments = [moment for moment in (end, self._next_due_time()) if moment is not None]
                 if end is not None and now >= end:
                     return None
                 self._changed.wait(min(moments) - now if moments else None)
@@ -96,7 +96,7 @@ class WorkQueue:
             if added:
                 self._schedule(key, now)
             elif hold:
-                self._held.add(key)
+                self._in_backoff.add(key)
             elif nudged:
                 self._schedule(key, now + NUDGE_SECONDS)
 
@@ -104,7 +104,7 @@ class WorkQueue:
         """Remove a deleted cluster from the queue."""
         with self._changed:
             self._due.pop(key, None)
-            for keys in (self._added, self._nudged, self._held):
+            for keys in (self._added, self._nudged, self._in_backoff):
                 keys.discard(key)
 
     def close(self) -> None:
@@ -135,7 +135,7 @@ class WorkQueue:
             due, key = heapq.heappop(self._heap)
             if self._due.get(key) == due:
                 del self._due[key]
-                self._held.discard(key)
+                self._in_backoff.discard(key)
                 self._at_work.add(key)
                 return key
         return None

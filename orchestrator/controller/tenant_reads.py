@@ -1,4 +1,4 @@
-"""Reads the resources that tenants write in a thread, so that pools need not wait for them.
+"""Lists the tenants' resources, such as OBCs, in a thread, so that pools need not wait for them.
 
 Kubernetes can take minutes to list large objects, and a tenant decides how large they are.
 """
@@ -58,7 +58,7 @@ class Read(Generic[Value]):
 
 @dataclass(slots=True)
 class TenantReads:
-    """The list of one cluster's tenants' resources, which may go on from one pass to the next.
+    """Lists the tenants' resources of one cluster. A slow request may outlast a pass.
 
     `is_behind` says that the last pass had no list, or one that an earlier pass had asked for.
     """

@@ -81,7 +81,7 @@ class Worker:
         """
         self.queue.close()
         end = time.monotonic() + seconds
-        threads = [one for one in (self._dispatcher, *tuple(self._passes)) if one]
+        threads = [thread for thread in (self._dispatcher, *tuple(self._passes)) if thread]
         for thread in threads:
             thread.join(max(0.0, end - time.monotonic()))
         return not any(thread.is_alive() for thread in threads)
@@ -95,35 +95,38 @@ class Worker:
             thread.start()
 
     def _run_and_requeue(self, key: ClusterKey) -> None:
-        verdict = Verdict(ending=Ending.ERROR, backoff=True)
+        pass_result = Verdict(ending=Ending.ERROR, backoff=True)
         try:
             with structlog.contextvars.bound_contextvars(cluster=str(key)):
-                verdict = self._run_pass_with_metrics(key)
+                pass_result = self._run_pass_with_metrics(key)
         finally:
             self._passes.discard(threading.current_thread())
-            self.queue.done(key, self._next_pass_delay(key, verdict), hold=verdict.backoff)
+            self.queue.done(key, self._next_pass_delay(key, pass_result), hold=pass_result.backoff)
 
-    def _next_pass_delay(self, key: ClusterKey, verdict: Verdict) -> float | None:
-        if verdict.backoff:
+    def _next_pass_delay(self, key: ClusterKey, pass_result: Verdict) -> float | None:
+        if pass_result.backoff:
             return self.backoff.failed(key)
-        if verdict.ending is not Ending.CANCELED:
+        if pass_result.ending is not Ending.CANCELED:
             self.backoff.succeeded(key)
-        return verdict.again
+        return pass_result.again
 
     def _run_pass_with_metrics(self, key: ClusterKey) -> Verdict:
         began = time.monotonic()
         with self.metrics.at_work.track_inprogress():
-            verdict = self._run_pass(key)
+            pass_result = self._run_pass(key)
         seconds = time.monotonic() - began
-        self.metrics.passes.labels(key.namespace, key.name, verdict.ending.value).inc()
+        self.metrics.passes.labels(key.namespace, key.name, pass_result.ending.value).inc()
         self.metrics.pass_seconds.labels(key.namespace, key.name).observe(seconds)
-        if verdict.ending is not Ending.GONE and self.managed_cluster_of(key):
-            current = verdict.ending is Ending.CONVERGED
+        if pass_result.ending is not Ending.GONE and self.managed_cluster_of(key):
+            current = pass_result.ending is Ending.CONVERGED
             self.metrics.ready.labels(key.namespace, key.name).set(current)
         log.info(
-            "pass ended", result=verdict.ending.value, seconds=round(seconds, 3), why=verdict.text
+            "pass ended",
+            result=pass_result.ending.value,
+            seconds=round(seconds, 3),
+            why=pass_result.text,
         )
-        return verdict
+        return pass_result
 
     def _run_pass(self, key: ClusterKey) -> Verdict:
         managed = self.managed_cluster_of(key)
