@@ -45,7 +45,7 @@ class Connection(ConnectionBase):  # type: ignore[misc]  # Ansible has no types
         return self
 
     def close(self) -> None:
-        """Nothing stays open between two commands."""
+        """Do nothing, because nothing stays open between two commands."""
 
     def exec_command(
         self, cmd: str, in_data: bytes | None = None, **_become: bool

@@ -156,8 +156,8 @@ def classed(
 
 
 def _device_class(osd: Mapping[str, Any], current_classes: Mapping[str, str]) -> str:
-    own = "hdd" if osd.get("rotational") else "ssd"
-    return current_classes.get(str(osd["id"])) or str(osd.get("device_class") or own)
+    detected = "hdd" if osd.get("rotational") else "ssd"
+    return current_classes.get(str(osd["id"])) or str(osd.get("device_class") or detected)
 
 
 def with_keys(
@@ -197,9 +197,9 @@ def for_users(
     """
     known = dict(_named_keys(keys))
     return [
-        {**one, "keys": {name: known[user] for name, user in (one.get("keys") or {}).items()}}
-        for one in secrets
-        if set((one.get("keys") or {}).values()) <= set(known)
+        {**secret, "keys": {name: known[user] for name, user in (secret.get("keys") or {}).items()}}
+        for secret in secrets
+        if set((secret.get("keys") or {}).values()) <= set(known)
     ]
 
 
@@ -228,7 +228,7 @@ def with_secrets(
 
     A reference has the form `secret: {name, key}`.
     """
-    return [{**one, "value": _value(one, secrets), "secret": True} for one in settings]
+    return [{**setting, "value": _value(setting, secrets), "secret": True} for setting in settings]
 
 
 def named_secrets(
@@ -255,12 +255,16 @@ def peer_tokens(
     mirrored: Iterable[Mapping[str, Any]], secrets: Mapping[str, Mapping[str, Any]]
 ) -> list[dict[str, str]]:
     """Return the `tokens` argument of `ceph_mirroring`. A secret without a token is left out."""
-    names = {peer["secret"] for one in mirrored for peer in one.get("peers") or ()}
+    names = {peer["secret"] for entry in mirrored for peer in entry.get("peers") or ()}
     return [
-        {"secret": name, "token": str(one["token"]), "direction": str(one.get("direction", ""))}
+        {
+            "secret": name,
+            "token": str(values["token"]),
+            "direction": str(values.get("direction", "")),
+        }
         for name in sorted(names)
-        for one in [secrets.get(name) or {}]
-        if one.get("token")
+        for values in [secrets.get(name) or {}]
+        if values.get("token")
     ]
 
 

@@ -51,7 +51,7 @@ module.main()
 
 def program() -> str:
     files = (_FOLDER / f"ceph_osd_{name}.py" for name in _MODULES)
-    return _LOADER.format(sources=[(one.stem, one.read_text("utf-8")) for one in files])
+    return _LOADER.format(sources=[(file.stem, file.read_text("utf-8")) for file in files])
 
 
 class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types

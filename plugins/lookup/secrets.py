@@ -74,7 +74,8 @@ class LookupModule(LookupBase):  # type: ignore[misc]  # Ansible has no types
             lambda given: self._evaluate(given, variables),
             lambda name: names is None or name in names,
         )
-        for name, unreadable in secrets.unreadable.items() if options.get("required") else ():
+        if options.get("required") and secrets.unreadable:
+            name, unreadable = next(iter(secrets.unreadable.items()))
             subject = "no Secret can" if name == ALL else f"the Secret {name} cannot"
             raise AnsibleLookupError(f"{subject} be read: {unreadable['problem']}")
         return [secrets.facts() if options.get("facts") else secrets.values]

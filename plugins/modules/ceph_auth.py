@@ -217,15 +217,15 @@ def observe(client: CephClient, entities: Sequence[str], errors: Errors) -> dict
     return users
 
 
-def _newest_key(entity: str, found: Mapping[str, Any]) -> str:
+def _newest_key(entity: str, entry: Mapping[str, Any]) -> str:
     """Return the key of a Ceph user.
 
     During a key rotation, a user has an old key and a pending key. If the user is a daemon with a
     keyring file, return the pending key. The result may be written to that file, and the old key
     would undo the rotation.
     """
-    pending = found.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
-    return str(pending or found["key"])
+    pending = entry.get("pending_key") if entity.startswith(_ROTATED_DAEMONS) else ""
+    return str(pending or entry["key"])
 
 
 def difference(
@@ -308,8 +308,8 @@ def _command(change: Change) -> tuple[str, dict[str, Any]]:
     if change.verb == "caps":
         # `auth caps` replaces all caps, so send the complete list. The key does not change.
         return "auth caps", {"entity": change.entity, "caps": caps}
-    own = {"key_type": change.key_type} if change.key_type else {}
-    return "auth get-or-create", {"entity": change.entity, "caps": caps, **own}
+    key_type = {"key_type": change.key_type} if change.key_type else {}
+    return "auth get-or-create", {"entity": change.entity, "caps": caps, **key_type}
 
 
 def _retry_new_key_type(client: CephClient, change: Change, error: CephError) -> CephError | None:
@@ -413,12 +413,12 @@ def _change_users(
 def _due_for_rotation(
     client: CephClient, users: Sequence[Mapping[str, Any]], errors: Errors
 ) -> list[str]:
-    due = []
+    to_rotate = []
     for user in (user for user in users if user["rotated"]):
         with errors.alone(user["entity"]):
             if key_rotation.is_client_behind(client, user["entity"], user["key_generation"]):
-                due.append(user["entity"])
-    return due
+                to_rotate.append(user["entity"])
+    return to_rotate
 
 
 def _rotate_keys(

@@ -73,7 +73,9 @@ def wanted(current: Hold, state: str) -> Hold:
 
 
 def apply(client: CephClient, hold: Hold) -> None:
-    """The note is there whenever our flag is, so the next run finishes one that was killed.
+    """Pause or resume the autoscaler, and store or remove our note about that.
+
+    The note exists whenever our flag does, so the next run finishes one that was killed.
 
     `osd pool set noautoscale` is not used. It overwrites `osd_pool_default_pg_autoscale_mode`.
     """

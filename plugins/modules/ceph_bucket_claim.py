@@ -221,7 +221,7 @@ def _is_guest(entry: Entry) -> bool:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
-        new = [f"serve bucket claim {one['claim']}" for one in module.params["claims"]]
+        new = [f"serve bucket claim {obc['claim']}" for obc in module.params["claims"]]
         return {**commands.result(new), "secrets": {}, "variables": {}, "reclaimed": []}
     with external.connect(module.params) as ceph:
         claims = Claims(ceph, module.params["namespace"], check=module.check_mode)

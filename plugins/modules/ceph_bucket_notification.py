@@ -218,7 +218,9 @@ class NotificationWriter:
     def __init__(self, ceph: CephClient, parameters: Entry, *, check: bool) -> None:
         self._ceph, self._check = ceph, check
         self._namespace, self._secrets = parameters["namespace"], parameters["secrets"]
-        self._pools = {one["pool_name"]: one["pool"] for one in ceph.command("osd dump")["pools"]}
+        self._pools = {
+            pool["pool_name"]: pool["pool"] for pool in ceph.command("osd dump")["pools"]
+        }
         self._stores: dict[str, store_events.StoreEvents] = {}
         self._failed_topics: set[tuple[str, str]] = set()
         self.written: set[tuple[str, ...]] = set()
@@ -226,7 +228,7 @@ class NotificationWriter:
         self.failures: list[Failure] = []
 
     def apply(self, entries: Sequence[Entry], state: str, action: Callable[[Entry], bool]) -> None:
-        for entry in (one for one in entries if one["state"] == state):
+        for entry in (candidate for candidate in entries if candidate["state"] == state):
             try:
                 if action(entry):
                     verb = "write" if state == "present" else "remove"
@@ -240,27 +242,27 @@ class NotificationWriter:
         if self._check and not self._pool(topic):
             return True
         store, wanted = self._store(topic), topics.attributes(topic, self._endpoint(topic))
-        found = store.topic(topic["name"])
-        differing = topics.differences(wanted, found) if found else []
-        if found and not self._is_ours(topic, found):
-            self._begin_takeover(topic, found, differing)
-        record = self._claim(TOPIC, topic, exists=bool(found), differing=differing)
-        changed = bool(differing) or not found
+        existing = store.topic(topic["name"])
+        differing = topics.differences(wanted, existing) if existing else []
+        if existing and not self._is_ours(topic, existing):
+            self._begin_takeover(topic, existing, differing)
+        record = self._claim(TOPIC, topic, exists=bool(existing), differing=differing)
+        changed = bool(differing) or not existing
         if changed and not self._check:
-            store.write_topic(topic["name"], wanted, found)
+            store.write_topic(topic["name"], wanted, existing)
         if not self._check:  # the status shows the topic's ARN, which has the zone group
             record.write(f"{topic['record']}:{store.arn(topic['name']).split(':')[3]}")
         return changed
 
     def remove_topic(self, topic: Entry) -> bool:
-        found = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
-        if found and self._is_anothers(topic, found):
-            found = None
+        existing = self._store(topic).topic(topic["name"]) if self._pool(topic) else None
+        if existing and self._is_anothers(topic, existing):
+            existing = None
         if not self._check:
-            if found:
-                self._store(topic).remove_topic(found)
+            if existing:
+                self._store(topic).remove_topic(existing)
             made_objects.delete_record(self._ceph, TOPIC, _record_name(topic))
-        return bool(found)
+        return bool(existing)
 
     def _is_of_tenant(self, topic: Entry) -> bool:
         return bool(self._namespace) and topic["namespace"] != self._namespace
@@ -270,7 +272,7 @@ class NotificationWriter:
         return recorded and not self._is_anothers(topic, existing)
 
     def _is_anothers(self, topic: Entry, existing: Entry) -> bool:
-        """Ask Ceph first: somebody may have made a topic of this name after we wrote our record."""
+        """Return whether the topic is somebody else's, who may have made it after our entry."""
         owner, record = store_events.owner_of(existing), self._record_text(TOPIC, topic)
         if not owner:
             return record.startswith(f"{NEW_MARK}-")
@@ -362,7 +364,7 @@ class NotificationWriter:
 
     def _endpoint(self, topic: Entry) -> str:
         sources = topic["login_from"].items()
-        login = {part: self._secret_value(topic["namespace"], one) for part, one in sources}
+        login = {part: self._secret_value(topic["namespace"], source) for part, source in sources}
         return topics.with_login(topic["uri"], login.get("user"), login.get("password"))
 
     def _secret_value(self, namespace: str, source: Entry) -> str:
@@ -376,8 +378,8 @@ class NotificationWriter:
         if not self._pool(entry):  # radosgw-admin would create the pools
             raise HostError(f"there is no object store {entry['store']}")
         if entry["store"] not in self._stores:
-            found = store_events.StoreEvents(self._ceph, entry, self._namespace)
-            self._stores[entry["store"]] = found
+            events = store_events.StoreEvents(self._ceph, entry, self._namespace)
+            self._stores[entry["store"]] = events
         return self._stores[entry["store"]]
 
 
@@ -402,7 +404,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         every = (*given["topics"], *given["notifications"])
         return commands.result(
-            [f"write {_subject(one)}" for one in every if one["state"] == "present"]
+            [f"write {_subject(entry)}" for entry in every if entry["state"] == "present"]
         )
     with cluster.connect(given) as ceph:
         work = NotificationWriter(ceph, given, check=module.check_mode)

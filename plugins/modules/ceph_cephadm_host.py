@@ -89,7 +89,7 @@ if TYPE_CHECKING:
 
 
 def _join() -> list[str]:
-    for why in container_confs.conflicts():
+    if why := next(container_confs.conflicts(), ""):
         raise managed_file.HostError(why)
     for file in () if records.recorded_daemons() else adoption.record_files():
         managed_file.write(file)
@@ -109,9 +109,9 @@ def _carry_out(given: Mapping[str, Any]) -> list[str]:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given = module.params
     layout.CALLER.fsid = given["fsid"]
-    if (found := layout.conf_fsid()) not in ("", given["fsid"]):
+    if (conf_fsid := layout.conf_fsid()) not in ("", given["fsid"]):
         raise managed_file.HostError(
-            f"{layout.CONF} names the cluster {found}, not {given['fsid']}"
+            f"{layout.CONF} names the cluster {conf_fsid}, not {given['fsid']}"
         )
     actions = [] if module.check_mode else _carry_out(given)
     settings = hosts.file_options() if given["state"] == "parted" else {}

@@ -71,16 +71,16 @@ def record_removals(keys: Iterable[str]) -> Iterator[commands.Command]:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     with cluster.connect(module.params) as client:
-        known = {one["entity"] for one in client.command("auth ls")["auth_dump"]}
+        known = {user["entity"] for user in client.command("auth ls")["auth_dump"]}
         users = sorted(known.intersection(module.params["users"]))
-        due = [
+        pending = [
             *(commands.Command("auth rm", {"entity": user}) for user in users),
             *tag_removals(client.command("osd dump")),
             *record_removals(client.command("config-key dump", key=_PREFIX)),
         ]
-        for command in () if module.check_mode else due:
+        for command in () if module.check_mode else pending:
             client.command(command.prefix, **command.arguments)
-    return commands.result([command.shown for command in due])
+    return commands.result([command.shown for command in pending])
 
 
 def main() -> None:

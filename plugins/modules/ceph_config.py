@@ -178,16 +178,16 @@ def mark_secrets_hidden(settings: Mapping[Setting, Wanted], record: owned.Owned)
     """
     names = record.secret_names()
     return {
-        one: wish._replace(hidden=redact.is_secret(one.name) or one in names)
-        for one, wish in settings.items()
+        setting: desired._replace(hidden=redact.is_secret(setting.name) or setting in names)
+        for setting, desired in settings.items()
     }
 
 
 def difference(current: Mapping[Setting, str], settings: Mapping[Setting, Wanted]) -> Changes:
     return {
-        setting: wish
-        for setting, wish in settings.items()
-        if not wish.released and not _is_same(current.get(setting), wish.value)
+        setting: desired
+        for setting, desired in settings.items()
+        if not desired.released and not _is_same(current.get(setting), desired.value)
     }
 
 
@@ -200,7 +200,8 @@ def _is_same(current: str | None, value: str | None) -> bool:
 def apply(client: CephClient, changes: Mapping[Setting, Wanted]) -> Failures:
     """Try to make all changes. Return the error of each change that failed."""
     tried = (
-        (setting, _try_apply_setting(client, setting, wish)) for setting, wish in changes.items()
+        (setting, _try_apply_setting(client, setting, desired))
+        for setting, desired in changes.items()
     )
     return {setting: failure for setting, failure in tried if failure}
 
@@ -255,13 +256,13 @@ def record_planned_changes(
     The list also stores their old values, except for secrets. Secret options are added even when
     unchanged, so that a later run can detect a new value.
     """
-    for setting, wish in settings.items():
-        if wish.value is None or not wish.owned:
+    for setting, desired in settings.items():
+        if desired.value is None or not desired.owned:
             continue
-        if wish.secret:
-            record.keep_secret(*setting, given=wish.value, stored=wish.value)
+        if desired.secret:
+            record.keep_secret(*setting, given=desired.value, stored=desired.value)
         elif setting in changes:
-            record.keep(*setting, wish.value, None if wish.hidden else current.get(setting))
+            record.keep(*setting, desired.value, None if desired.hidden else current.get(setting))
 
 
 def record_applied_changes(
@@ -272,12 +273,16 @@ def record_applied_changes(
     Drop each option that was removed or is no longer managed by us. For each secret option, store
     a digest of its current value in Ceph.
     """
-    for setting, wish in settings.items():
-        given_back = wish.value is not None and not wish.owned
-        if wish.released or given_back or (wish.value is None and setting not in stored_values):
+    for setting, desired in settings.items():
+        given_back = desired.value is not None and not desired.owned
+        if (
+            desired.released
+            or given_back
+            or (desired.value is None and setting not in stored_values)
+        ):
             record.forget(*setting)
-        elif wish.secret and wish.value is not None and setting in stored_values:
-            record.keep_secret(*setting, given=wish.value, stored=stored_values[setting])
+        elif desired.secret and desired.value is not None and setting in stored_values:
+            record.keep_secret(*setting, given=desired.value, stored=stored_values[setting])
 
 
 def roll_back_refused(
@@ -301,14 +306,14 @@ def roll_back_refused(
 def diff(current: Mapping[Setting, str], changes: Changes) -> dict[str, dict[str, str | None]]:
     return {
         "before": {
-            " ".join(one): wish.shown(current[one], redact.UNSHOWN)
-            for one, wish in changes.items()
-            if one in current
+            " ".join(setting): desired.shown(current[setting], redact.UNSHOWN)
+            for setting, desired in changes.items()
+            if setting in current
         },
         "after": {
-            " ".join(one): wish.shown(wish.value)
-            for one, wish in changes.items()
-            if wish.value is not None
+            " ".join(setting): desired.shown(desired.value)
+            for setting, desired in changes.items()
+            if desired.value is not None
         },
     }
 
@@ -327,7 +332,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         settings = mark_secrets_hidden(settings, record)
         changes = difference(current, settings)
         if module.check_mode:
-            released = any(wish.released for wish in settings.values())
+            released = any(desired.released for desired in settings.values())
             return result(current, changes, forgotten=released)
         if module.params["record"]:
             forgotten, failures = _apply_and_record(client, record, current, settings, changes)
@@ -361,9 +366,11 @@ def _apply_and_record(
     failures = apply(client, changes)
     roll_back_refused(record, old_record, current, failures)
     done = {
-        one: wish for one, wish in settings.items() if wish.value is None or one not in failures
+        setting: desired
+        for setting, desired in settings.items()
+        if desired.value is None or setting not in failures
     }
-    secrets = any(wish.secret or wish.value is None for wish in done.values())
+    secrets = any(desired.secret or desired.value is None for desired in done.values())
     record_applied_changes(record, done, observe(client) if secrets else {})
     owned.write(client, claim, record)
     return claim.document() != record.document(), failures
@@ -373,15 +380,19 @@ def result(current: Mapping[Setting, str], changes: Changes, *, forgotten: bool)
     return {
         "changed": bool(changes) or forgotten,
         "set": _result_entries(
-            (one, wish) for one, wish in changes.items() if wish.value is not None
+            (setting, desired) for setting, desired in changes.items() if desired.value is not None
         ),
-        "removed": [one._asdict() for one, wish in changes.items() if wish.value is None],
+        "removed": [
+            setting._asdict() for setting, desired in changes.items() if desired.value is None
+        ],
         "diff": diff(current, changes),
     }
 
 
 def _result_entries(changes: Iterable[tuple[Setting, Wanted]]) -> list[dict[str, Any]]:
-    return [{**one._asdict(), "value": wish.shown(wish.value)} for one, wish in changes]
+    return [
+        {**setting._asdict(), "value": desired.shown(desired.value)} for setting, desired in changes
+    ]
 
 
 def main() -> None:

@@ -125,13 +125,13 @@ def read_cephx_keys(client: CephClient, users: Sequence[str]) -> dict[str, dict[
 def read_s3_keys(user: Mapping[str, str]) -> dict[str, str]:
     """Return the first active S3 access key and secret key of an object store user."""
     try:
-        found = user_commands.read_user(user)["keys"]
+        s3_keys = user_commands.read_user(user)["keys"]
     except HostError as error:
         raise CephError(errno.ENOENT, str(error)) from error
-    found = [key for key in found if key.get("active", True)]
-    if not found:
+    s3_keys = [key for key in s3_keys if key.get("active", True)]
+    if not s3_keys:
         raise CephError(errno.ENOENT, f"user {user['name']} of {user['store']} has no key")
-    return {name: str(found[0][name]) for name in ("access_key", "secret_key")}
+    return {name: str(s3_keys[0][name]) for name in ("access_key", "secret_key")}
 
 
 def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dict[str, str]]:
@@ -145,17 +145,17 @@ def _s3_keys_by_user(user: Mapping[str, str], *, lenient: bool) -> dict[str, dic
 
 def _read(module: AnsibleModule) -> dict[str, Any]:
     with external.connect(module.params) as client:
-        found = read_cephx_keys(client, module.params["users"])
-        found.update(realm_keys.by_realm(client, module.params["realms"]))
-        for one in module.params["peer_tokens"]:
-            if token := mirror_tokens.read_own(client, one["filesystem"], one["namespace"]):
-                found[one["name"]] = {"token": token}
-    for one in module.params["object_users"]:
-        keys = _s3_keys_by_user(one, lenient=module.params["lenient"])
-        found.update(keys)
+        credentials = read_cephx_keys(client, module.params["users"])
+        credentials.update(realm_keys.by_realm(client, module.params["realms"]))
+        for peer in module.params["peer_tokens"]:
+            if token := mirror_tokens.read_own(client, peer["filesystem"], peer["namespace"]):
+                credentials[peer["name"]] = {"token": token}
+    for peer in module.params["object_users"]:
+        keys = _s3_keys_by_user(peer, lenient=module.params["lenient"])
+        credentials.update(keys)
         if module.params["by_store"]:
-            found.update({f"{one['store']}/{name}": pair for name, pair in keys.items()})
-    return {"changed": False, "credentials": found}
+            credentials.update({f"{peer['store']}/{name}": pair for name, pair in keys.items()})
+    return {"changed": False, "credentials": credentials}
 
 
 def main() -> None:

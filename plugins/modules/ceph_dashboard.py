@@ -248,7 +248,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _set_certificate(module: AnsibleModule, *, restarts: bool) -> None:
-    """The certificate is last: with it, the work counts as done."""
+    """Set the key and then the certificate. Once that is set, the work counts as done."""
     with cluster.connect(module.params) as client:
         dump = client.command("mgr dump")
         names = [dump["active_name"], *(mgr["name"] for mgr in dump["standbys"])]

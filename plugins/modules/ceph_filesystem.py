@@ -155,31 +155,33 @@ _FILESYSTEM: dict[str, dict[str, Any]] = {
 
 
 def observe(client: CephClient) -> dict[str, Mapping[str, Any]]:
-    found = filesystems.filesystems(client.command("fs dump"), client.command("osd dump"))
-    return {one["name"]: one for one in found}
+    listed = filesystems.filesystems(client.command("fs dump"), client.command("osd dump"))
+    return {filesystem["name"]: filesystem for filesystem in listed}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["filesystems"]
     if module.check_mode and cluster.lacks_connection_files():
-        new = (one for each in wanted for one in filesystems.commands(each, None))
-        return commands.result([one.shown for one in new])
+        new = (
+            command for filesystem in wanted for command in filesystems.commands(filesystem, None)
+        )
+        return commands.result([command.shown for command in new])
     done: list[str] = []
     with cluster.connect(module.params) as client:
-        found = observe(client)
+        existing = observe(client)
         until = time.monotonic() + module.params["wait"]
         failures = [
             failure
-            for one in wanted
+            for filesystem in wanted
             for failure in _ensure_filesystem(
-                client, one, found, done, None if module.check_mode else until
+                client, filesystem, existing, done, None if module.check_mode else until
             )
         ]
         failures += [
             failure
-            for one in module.params["removed"]
+            for filesystem in module.params["removed"]
             for failure in _remove_filesystem(
-                client, one, found, done, None if module.check_mode else until
+                client, filesystem, existing, done, None if module.check_mode else until
             )
         ]
         serving = _serving(client) if wanted and not (failures or module.check_mode) else []
@@ -244,8 +246,12 @@ def _remove_filesystem(
         if left or filesystem["preserve"]:
             return
         rules = client.command("osd crush rule dump")
-        there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
-        for command in filesystem_removal.commands(name, existing, filesystem["pools"], there):
+        existing_pools = {
+            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})
+        }
+        for command in filesystem_removal.commands(
+            name, existing, filesystem["pools"], existing_pools
+        ):
             if deadline is not None:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)
@@ -281,18 +287,18 @@ def _has_stopped_ranks(client: CephClient, name: str) -> bool:
 
     For example, `ceph fs set NAME down true` stops the ranks.
     """
-    maps = [one["mdsmap"] for one in client.command("fs dump")["filesystems"]]
-    return any(one["fs_name"] == name and one.get("stopped") for one in maps)
+    maps = [filesystem["mdsmap"] for filesystem in client.command("fs dump")["filesystems"]]
+    return any(mdsmap["fs_name"] == name and mdsmap.get("stopped") for mdsmap in maps)
 
 
 def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadline: float) -> None:
     """Wait until an MDS serves the filesystem, then create the subvolume group `csi`."""
     name = wanted["name"]
 
-    def obstacle() -> str:
+    def blocker() -> str:
         return filesystems.not_ready_reason(wanted, _observe_until(deadline, client).get(name))
 
-    if why := polling.wait_while(obstacle, deadline - time.monotonic(), _PAUSE_SECONDS):
+    if why := polling.wait_while(blocker, deadline - time.monotonic(), _PAUSE_SECONDS):
         raise CephError(errno.ETIMEDOUT, why)
     if "volumes" in failed_modules.in_map(client.command("mgr dump")):
         return  # only CSI needs the group
@@ -302,7 +308,10 @@ def _wait_and_add_csi_group(client: CephClient, wanted: Mapping[str, Any], deadl
 
 
 def _list_groups(client: CephClient, name: str) -> Any:  # noqa: ANN401 - JSON
-    """A filesystem that goes down evicts the mgr. That keeps its dead session while it is asked."""
+    """List the subvolume groups of a filesystem.
+
+    A filesystem that goes down evicts the mgr, which keeps its dead session while it is asked.
+    """
     ask = partial(client.command, "fs subvolumegroup ls", target="mgr", vol_name=name)
     try:
         return ask()

@@ -75,7 +75,7 @@ if TYPE_CHECKING:
 def observe(client: CephClient) -> dict[str, bool]:
     """Return the codes that are muted, and whether each mute is sticky."""
     health = client.command("status").get("health") or {}
-    return {str(one["code"]): bool(one.get("sticky")) for one in health.get("mutes") or ()}
+    return {str(mute["code"]): bool(mute.get("sticky")) for mute in health.get("mutes") or ()}
 
 
 def difference(

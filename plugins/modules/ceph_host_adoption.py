@@ -71,9 +71,9 @@ from ..module_utils.daemon import adoption, release, running_options
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["fsid"].lower()
-    found = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {}).get("fsid", "")
-    if found.lower() not in ("", wanted):
-        raise managed_file.HostError(f"{cluster.CONF} names the cluster {found}, not {wanted}")
+    conf_fsid = ceph_conf.parse(managed_file.read(cluster.CONF)).get("global", {}).get("fsid", "")
+    if conf_fsid.lower() not in ("", wanted):
+        raise managed_file.HostError(f"{cluster.CONF} names the cluster {conf_fsid}, not {wanted}")
     actions, diff = (_adopt if module.params["state"] == "adopted" else _release)(module)
     return {"changed": bool(actions), "actions": actions, "diff": diff}
 
@@ -81,7 +81,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 def _adopt(module: AnsibleModule) -> tuple[list[str], list[dict[str, str]]]:
     diff = _write(module, adoption.record_files())
     diff += _write(module, adoption.files_without(module.params["options"]))
-    actions = [f"write {one['after_header']}" for one in diff]
+    actions = [f"write {entry['after_header']}" for entry in diff]
     for daemon, options in module.params["running"].items():
         present = running_options.collect([daemon]).get(daemon, {})
         for name, value in options.items():

@@ -136,8 +136,8 @@ class Changes:
 def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
     text = managed_file.read(cluster.CONF)
     aside = layout.DATA.glob(f"*/{found_daemons.ASIDE_PREFIX}*-{fsid}-*")
-    folders = [Path(one.data_dir) for one in daemons] + sorted(aside)
-    folders += container_setup.shared_paths(fsid, without={one.data_dir for one in daemons})
+    folders = [Path(daemon.data_dir) for daemon in daemons] + sorted(aside)
+    folders += container_setup.shared_paths(fsid, without={daemon.data_dir for daemon in daemons})
     in_use = any(_SYSTEMD.glob(_DROP_INS))
     tools = (*map(str, container_setup.shortcuts()), *file_paths.TOOLS)
     return State(
@@ -148,7 +148,7 @@ def observe(fsid: str, daemons: list[daemon_description.Daemon]) -> State:
         keyrings=tuple(path for path in _keyrings() if Path(path).exists()),
         crashes=tuple(file_paths.crash_dumps()),
         tools=tuple(path for path in tools if Path(path).exists() and not in_use),
-        records=tuple(one for one in prepare_records.all_records() if one.fsid == fsid),
+        records=tuple(record for record in prepare_records.all_records() if record.fsid == fsid),
     )
 
 
@@ -162,8 +162,10 @@ def _keyrings() -> list[str]:
     - the two files in which we saved the host's state before we adopted the host
     """
     records = (client_keyrings.RECORD, as_found.record_path(), as_found.conf_path())
-    own = map(str, (*records, file_paths.RECOVERY, file_paths.CEPHADM_STATE, *bucket_files.paths()))
-    return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *own]
+    state_files = map(
+        str, (*records, file_paths.RECOVERY, file_paths.CEPHADM_STATE, *bucket_files.paths())
+    )
+    return [*file_paths.KEYRINGS, *client_keyrings.deletable_paths(), *state_files]
 
 
 def _local_fsids() -> Iterator[str]:

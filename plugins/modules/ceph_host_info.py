@@ -727,15 +727,15 @@ def observe(
     The function fails only if the host's disks cannot be listed.
     """
     errors: list[str] = []
-    found, views = found_daemons.collect(errors)
+    daemons, views = found_daemons.collect(errors)
     listening = listeners.held_ports()
-    found_daemons.fill_serving(found, listening)
-    held_ports = (*listening, *found_daemons.reserved_ports(found, listening))
+    found_daemons.fill_serving(daemons, listening)
+    held_ports = (*listening, *found_daemons.reserved_ports(daemons, listening))
     disks = devices.collect(device_timeout, errors)
     unfinished = _find_unfinished_osds(disks)
     conf = ceph_install.conf_facts(errors)
     labels = [device.osd for device in disks if device.osd]
-    found_daemons.fill_osd_uuids(found, labels, conf["fsid"])
+    found_daemons.fill_osd_uuids(daemons, labels, conf["fsid"])
     on_volumes, unlisted = _lvm_osds(disks)
     errors += unlisted
     machine = _machine_facts(errors)
@@ -745,17 +745,17 @@ def observe(
         "secrets": secret_digests or {},
         "certificates": {},
         "unreadable_secrets": {},
-        "served_certificates": served_certificates.collect(found),
+        "served_certificates": served_certificates.collect(daemons),
         "conf": conf,
         "conf_mark": shared_files.mark(ceph_install.CONF),
         "running_options": running_options.collect(
-            f"{one.type}.{one.id}" for one in found if one.active == "active"
+            f"{daemon.type}.{daemon.id}" for daemon in daemons if daemon.active == "active"
         ),
         "adoption": adoption.facts(errors),
-        "daemons": [daemon.result() for daemon in found],
+        "daemons": [daemon.result() for daemon in daemons],
         "other_clusters": other_clusters.collect(errors),
-        "mon_ports": [] if _has_mon(found) else listeners.collect(),
-        "held_ports": [held.result() for held in held_ports],
+        "mon_ports": [] if _has_mon(daemons) else listeners.collect(),
+        "held_ports": [port.result() for port in held_ports],
         "system": system.collect(disks, errors),
         "firewalls": firewall.running(),
         "closed_ports": firewall.closed_ranges(errors),
@@ -799,8 +799,8 @@ def _lvm_osds(disks: Sequence[devices.Device]) -> tuple[list[lvm_list.LvmOsd], l
     LVM devices that might hold an OSD.
     """
     errors: list[str] = []
-    found = lvm_list.list_osds(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
-    return found, errors
+    osds = lvm_list.list_osds(_LVM_SECONDS, errors) if lvm_list.may_hold_osds(disks) else []
+    return osds, errors
 
 
 def _machine_facts(errors: list[str]) -> dict[str, Any]:
@@ -810,8 +810,8 @@ def _machine_facts(errors: list[str]) -> dict[str, Any]:
     return {
         "hostname": hostname,
         "fqdn": fqdn,
-        "addresses": sorted({one.text for one in known}),
-        "moving_addresses": sorted({one.text for one in known if one.moves}),
+        "addresses": sorted({address.text for address in known}),
+        "moving_addresses": sorted({address.text for address in known if address.moves}),
         "interfaces": addresses.interface_names(known),
         "reached_at": addresses.connection_address(known),
         "boot_id": addresses.boot_id(),

@@ -62,9 +62,9 @@ def conflict_message(current: dict[str, str], fsid: str, keys: dict[str, tuple[s
 
     The message never contains a key.
     """
-    held = ceph_conf.parse(current[cluster.CONF]).get("global", {}).get("fsid", "").lower()
-    if held and held != fsid:
-        return f"{cluster.CONF} belongs to the cluster {held}, not to {fsid}: refused"
+    conf_fsid = ceph_conf.parse(current[cluster.CONF]).get("global", {}).get("fsid", "").lower()
+    if conf_fsid and conf_fsid != fsid:
+        return f"{cluster.CONF} belongs to the cluster {conf_fsid}, not to {fsid}: refused"
     for path, (entity, key) in keys.items():
         if keyring.key_of(current[path], entity) not in ("", key):
             return f"{path} holds another key of {entity} than the cluster {fsid}: refused"
@@ -97,9 +97,9 @@ def _keyring_file(
     If the existing file already has the keys of all the given users, its content stays. Otherwise
     the given text replaces it.
     """
-    held = all(keyring.key_of(current[path], entity) == key for entity, key in users)
+    has_keys = all(keyring.key_of(current[path], entity) == key for entity, key in users)
     keep = as_found.had_keyring(path)
-    return managed_file.ManagedFile(path, current[path] if held else text, 0o600, keep=keep)
+    return managed_file.ManagedFile(path, current[path] if has_keys else text, 0o600, keep=keep)
 
 
 def _keys(parameters: dict[str, Any]) -> dict[str, tuple[str, str]]:

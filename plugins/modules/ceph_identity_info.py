@@ -143,7 +143,7 @@ def observe() -> Held:
         mon_key=_mon_key(mons),
         admin_key=_admin_key(mons),
         osd_fsids=_osd_fsids(),
-        other_clusters=tuple(one["fsid"] or "unknown" for one in other_clusters.collect([])),
+        other_clusters=tuple(other["fsid"] or "unknown" for other in other_clusters.collect([])),
     )
 
 
@@ -173,10 +173,10 @@ def _admin_key(mons: tuple[mon_store.MonStore, ...]) -> str:
 
 def _osd_fsids() -> tuple[str, ...]:
     try:
-        found = devices.collect(_DEVICE_SECONDS)
+        disks = devices.collect(_DEVICE_SECONDS)
     except (devices.DeviceError, bluestore_label.LabelError):
         return ()
-    return tuple(sorted({str(device.osd["fsid"]) for device in found if device.osd} - {""}))
+    return tuple(sorted({str(device.osd["fsid"]) for device in disks if device.osd} - {""}))
 
 
 def conflict_message(identity: Held, wanted_fsid: str) -> str:
@@ -214,11 +214,11 @@ def result(identity: Held) -> dict[str, Any]:
 
 def _gather_identity(module: AnsibleModule) -> dict[str, Any]:
     program.require(module.params["programs"])
-    held = observe()
-    problem = conflict_message(held, module.params["fsid"].lower())
+    existing = observe()
+    problem = conflict_message(existing, module.params["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
-    return {"changed": False, **result(held)}
+    return {"changed": False, **result(existing)}
 
 
 def main() -> None:

@@ -102,7 +102,9 @@ def _take(module: AnsibleModule) -> list[str]:
     name, uses = given["name"], given["state"] == "used"
     if bool(given["username"]) != bool(given["password"]):
         raise HostError("ceph_secrets.registry needs the keys username and password")
-    known = {one["name"]: one["digest"] for one in map(before.get, ("image", "pulled")) if one}
+    known = {
+        image["name"]: image["digest"] for image in map(before.get, ("image", "pulled")) if image
+    }
     actions = _install(module)
     if module.check_mode:
         return actions if name in known else [*actions, f"pull {name}"]

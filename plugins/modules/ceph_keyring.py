@@ -161,13 +161,13 @@ def record_files(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile
     Each service, such as the crash collector, has its own backup file.
     """
     kept = [entry for entry in entries if entry["state"] == "present"]
-    found = [
+    files = [
         keyring_record.build_record_file(
             service, [_keyring_file(entry) for entry in kept if entry["service"] == service]
         )
         for service in sorted({entry["service"] for entry in kept} - {""})
     ]
-    return [note for note in found if note]
+    return [note for note in files if note]
 
 
 def keyrings_to_restore(entries: list[dict[str, Any]]) -> list[managed_file.ManagedFile]:
@@ -228,7 +228,10 @@ def _keep(entries: list[dict[str, Any]], *, noted: bool, check: bool) -> dict[st
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
-    """Each file of applications stands for itself. The keyrings of daemons share their backups."""
+    """Write and remove the keyrings.
+
+    Each file for applications is handled alone. The keyrings of daemons share their backups.
+    """
     entries, check = module.params["keyrings"], module.check_mode
     program.require(module.params["programs"])
     noted = module.params["noted"]
@@ -236,8 +239,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     failures: list[Failure] = []
     for path in dict.fromkeys(entry["path"] for entry in entries if noted):
         with alone(path, failures):
-            own = [entry for entry in entries if entry["path"] == path]
-            for name, items in _keep(own, noted=True, check=check).items():
+            of_file = [entry for entry in entries if entry["path"] == path]
+            for name, items in _keep(of_file, noted=True, check=check).items():
                 result[name] += items
     changed = bool(result["written"] or result["removed"])
     if failures:
@@ -268,8 +271,10 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    entries = [{**one, "path": layout.on_host(one["path"])} for one in module.params["keyrings"]]
-    empty = [one["path"] for one in entries if one["state"] == "present" and not one["key"]]
+    entries = [
+        {**entry, "path": layout.on_host(entry["path"])} for entry in module.params["keyrings"]
+    ]
+    empty = [entry["path"] for entry in entries if entry["state"] == "present" and not entry["key"]]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
     managed_file.run_and_exit(module, _reconcile)

@@ -127,7 +127,7 @@ def _write(
 
 
 def _reconcile(given: dict[str, Any], *, check: bool) -> dict[str, Any]:
-    work = {one["claim"]: one for one in given["claims"] if one["claim"] in given["variables"]}
+    work = {obc["claim"]: obc for obc in given["claims"] if obc["claim"] in given["variables"]}
     work.update(dict.fromkeys(given["released"]))
     if check or not work:
         return commands.result(list(work))

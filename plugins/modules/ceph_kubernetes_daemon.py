@@ -149,8 +149,8 @@ class Run:
 def mon_address(daemon: Mapping[str, Any]) -> str:
     """Return a mon's IP address, from its setting `public_addrv` or else `public_addr`."""
     settings = daemon.get("settings") or {}
-    found = _ADDRESS.search(str(settings.get("public_addrv") or ""))
-    return found[1].strip("[]") if found else str(settings.get("public_addr") or "")
+    match = _ADDRESS.search(str(settings.get("public_addrv") or ""))
+    return match[1].strip("[]") if match else str(settings.get("public_addr") or "")
 
 
 class Keeper:
@@ -167,9 +167,13 @@ class Keeper:
             cluster=self._cluster,
             fsid=str(parameters["fsid"] or section.get("fsid") or ""),
             node=self._node,
-            mons={str(one["id"]): mon_address(one) for one in daemons if one["type"] == "mon"},
+            mons={
+                str(daemon["id"]): mon_address(daemon)
+                for daemon in daemons
+                if daemon["type"] == "mon"
+            },
             conf=parameters["conf"],
-            programs={str(one["path"]): str(one["content"]) for one in parameters["files"]},
+            programs={str(file["path"]): str(file["content"]) for file in parameters["files"]},
             override=self._conf_map_name(),
         )
         self.run = Run()
@@ -186,8 +190,8 @@ class Keeper:
 
     def present(self, descriptions: Sequence[Mapping[str, Any]]) -> None:
         self._check_volumes(descriptions)
-        daemons = [self._with_store(self._with_certificate_type(one)) for one in descriptions]
-        kinds = {str(one["type"]) for one in daemons}
+        daemons = [self._with_store(self._with_certificate_type(daemon)) for daemon in descriptions]
+        kinds = {str(daemon["type"]) for daemon in daemons}
         version = self._api.newest(kubernetes_cluster.BUDGET)
         drains = self._api.get("ConfigMap", PDB_STATE) if "mon" in kinds else None
         away = kubernetes_budgets.mons_away(drains)
@@ -209,13 +213,15 @@ class Keeper:
         if status:
             self._api.delete("ConfigMap", status["metadata"]["name"])
         if not self._check:
-            for mon in (one for one in daemons if one["type"] == "mon" and "claim" in one):
+            for mon in (
+                daemon for daemon in daemons if daemon["type"] == "mon" and "claim" in daemon
+            ):
                 self._await_volume(mon["claim"]["name"])
             kubernetes_api.wait_until(self._can_stop_waiting, self._wait)
             self._raise_if_mon_refused()
 
     def _check_volumes(self, daemons: Sequence[Mapping[str, Any]]) -> None:
-        """The old pod of a gateway stops first, so the new one must be able to start."""
+        """Raise HostError if a volume of a gateway is missing, before its old pod is stopped."""
         for daemon in daemons:
             for kind, name in rgw_additions.needed_objects(daemon):
                 if not self._api.get(kind, name):
@@ -238,12 +244,14 @@ class Keeper:
         """
         if daemon["type"] != "mon":
             return daemon
-        told, claim = kubernetes_mon_claims.with_store(self._api, self._cluster, daemon, self._node)
+        completed, claim = kubernetes_mon_claims.with_store(
+            self._api, self._cluster, daemon, self._node
+        )
         if claim:
             self.run.actions.append(f"create {claim['kind']} {claim['metadata']['name']}")
         if claim and not self._check:
             self._api.create(claim)
-        return told
+        return completed
 
     def _with_certificate_type(self, daemon: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the daemon's description. For RGW with TLS, add the format of its TLS Secret."""
@@ -267,11 +275,13 @@ class Keeper:
 
         Delete a budget that is no longer wanted.
         """
-        servers = [one for one in daemons if one["type"] == "nfs"]  # each has its own objects
-        for body in (body for one in servers for body in self._known.beside(one)):
+        servers = [
+            daemon for daemon in daemons if daemon["type"] == "nfs"
+        ]  # each has its own objects
+        for body in (body for server in servers for body in self._known.beside(server)):
             self._ensure_object(body)
-        sharing = (one for one in daemons if "object" in one and one not in servers)
-        objects = {(one["type"], one["object"]["name"]): one for one in sharing}
+        sharing = (daemon for daemon in daemons if "object" in daemon and daemon not in servers)
+        objects = {(daemon["type"], daemon["object"]["name"]): daemon for daemon in sharing}
         for (kind, name), daemon in objects.items():
             version = self._api.newest(kubernetes_cluster.BUDGET)
             wanted = self._known.beside(daemon, version)
@@ -280,7 +290,7 @@ class Keeper:
                 if body["kind"] != "ConfigMap" or not self._object_exists(body):
                     self._ensure_object(body)
             budget = f"{kubernetes_cluster.app(kind)}-{name}"
-            there = any(one["kind"] == kubernetes_cluster.BUDGET for one in wanted)
+            there = any(body["kind"] == kubernetes_cluster.BUDGET for body in wanted)
             if not there:
                 self._delete(kubernetes_cluster.BUDGET, budget)
 
@@ -327,9 +337,9 @@ class Keeper:
             )
             wanted = kubernetes_adoption.with_rooks_template(live, wanted)
         wanted = privileges.granted(self._cluster, live, wanted)
-        own = self._descriptions.get(daemon.get("record"))
+        description = self._descriptions.get(daemon.get("record"))
         pod = kubernetes_pod.pod_settings(self._cluster, str(daemon["type"]))
-        kubernetes_cluster.describe(wanted, live, own=own, pod=pod)
+        kubernetes_cluster.describe(wanted, live, own=description, pod=pod)
         keep: tuple[str, ...] = ("selector",)
         if live and not kubernetes_renewal.needs_new_pod(live, wanted):
             wanted, keep = (
@@ -380,8 +390,10 @@ class Keeper:
           because Ceph reports the mon's health much sooner.
         - Stop waiting if an init container refuses to start its daemon.
         """
-        found = [live for name in self.run.rolling if (live := self._api.get("Deployment", name))]
-        waiting = [live for live in found if not kubernetes_desired.is_rolled_out(live)]
+        deployments = [
+            live for name in self.run.rolling if (live := self._api.get("Deployment", name))
+        ]
+        waiting = [live for live in deployments if not kubernetes_desired.is_rolled_out(live)]
         if waiting:
             return bool(self._refusals(waiting))
         return all(map(self._has_finished_init, set(self.run.made) & set(self.run.mons)))
@@ -396,13 +408,13 @@ class Keeper:
         This also checks mons that Rook created.
         """
         mons = [self._api.get("Deployment", name) for name in self.run.mons]
-        refused = self._refusals([one for one in mons if one])
+        refused = self._refusals([mon for mon in mons if mon])
         if refused:
             raise managed_file.HostError("; ".join(refused))
 
     def _refusals(self, deployments: Sequence[Mapping[str, Any]]) -> list[str]:
         return kubernetes_desired.permanent_init_errors(
-            [pod for one in deployments for pod in self._pods(one)]
+            [pod for deployment in deployments for pod in self._pods(deployment)]
         )
 
     def _pods(self, deployment: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -415,7 +427,7 @@ class Keeper:
         self.run.actions += kubernetes_absence.remove_daemons(
             self._api, self._cluster, daemons, self._wait, check=self._check
         )
-        if all(one["type"] in kubernetes_cluster.OF_OBJECTS for one in daemons):
+        if all(daemon["type"] in kubernetes_cluster.OF_OBJECTS for daemon in daemons):
             return  # the crash collector and the exporter belong to the CephCluster
         self.run.actions += kubernetes_absence.remove_node_services(
             self._api, self._cluster, self._node, check=self._check
@@ -430,15 +442,15 @@ _VERBS = {"created": "create", "changed": "change"}
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     keeper = Keeper(parameters, check=check)
     daemons = parameters["daemons"]
-    present = [one for one in daemons if one.get("state", "present") == "present"]
-    keeper.absent([one for one in daemons if one not in present])
+    present = [daemon for daemon in daemons if daemon.get("state", "present") == "present"]
+    keeper.absent([daemon for daemon in daemons if daemon not in present])
     if present:
         keeper.present(present)
     run = keeper.run
     return {
         "changed": bool(run.actions),
         "actions": run.actions,
-        "daemons": [_daemon_result(one, run) for one in present],
+        "daemons": [_daemon_result(daemon, run) for daemon in present],
         "waiting": run.waiting,
         "diff": {"before": dict.fromkeys(run.before, ""), "after": run.before},
     }

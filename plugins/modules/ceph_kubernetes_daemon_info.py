@@ -62,15 +62,15 @@ def container_problems(pod: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
         *(status.get("initContainerStatuses") or []),
         *(status.get("containerStatuses") or []),
     ]
-    for one in listed:
-        state = one.get("state") or {}
-        last = (one.get("lastState") or {}).get("terminated") or {}
+    for entry in listed:
+        state = entry.get("state") or {}
+        last = (entry.get("lastState") or {}).get("terminated") or {}
         waiting, ended = state.get("waiting"), state.get("terminated")
         if waiting:
             why = waiting.get("message") or last.get("message") or ""
-            yield one["name"], f"container {one['name']} waits ({waiting.get('reason')}): {why}"
+            yield entry["name"], f"container {entry['name']} waits ({waiting.get('reason')}): {why}"
         elif ended and ended.get("exitCode"):
-            yield one["name"], f"container {one['name']} ended with {ended['exitCode']}"
+            yield entry["name"], f"container {entry['name']} ended with {ended['exitCode']}"
 
 
 def _explain_daemon(
@@ -83,12 +83,12 @@ def _explain_daemon(
     pods = api.list("Pod", kubernetes_cluster.format_selector(selector))
     if not pods:
         return f"{name}: no pod"
-    found = [
+    problems = [
         f"{text} {api.log(pod['metadata']['name'], container, _LINES) if container else ''}".strip()
         for pod in pods
         for container, text in container_problems(pod)
     ]
-    return f"{name}: {'; '.join(found) or 'its pod runs'}"
+    return f"{name}: {'; '.join(problems) or 'its pod runs'}"
 
 
 def main() -> None:
@@ -102,7 +102,7 @@ def main() -> None:
     cluster = kubernetes_cluster.parse(module.params["cluster"])
     try:
         api = kubernetes_api.Api(cluster.namespace)
-        texts = [_explain_daemon(api, cluster, one) for one in module.params["daemons"]]
+        texts = [_explain_daemon(api, cluster, daemon) for daemon in module.params["daemons"]]
     except kubernetes_api.KubernetesError as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, text=redact.redact("; ".join(texts)))

@@ -86,8 +86,8 @@ _MON = re.compile(r"mon-[a-z]+")
 
 def mon_store_folders(root: Path) -> list[Path]:
     """List the folders that contain mons' stores."""
-    found = root.iterdir() if root.is_dir() else iter(())
-    return sorted(path for path in found if _MON.fullmatch(path.name) and path.is_dir())
+    entries = root.iterdir() if root.is_dir() else iter(())
+    return sorted(path for path in entries if _MON.fullmatch(path.name) and path.is_dir())
 
 
 def belongs_to_cluster(store: Path, mon_key: str) -> bool:
@@ -108,9 +108,9 @@ def _folders(namespace_dir: Path) -> list[Path]:
 
 def _osd_folders(namespace_dir: Path, fsid: str) -> tuple[list[Path], list[Path]]:
     """Return the folders of this cluster's OSDs, and the folders of other clusters' OSDs."""
-    found = [path for path in _folders(namespace_dir) if _OSD.fullmatch(path.name)]
-    ours = [path for path in found if path.name.startswith(f"{fsid}_")]
-    return ours, [path for path in found if path not in ours]
+    folders = [path for path in _folders(namespace_dir) if _OSD.fullmatch(path.name)]
+    ours = [path for path in folders if path.name.startswith(f"{fsid}_")]
+    return ours, [path for path in folders if path not in ours]
 
 
 def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
@@ -120,17 +120,17 @@ def _remove_cluster_data(parameters: Mapping[str, Any], *, check: bool) -> dict[
         store: belongs_to_cluster(store, parameters["mon_key"]) for store in mon_store_folders(root)
     }
     osds, others = _osd_folders(home, parameters["fsid"])
-    kept = [*(store for store, own in mons.items() if not own), *others]
+    kept = [*(store for store, is_ours in mons.items() if not is_ours), *others]
     shared = [] if kept else [path for path in _folders(home) if path.name in _SHARED]
-    going = [*(store for store, own in mons.items() if own), *osds, *shared]
+    to_remove = [*(store for store, is_ours in mons.items() if is_ours), *osds, *shared]
     if not check:
-        for path in going:
+        for path in to_remove:
             _remove(path)
         _remove_if_empty(home)
-        kept += [path for path in going if path.exists()]
-        going = [path for path in going if path not in kept]
-    told = {"removed": [str(path) for path in going], "kept": [str(path) for path in kept]}
-    return {"changed": bool(going), **told}
+        kept += [path for path in to_remove if path.exists()]
+        to_remove = [path for path in to_remove if path not in kept]
+    paths = {"removed": [str(path) for path in to_remove], "kept": [str(path) for path in kept]}
+    return {"changed": bool(to_remove), **paths}
 
 
 def _remove(path: Path) -> None:
@@ -158,12 +158,12 @@ def _remove_tree(path: Path) -> None:
     if path.is_symlink() or not path.is_dir():
         path.unlink(missing_ok=True)
         return
-    for entry in sorted(path.iterdir(), key=lambda one: one.name == "keyring"):
+    for entry in sorted(path.iterdir(), key=lambda child: child.name == "keyring"):
         _remove_tree(entry)
     try:
         path.rmdir()
     except OSError:
-        if not all(one.is_dir() for one in path.rglob("*")):
+        if not all(child.is_dir() for child in path.rglob("*")):
             raise
 
 

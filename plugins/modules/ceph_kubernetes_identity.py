@@ -98,13 +98,15 @@ def conflict_message(mon_secret: Mapping[str, Any] | None, parameters: Mapping[s
 
     Otherwise return "". The message never contains a key.
     """
-    held = kubernetes_identity.read_identity(mon_secret)
+    existing = kubernetes_identity.read_identity(mon_secret)
     where = f"the Secret {MON_SECRET}"
-    if held.fsid and held.fsid != parameters["fsid"].lower():
-        return f"{where} belongs to the cluster {held.fsid}, not to {parameters['fsid']}: refused"
+    if existing.fsid and existing.fsid != parameters["fsid"].lower():
+        return (
+            f"{where} belongs to the cluster {existing.fsid}, not to {parameters['fsid']}: refused"
+        )
     for entity, key, given in (
-        ("mon.", held.mon_key, parameters["mon_key"]),
-        ("client.admin", held.admin_key, parameters["admin_key"]),
+        ("mon.", existing.mon_key, parameters["mon_key"]),
+        ("client.admin", existing.admin_key, parameters["admin_key"]),
     ):
         if key and key != given:
             return f"{where} holds another key of {entity} than was given: refused"
@@ -131,13 +133,13 @@ class Writer:
         if data is missing.
         """
         live = self._api.get(body["kind"], body["metadata"]["name"]) or {}
-        held = live.get("data") or {}
-        complete = bool(live) and not set(body["data"]) - set(held)
+        live_data = live.get("data") or {}
+        complete = bool(live) and not set(body["data"]) - set(live_data)
         if complete and (users or not _lacks_owner_or_label(live, body)):
             return
         self._record_write(body)
         if not self._check:
-            self._api.ensure({**body, "data": {**body["data"], **held}})
+            self._api.ensure({**body, "data": {**body["data"], **live_data}})
 
     def kept(self, body: dict[str, Any], keep: Sequence[str] = ()) -> None:
         if self._api.ensure(body, keep=keep, check=self._check):
@@ -149,11 +151,11 @@ class Writer:
         A different order of the addresses is not a change.
         """
         live = self._api.get("Secret", body["metadata"]["name"])
-        held, wanted = (
+        existing, wanted = (
             kubernetes_identity.secret_values(live),
             kubernetes_identity.secret_values(body),
         )
-        same = kubernetes_identity.has_same_mons(held, wanted)
+        same = kubernetes_identity.has_same_mons(existing, wanted)
         if live is None or not same or _lacks_owner_or_label(live, body):
             self.kept(body)
 
@@ -167,9 +169,9 @@ def _lacks_owner_or_label(live: Mapping[str, Any], body: Mapping[str, Any]) -> b
     A missing label on a Secret is ignored. Adding the label would change the Secret, and Rook
     restarts a daemon when its Secret changes.
     """
-    held, ours = (one["metadata"] for one in (live, body))
-    owned = bool(held.get("ownerReferences")) or not ours.get("ownerReferences")
-    labelled = ours["labels"].items() <= (held.get("labels") or {}).items()
+    theirs, ours = (resource["metadata"] for resource in (live, body))
+    owned = bool(theirs.get("ownerReferences")) or not ours.get("ownerReferences")
+    labelled = ours["labels"].items() <= (theirs.get("labels") or {}).items()
     return not owned or not (labelled or body["kind"] == "Secret")
 
 
@@ -185,21 +187,24 @@ def assign_mon_addresses(
     On the pod network, create or update each mon's Service, and use its ClusterIP as the address.
     """
     nodes = api.nodes(cluster.hostname_label)
-    found = {}
+    assigned = {}
     for mon in mons:
-        held = mon_map.mons.get(mon["name"])
-        address = mon["address"] or (held.address if held else "")
-        own = nodes.get(mon["host"], "")
-        if not cluster.host_network and (not address or address != own):
+        existing = mon_map.mons.get(mon["name"])
+        address = mon["address"] or (existing.address if existing else "")
+        node_address = nodes.get(mon["host"], "")
+        if not cluster.host_network and (not address or address != node_address):
             address = _ensure_mon_service(cluster, writer, api, mon["name"], address)
         if not address:
             continue
         port = kubernetes_mon.MSGR2 if cluster.msgr2_only else kubernetes_mon.MSGR1
-        node = mon["host"] or (held.node if held else "")
-        where = {"node": node, "node_address": nodes.get(node, held.node_address if held else "")}
+        node = mon["host"] or (existing.node if existing else "")
+        where = {
+            "node": node,
+            "node_address": nodes.get(node, existing.node_address if existing else ""),
+        }
         entry = Mon(name=mon["name"], address=address, port=port, **where)
-        found[mon["name"]] = replace(entry, zone=held.zone) if held else entry
-    return found
+        assigned[mon["name"]] = replace(entry, zone=existing.zone) if existing else entry
+    return assigned
 
 
 _FIXED = (
@@ -246,8 +251,8 @@ def _write_identity(parameters: Mapping[str, Any], *, check: bool) -> dict[str, 
         fsid, admin = parameters["fsid"].lower(), parameters["admin_key"]
         user = kubernetes_identity.ADMIN
         kubernetes_client_conf.write(fsid, hosts, user, admin, cluster.namespace)
-    told = {name: {"address": mon.address, "addrs": mon.addrs} for name, mon in mons.items()}
-    return {"changed": bool(writer.written), "mons": told, "written": writer.written}
+    addresses = {name: {"address": mon.address, "addrs": mon.addrs} for name, mon in mons.items()}
+    return {"changed": bool(writer.written), "mons": addresses, "written": writer.written}
 
 
 def main() -> None:

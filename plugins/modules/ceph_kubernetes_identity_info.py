@@ -125,14 +125,14 @@ def result(
 def _gather_identity(parameters: dict[str, Any]) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    held, found = kubernetes_client_conf.load_and_write_conf(api)
-    problem = conflict_message(held, parameters["fsid"].lower())
+    identity, mon_map = kubernetes_client_conf.load_and_write_conf(api)
+    problem = conflict_message(identity, parameters["fsid"].lower())
     if problem:
         raise managed_file.HostError(problem)
     detected = api.get("ConfigMap", DETECT_VERSION)
     only_aes = kubernetes_versions.knows_only_aes(cluster.image, detected)
-    offer = keyring.generate_identity(held.mon_key, held.admin_key, only_aes=only_aes)
-    return result(held, found, parameters["node"], offer)
+    offer = keyring.generate_identity(identity.mon_key, identity.admin_key, only_aes=only_aes)
+    return result(identity, mon_map, parameters["node"], offer)
 
 
 def main() -> None:

@@ -73,10 +73,10 @@ def secret_names(user: str) -> list[str]:
 
     Return [] for an OSD, because its pod gets the key from Ceph.
     """
-    own = identity.keyring_name(user)
+    keyring_secret = identity.keyring_name(user)
     if user in _IDENTITY_FIELDS:
-        return list(dict.fromkeys((MON_SECRET, own, identity.keyring_name("mon."))))
-    return [] if user.startswith("osd.") else [own]
+        return list(dict.fromkeys((MON_SECRET, keyring_secret, identity.keyring_name("mon."))))
+    return [] if user.startswith("osd.") else [keyring_secret]
 
 
 def with_key(values: Mapping[str, str], user: str, key: str) -> dict[str, str]:

@@ -107,15 +107,15 @@ class Keyrings:
     def written(self, entry: dict[str, Any]) -> bool:
         entity, key = entry["entity"], entry["key"]
         name = kubernetes_identity.keyring_name(entity)
-        held = kubernetes_identity.secret_values(self._api.get("Secret", name))
+        stored = kubernetes_identity.secret_values(self._api.get("Secret", name))
         drivers = bool(kubernetes_csi.secret_name(entity))
         if (
-            kubernetes_csi.secret_has_user(held, entity, key)
+            kubernetes_csi.secret_has_user(stored, entity, key)
             if drivers
-            else keyring.key_of(held.get("keyring", ""), entity) == key
+            else keyring.key_of(stored.get("keyring", ""), entity) == key
         ):
             return False
-        if keyring.outdates_daemon(held.get("keyring", ""), entity, key):
+        if keyring.outdates_daemon(stored.get("keyring", ""), entity, key):
             self.rekeyed.append(entity)
         cluster = self._cluster.seen_by({"type": "", "object": entry.get("object")})
         if drivers:
@@ -137,7 +137,7 @@ class Keyrings:
 
     def _is_owned_by_cluster(self, live: dict[str, Any]) -> bool:
         owners = live["metadata"].get("ownerReferences") or []
-        uids = {str(one["uid"]) for one in owners}
+        uids = {str(owner["uid"]) for owner in owners}
         return not uids if not self._cluster.uid else self._cluster.uid in uids
 
 
@@ -145,13 +145,13 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     secrets = Keyrings(cluster, check=check)
     names = {
-        one["entity"]: kubernetes_identity.keyring_name(one["entity"])
-        for one in parameters["keyrings"]
+        entry["entity"]: kubernetes_identity.keyring_name(entry["entity"])
+        for entry in parameters["keyrings"]
     }
-    present = [one for one in parameters["keyrings"] if one["state"] == "present"]
-    absent = [one for one in parameters["keyrings"] if one["state"] == "absent"]
-    written = [names[one["entity"]] for one in present if secrets.written(one)]
-    removed = [names[one["entity"]] for one in absent if secrets.removed(one)]
+    present = [entry for entry in parameters["keyrings"] if entry["state"] == "present"]
+    absent = [entry for entry in parameters["keyrings"] if entry["state"] == "absent"]
+    written = [names[entry["entity"]] for entry in present if secrets.written(entry)]
+    removed = [names[entry["entity"]] for entry in absent if secrets.removed(entry)]
     return {
         "changed": bool(written or removed),
         "written": written,
@@ -183,7 +183,9 @@ def main() -> None:
         supports_check_mode=True,
     )
     entries = module.params["keyrings"]
-    empty = [one["entity"] for one in entries if one["state"] == "present" and not one["key"]]
+    empty = [
+        entry["entity"] for entry in entries if entry["state"] == "present" and not entry["key"]
+    ]
     if empty and not module.check_mode:
         module.fail_json(msg=f"no key given for {', '.join(empty)}")
     kubernetes_api.run_and_exit(module, _reconcile)

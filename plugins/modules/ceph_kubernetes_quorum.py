@@ -67,11 +67,11 @@ def _record_quorum(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     stored = api.get("ConfigMap", MON_ENDPOINTS) or {}
-    found = kubernetes_identity.parse_mon_map(stored.get("data"))
-    wanted = with_raised_max_mon_id(found, parameters["mons"])
-    if wanted != found and not check:
+    mon_map = kubernetes_identity.parse_mon_map(stored.get("data"))
+    wanted = with_raised_max_mon_id(mon_map, parameters["mons"])
+    if wanted != mon_map and not check:
         api.ensure(kubernetes_identity.endpoints_config_map(cluster, wanted))
-    return {"changed": wanted != found, "highest": wanted.highest}
+    return {"changed": wanted != mon_map, "highest": wanted.highest}
 
 
 def main() -> None:

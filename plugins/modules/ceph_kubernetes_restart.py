@@ -65,9 +65,11 @@ _POD_SECONDS = 300.0
 def _restart_daemons(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
-    held = kubernetes_maintenance.fetch_daemons(api)
-    names = [name for name in map(_type_and_id, parameters["daemons"]) if name not in held]
-    pods = {one["metadata"]["name"] for name in names for one in _pods(api, cluster, *name)}
+    in_maintenance = kubernetes_maintenance.fetch_daemons(api)
+    names = [
+        name for name in map(_type_and_id, parameters["daemons"]) if name not in in_maintenance
+    ]
+    pods = {pod["metadata"]["name"] for name in names for pod in _pods(api, cluster, *name)}
     if not check:
         for kind, daemon_id in names:
             if kind in _WITH_REPLICAS:
@@ -102,7 +104,7 @@ def _are_pods_replaced(
 ) -> bool:
     """Return whether the old pods are gone and every Deployment has a new pod that runs."""
     for name in names:
-        if old_pod_names & {one["metadata"]["name"] for one in _pods(api, cluster, *name)}:
+        if old_pod_names & {pod["metadata"]["name"] for pod in _pods(api, cluster, *name)}:
             return False
         live = api.get("Deployment", kubernetes_cluster.deployment_name(*name))
         if live and not kubernetes_desired.is_rolled_out(live):

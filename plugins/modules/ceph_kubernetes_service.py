@@ -99,8 +99,8 @@ class Keeper:
             self._ensure_osd_budgets(service.get("about") or {}, record)
             return
         if name == kubernetes_monitors.NAME:
-            for one in kubernetes_monitors.monitors(self._cluster, record):
-                self._ensure_object(one)
+            for monitor in kubernetes_monitors.monitors(self._cluster, record):
+                self._ensure_object(monitor)
             return
         if name == kubernetes_pruner.NAME:
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
@@ -136,9 +136,9 @@ class Keeper:
         mons = kubernetes_identity.parse_mon_map(stored.get("data"))
         version = self._api.newest(kubernetes_slices.KIND)
         wanted = kubernetes_slices.slices(self._cluster, mons, version)
-        for one in wanted:
-            self._ensure_object(one)
-        for name in set(kubernetes_slices.names()) - {one["metadata"]["name"] for one in wanted}:
+        for body in wanted:
+            self._ensure_object(body)
+        for name in set(kubernetes_slices.names()) - {body["metadata"]["name"] for body in wanted}:
             self._delete_object(kubernetes_slices.KIND, name)
         listed = kubernetes_identity.mon_endpoints(mons)
         self.actions += kubernetes_csi_objects.write(
@@ -158,9 +158,9 @@ class Keeper:
         away = drain_settings.get("mons_away") or ()
         is_made = self._api.get(kubernetes_cluster.BUDGET, kubernetes_budgets.OF_MONS)
         kinds = {"mon"} if is_made else set()  # the mons' own step creates their budget
-        for one in (*wanted, *kubernetes_desired.budgets(self._cluster, kinds, version, away)):
-            self._ensure_object(one)
-        self._delete_osd_budgets({one["metadata"]["name"] for one in wanted})
+        for budget in (*wanted, *kubernetes_desired.budgets(self._cluster, kinds, version, away)):
+            self._ensure_object(budget)
+        self._delete_osd_budgets({budget["metadata"]["name"] for budget in wanted})
         live = self._api.get("ConfigMap", PDB_STATE)
         now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
         self._ensure_object(
@@ -168,8 +168,10 @@ class Keeper:
         )
 
     def _delete_osd_budgets(self, names_to_keep: set[str]) -> None:
-        found = self._api.list(kubernetes_cluster.BUDGET, f"rook_cluster={self._cluster.namespace}")
-        names = {one["metadata"]["name"] for one in found}
+        budgets = self._api.list(
+            kubernetes_cluster.BUDGET, f"rook_cluster={self._cluster.namespace}"
+        )
+        names = {budget["metadata"]["name"] for budget in budgets}
         for name in sorted(filter(kubernetes_budgets.is_osd_budget, names - names_to_keep)):
             self._delete_object(kubernetes_cluster.BUDGET, name)
 
@@ -208,11 +210,11 @@ class Keeper:
         if name == kubernetes_pruner.NAME:
             self._delete_object(kubernetes_cluster.CRON_JOB, kubernetes_pruner.OBJECT)
             return
-        own = kubernetes_services.deployment_name(name, self._node)
-        self._delete_object("Deployment", own)
-        if not self._runs_on_other_nodes(name, own):
-            for one in kubernetes_services.services(self._cluster, name):
-                self._delete_object(one["kind"], one["metadata"]["name"])
+        deployment = kubernetes_services.deployment_name(name, self._node)
+        self._delete_object("Deployment", deployment)
+        if not self._runs_on_other_nodes(name, deployment):
+            for service in kubernetes_services.services(self._cluster, name):
+                self._delete_object(service["kind"], service["metadata"]["name"])
 
     def _delete_object(self, kind: str, name: str) -> None:
         if self._api.get(kind, name) is not None:
@@ -221,7 +223,10 @@ class Keeper:
                 self._api.delete(kind, name)
 
     def _runs_on_other_nodes(self, name: str, own_deployment: str) -> bool:
-        return any(one["metadata"]["name"] != own_deployment for one in self._deployments(name))
+        return any(
+            deployment["metadata"]["name"] != own_deployment
+            for deployment in self._deployments(name)
+        )
 
     def _deployments(self, name: str) -> list[dict[str, Any]]:
         selector = f"app={kubernetes_services.APPS[name]},rook_cluster={self._cluster.namespace}"
@@ -233,11 +238,11 @@ _KEPT = {"Deployment": ("selector",), "Service": kubernetes_api.SERVICE_KEEPS}
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     keeper = Keeper(parameters, check=check)
-    for one in parameters["services"]:
-        if one.get("state", "present") == "present":
-            keeper.present(one)
+    for service in parameters["services"]:
+        if service.get("state", "present") == "present":
+            keeper.present(service)
         else:
-            keeper.absent(str(one["name"]))
+            keeper.absent(str(service["name"]))
     return {
         "changed": bool(keeper.actions),
         "actions": keeper.actions,

@@ -93,47 +93,51 @@ class Keeper:
         self._encryption = parameters["encryption_program"]
         self.actions: list[str] = []
 
-    def prepare(self, order: Mapping[str, Any]) -> None:
-        name, index = order["job"]["device_set"], order["index"]
+    def prepare(self, request: Mapping[str, Any]) -> None:
+        name, index = request["job"]["device_set"], request["index"]
         labels = {kubernetes_volume_claims.SET: name, kubernetes_volume_claims.INDEX: index}
-        found = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
-        live = {kubernetes_volume_claims.role_of(one): one for one in found}
+        pvcs = self._api.list(_KIND, kubernetes_cluster.format_selector(labels))
+        live = {kubernetes_volume_claims.role_of(pvc): pvc for pvc in pvcs}
         claims = {
             role: live.get(role)
             or self._create(kubernetes_volume_claims.for_osd(self._cluster, name, index, template))
-            for role, template in order["templates"].items()
+            for role, template in request["templates"].items()
         }
-        names = {role: one["metadata"]["name"] for role, one in claims.items()}
+        names = {role: pvc["metadata"]["name"] for role, pvc in claims.items()}
         if not self._jobs(kubernetes_claim_job.name(names["data"])):
-            job, data = {**order["job"], "volumes": names}, claims["data"]
+            job, data = {**request["job"], "volumes": names}, claims["data"]
             if kubernetes_osd_encryption.needs_secret(job) and not self._key_secret(names["data"]):
                 self._create(kubernetes_osd_encryption.empty_secret(self._cluster, names["data"]))
             program = self._encryption if job.get("key_store") else self._program
             self._create(kubernetes_claim_job.job(self._cluster, job, data, self._fsid, program))
 
-    def note(self, order: Mapping[str, Any]) -> None:
+    def note(self, request: Mapping[str, Any]) -> None:
         """Annotate a PVC with its cluster and OSD, and remove its CephCluster ownerReference.
 
         Also remove that ownerReference from Rook's Secret with the encryption key. The Secret
         must survive the deletion of the cluster, or the data on the PVC becomes unreadable.
         """
-        osd = order.get("osd")
-        if secret := self._key_secret(order["name"]):
+        osd = request.get("osd")
+        if secret := self._key_secret(request["name"]):
             self._replace(secret, kubernetes_volume_claims.without_cluster_as_owner(secret))
-        self._change(order, lambda live: kubernetes_volume_claims.with_note(live, self._fsid, osd))
+        self._change(
+            request, lambda live: kubernetes_volume_claims.with_note(live, self._fsid, osd)
+        )
 
-    def grow(self, order: Mapping[str, Any]) -> None:
-        self._change(order, lambda live: kubernetes_volume_claims.with_size(live, order["size"]))
+    def grow(self, request: Mapping[str, Any]) -> None:
+        self._change(
+            request, lambda live: kubernetes_volume_claims.with_size(live, request["size"])
+        )
 
-    def delete(self, order: Mapping[str, Any]) -> None:
-        metadata = (self._api.get(_KIND, order["name"]) or {}).get("metadata") or {}
+    def delete(self, request: Mapping[str, Any]) -> None:
+        metadata = (self._api.get(_KIND, request["name"]) or {}).get("metadata") or {}
         if (metadata.get("annotations") or {}).get(kubernetes_volume_claims.FSID) == self._fsid:
-            if secret := self._key_secret(order["name"]):
+            if secret := self._key_secret(request["name"]):
                 self._delete("Secret", secret["metadata"])
             self._delete(_KIND, metadata)
 
-    def discard(self, order: Mapping[str, Any]) -> None:
-        name = order["name"]
+    def discard(self, request: Mapping[str, Any]) -> None:
+        name = request["name"]
         live = self._api.get(_KIND, name)
         if live is None or not kubernetes_volume_claims.is_unbound(live):
             return
@@ -146,21 +150,21 @@ class Keeper:
         if (secret := self._key_secret(name)) and not any((secret.get("data") or {}).values()):
             self._delete("Secret", secret["metadata"])
 
-    def remove_job(self, order: Mapping[str, Any]) -> None:
-        for job in self._jobs(order["name"]):
+    def remove_job(self, request: Mapping[str, Any]) -> None:
+        for job in self._jobs(request["name"]):
             self._delete("Job", job["metadata"])
 
-    def rotate(self, order: Mapping[str, Any]) -> None:
-        if claim := self._api.get(_KIND, order["name"]):
+    def rotate(self, request: Mapping[str, Any]) -> None:
+        if claim := self._api.get(_KIND, request["name"]):
             version = self._api.newest(kubernetes_cluster.CRON_JOB)
             body = kubernetes_key_rotation.cron_job(
-                self._cluster, order, claim, version, self._encryption
+                self._cluster, request, claim, version, self._encryption
             )
             if self._api.ensure(body, check=self._check):
                 self.actions.append(f"write {body['kind']} {body['metadata']['name']}")
 
-    def remove_rotation(self, order: Mapping[str, Any]) -> None:
-        if live := self._api.get(kubernetes_cluster.CRON_JOB, order["name"]):
+    def remove_rotation(self, request: Mapping[str, Any]) -> None:
+        if live := self._api.get(kubernetes_cluster.CRON_JOB, request["name"]):
             self._delete(kubernetes_cluster.CRON_JOB, live["metadata"])
 
     def _key_secret(self, claim: str) -> Object | None:
@@ -175,8 +179,8 @@ class Keeper:
         self.actions.append(f"create {body['kind']} {made['metadata']['name']}")
         return made
 
-    def _change(self, order: Mapping[str, Any], changed: Callable[[Object], Object]) -> None:
-        if live := self._api.get(_KIND, order["name"]):
+    def _change(self, request: Mapping[str, Any], changed: Callable[[Object], Object]) -> None:
+        if live := self._api.get(_KIND, request["name"]):
             self._replace(live, changed(live))
 
     def _replace(self, live: Object, wanted: Object) -> None:
@@ -192,19 +196,19 @@ class Keeper:
 
 
 _ACTIONS = {
-    one.__name__: one
-    for one in (
+    method.__name__: method
+    for method in (
         *(Keeper.prepare, Keeper.note, Keeper.grow, Keeper.delete, Keeper.remove_job),
         *(Keeper.discard, Keeper.rotate, Keeper.remove_rotation),
     )
 }
 
 
-def _refusal(keeper: Keeper, order: Mapping[str, Any]) -> str:
-    if order.get("action") not in _ACTIONS:
+def _refusal(keeper: Keeper, request: Mapping[str, Any]) -> str:
+    if request.get("action") not in _ACTIONS:
         return f"the action of an order must be one of {', '.join(_ACTIONS)}"
     try:
-        _ACTIONS[order["action"]](keeper, order)
+        _ACTIONS[request["action"]](keeper, request)
     except kubernetes_api.KubernetesError as error:
         return str(error)
     return ""
@@ -212,7 +216,7 @@ def _refusal(keeper: Keeper, order: Mapping[str, Any]) -> str:
 
 def _reconcile(parameters: Mapping[str, Any], *, check: bool) -> dict[str, Any]:
     keeper = Keeper(parameters, check=check)
-    refusals = [why for order in parameters["orders"] if (why := _refusal(keeper, order))]
+    refusals = [why for request in parameters["orders"] if (why := _refusal(keeper, request))]
     if refusals:
         raise kubernetes_api.KubernetesError("; ".join(refusals))
     return {"changed": bool(keeper.actions), "actions": keeper.actions}

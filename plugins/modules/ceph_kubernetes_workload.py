@@ -115,17 +115,17 @@ class Workloads:
     def write(self, workload: Mapping[str, Any]) -> Iterator[str]:
         is_driver = workload["object"]["kind"] == kubernetes_cosi.KIND
         wanted = self._driver(workload) if is_driver else self._gateway(workload)
-        found = [self._api.get(one["kind"], one["metadata"]["name"]) for one in wanted]
-        for one, live in zip(wanted, found):
+        existing = [self._api.get(body["kind"], body["metadata"]["name"]) for body in wanted]
+        for body, live in zip(wanted, existing):
             if live and not _belongs_to(live, workload):
                 raise KubernetesError(
-                    f"{one['kind']} {one['metadata']['name']} was made for something else, so it "
+                    f"{body['kind']} {body['metadata']['name']} was made for something else, so it "
                     "stays as it is. Delete it, or choose another name"
                 )
-        for one, live in zip(wanted, found):
-            if one["kind"] == "Deployment":
-                kubernetes_cluster.describe(one, live, own=workload.get("described"))
-            yield from self._ensure(one, live)
+        for body, live in zip(wanted, existing):
+            if body["kind"] == "Deployment":
+                kubernetes_cluster.describe(body, live, own=workload.get("described"))
+            yield from self._ensure(body, live)
 
     def remove(self, workload: Mapping[str, Any]) -> Iterator[str]:
         """Delete the workload's ConfigMap, Service and Deployment.
@@ -195,8 +195,8 @@ def _belongs_to(live: Mapping[str, Any], workload: Mapping[str, Any]) -> bool:
     return kubernetes_workloads.owner_of(live) == (owner["kind"], owner["name"])
 
 
-def _is_headless(one: Mapping[str, Any]) -> bool:
-    return (one.get("spec") or {}).get("clusterIP") == "None"
+def _is_headless(service: Mapping[str, Any]) -> bool:
+    return (service.get("spec") or {}).get("clusterIP") == "None"
 
 
 def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
@@ -204,11 +204,18 @@ def _reconcile(parameters: dict[str, Any], *, check: bool) -> dict[str, Any]:
     done: list[str] = []
     failures = []
     for given in parameters["workloads"]:
-        one = {**given, "described": parameters.get("descriptions", {}).get(given.get("record"))}
+        workload = {
+            **given,
+            "described": parameters.get("descriptions", {}).get(given.get("record")),
+        }
         try:
-            done += workloads.write(one) if one["state"] == "present" else workloads.remove(one)
+            done += (
+                workloads.write(workload)
+                if workload["state"] == "present"
+                else workloads.remove(workload)
+            )
         except ANY_ERROR as error:
-            failures.append(Failure(f"Deployment {one['name']}", error))
+            failures.append(Failure(f"Deployment {workload['name']}", error))
     if failures:
         raise ObjectsError(failures)
     return {"changed": bool(done), "objects": done}

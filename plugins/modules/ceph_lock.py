@@ -109,9 +109,9 @@ class Locks:
         return its lock entry. We then hold neither lock.
         """
         with self._here.alone():
-            found = self._here.claim()
+            host_lock = self._here.claim()
             holder = claims.find_competing_claim(
-                [found] if found else [], self.mine.id, time.time()
+                [host_lock] if host_lock else [], self.mine.id, time.time()
             )
             if holder:
                 return holder
@@ -131,8 +131,8 @@ class Locks:
         if self._here.claim() is None:
             return
         with self._here.alone():
-            found = self._here.claim()
-            if found and found.id == self.mine.id:
+            host_lock = self._here.claim()
+            if host_lock and host_lock.id == self.mine.id:
                 self._here.remove()
 
 
@@ -162,14 +162,14 @@ def difference(
 
     Both names are the same if the lock keeps its owner.
     """
-    held = claims.find_competing_claim(current_claims.values(), own_claim.id, now)
+    competitor = claims.find_competing_claim(current_claims.values(), own_claim.id, now)
     ours = (
         own_claim.owner
         if own_claim.id in current_claims and claims.seconds_left(current_claims[own_claim.id], now)
         else ""
     )
-    if held:
-        return {"before": held.owner, "after": held.owner}
+    if competitor:
+        return {"before": competitor.owner, "after": competitor.owner}
     return {"before": ours, "after": own_claim.owner if state == "present" else ""}
 
 

@@ -176,9 +176,9 @@ def _must_restart(current: Modules, module: Mapping[str, Any]) -> bool:
 
 def _url_matches(url: str, wanted_parts: Mapping[str, Any]) -> bool:
     parts = urlsplit(url)
-    found = {"port": parts.port, "scheme": parts.scheme, "path": parts.path}
+    actual = {"port": parts.port, "scheme": parts.scheme, "path": parts.path}
     return all(
-        str(found[part]) == str(wanted_parts[part]) for part in found if wanted_parts.get(part)
+        str(actual[part]) == str(wanted_parts[part]) for part in actual if wanted_parts.get(part)
     )
 
 
@@ -302,10 +302,10 @@ def _change_modules(
     """Turn each mgr module on or off, and keep its record. Return the failures."""
     failures: list[Failure] = []
     for name, entry in {entry["name"]: entry for entry in given["modules"]}.items():
-        own = {name: changes[name]} if name in changes else {}
-        recorded = own if given["record"] else {}
+        change = {name: changes[name]} if name in changes else {}
+        recorded = change if given["record"] else {}
         with alone(_subject(name), failures), _recording(client, recorded, [entry]):
-            apply(client, own, force=not current.available, patience=given["patience"])
+            apply(client, change, force=not current.available, patience=given["patience"])
     return failures
 
 

@@ -188,10 +188,11 @@ class MirroringSetup:
         """
         client, user = self._client, RBD_PEER_USER
         generation, key_type = (
-            self._parameters[f"peer_key_{one}"] for one in ("generation", "type")
+            self._parameters[f"peer_key_{field}"] for field in ("generation", "type")
         )
         needed = any(
-            _is_pool(one) and one["state"] == "present" for one in self._parameters["mirrored"]
+            _is_pool(entry) and entry["state"] == "present"
+            for entry in self._parameters["mirrored"]
         )
         if needed and mirror_tokens.lacks_pool_user(client):
             self._session.do(
@@ -234,11 +235,15 @@ class MirroringSetup:
         return there and (not namespace or namespace[0] in pool_removal.namespaces(pool))
 
     def _completed(self, entry: Entry) -> Entry:
-        tokens = {one["secret"]: one for one in self._parameters["tokens"]}
-        peers = [{"token": "", **one, **tokens.get(one["secret"], {})} for one in entry["peers"]]
+        tokens = {token["secret"]: token for token in self._parameters["tokens"]}
+        peers = [{"token": "", **peer, **tokens.get(peer["secret"], {})} for peer in entry["peers"]]
         remote = entry["remote_namespace"]
-        own = "".join(entry["name"].split("/")[2:])
-        return {**entry, "peers": peers, "remote_namespace": own if remote is None else remote}
+        local_namespace = "".join(entry["name"].split("/")[2:])
+        return {
+            **entry,
+            "peers": peers,
+            "remote_namespace": local_namespace if remote is None else remote,
+        }
 
     def _forget(self, name: str, record: mirror_records.MirrorRecord) -> None:
         """Delete our saved mirroring settings for one pool, namespace or filesystem.
@@ -273,8 +278,10 @@ def _turn(entry: Entry) -> tuple[bool, int]:
 
 
 def _subject(name: str) -> str:
-    kind, own, *namespace = name.split("/")
-    return f"mirroring of {''.join(f'namespace {one} of ' for one in namespace)}{kind} {own}"
+    kind, pool_or_fs, *namespace = name.split("/")
+    return (
+        f"mirroring of {''.join(f'namespace {part} of ' for part in namespace)}{kind} {pool_or_fs}"
+    )
 
 
 def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:
@@ -286,17 +293,17 @@ def _attempt(subject: str, action: Callable[[], None]) -> Iterator[Failure]:
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = sorted(module.params["mirrored"], key=_turn)
-    for name in (one["name"] for one in entries):
+    for name in (entry["name"] for entry in entries):
         if not name.startswith((f"{mirror_records.POOL}/", f"{mirror_records.FILESYSTEM}/")):
             module.fail_json(msg=f"the name {name} must begin with pool/ or filesystem/")
     if module.check_mode and cluster.lacks_connection_files():
-        return commands.result([f"turn on the mirroring of {one['name']}" for one in entries])
+        return commands.result([f"turn on the mirroring of {entry['name']}" for entry in entries])
     with cluster.connect(module.params) as client:
         session = mirror_steps.Session(client, check=module.check_mode)
         work = MirroringSetup(session, module.params)
         failures = list(_attempt(f"key of {RBD_PEER_USER}", work.keep_peer_key))
-        for one in entries:
-            failures += _attempt(_subject(one["name"]), partial(work.apply, one))
+        for entry in entries:
+            failures += _attempt(_subject(entry["name"]), partial(work.apply, entry))
     return commands.result_or_fail(module, session.done, failures)
 
 

@@ -133,7 +133,7 @@ def observe(client: CephClient) -> Members:
 
 def _addresses(mon: Mapping[str, Any]) -> frozenset[str]:
     vector = (mon.get("public_addrs") or {}).get("addrvec") or ()
-    return frozenset(f"{one['type']}:{one['addr']}" for one in vector)
+    return frozenset(f"{address['type']}:{address['addr']}" for address in vector)
 
 
 def parse_addresses(addrs: str) -> frozenset[str]:
@@ -141,7 +141,7 @@ def parse_addresses(addrs: str) -> frozenset[str]:
 
     The order of the addresses does not matter.
     """
-    return frozenset(":".join(found) for found in _ADDRESS.findall(addrs))
+    return frozenset(":".join(parts) for parts in _ADDRESS.findall(addrs))
 
 
 def difference(current: Members, mons: Sequence[Mapping[str, Any]]) -> Changes:
@@ -291,8 +291,8 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         "before": {"mons": current.all, **_format_addresses(current, addresses)},
         "after": {"mons": staying, **addresses},
     }
-    found = {"removed": removals, "readdressed": done, "outside": outside}
-    return {"changed": any(changes), **found, "diff": diff}
+    details = {"removed": removals, "readdressed": done, "outside": outside}
+    return {"changed": any(changes), **details, "diff": diff}
 
 
 def _format_addresses(current: Members, names: Mapping[str, str]) -> dict[str, str]:

@@ -69,19 +69,19 @@ from ..module_utils.shared.stored import MOVE_INTENT, MOVE_REQUEST
 _TRIES = 20
 
 
-def _wish(module: AnsibleModule) -> dict[str, Any]:
-    wish = {"wish": module.params["action"]}
+def _store_request(module: AnsibleModule) -> dict[str, Any]:
+    request = {"wish": module.params["action"]}
     with cluster.connect(module.params) as client:
         stored = intents.read_all(client)
-        if MOVE_INTENT not in stored or stored.get(MOVE_REQUEST) == wish:
+        if MOVE_INTENT not in stored or stored.get(MOVE_REQUEST) == request:
             return commands.result([])
         if not module.check_mode:
-            intents.put(client, MOVE_REQUEST, wish)
+            intents.put(client, MOVE_REQUEST, request)
     return commands.result([f"config-key set {intents.PREFIX}{MOVE_REQUEST}"])
 
 
 def _read(client: CephClient, *, check: bool) -> gentle_move.Move:
-    """PGs that peer, and a mgr that starts, need a moment to report."""
+    """Read the state of the move. Retry while PGs peer or a mgr starts."""
     for __ in range(_TRIES):
         try:
             return gentle_move.Move(client, check=check)
@@ -119,7 +119,9 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    cluster.run_and_exit(module, _move if module.params["action"] in actions[:2] else _wish)
+    cluster.run_and_exit(
+        module, _move if module.params["action"] in actions[:2] else _store_request
+    )
 
 
 if __name__ == "__main__":

@@ -115,16 +115,16 @@ _NO_ANSWER = (
 
 def _find_pool(client: CephClient) -> Mapping[str, Any] | None:
     listed = client.command("osd pool ls", detail="detail")
-    return next((one for one in listed if one["pool_name"] == POOL), None)
+    return next((pool for pool in listed if pool["pool_name"] == POOL), None)
 
 
 def _pool_commands(pool: Mapping[str, Any] | None, *, create: bool) -> list[commands.Command]:
-    own = {"pool": POOL, "yes_i_really_mean_it": True}
-    tag = commands.Command("osd pool application enable", {**own, "app": "nfs"})
+    on_pool = {"pool": POOL, "yes_i_really_mean_it": True}
+    tag = commands.Command("osd pool application enable", {**on_pool, "app": "nfs"})
     if pool is None and not create:
         raise CephError(errno.ENOENT, f"the pool {POOL} does not exist")
     if pool is None:
-        return [commands.Command("osd pool create", own), tag]
+        return [commands.Command("osd pool create", on_pool), tag]
     return [] if pool["application_metadata"] else [tag]
 
 
@@ -201,7 +201,7 @@ def _evict(client: CephClient, module: AnsibleModule) -> list[str]:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given, check = module.params, module.check_mode
     if check and cluster.lacks_connection_files():
-        return commands.result([f"prepare {one['name']}" for one in given["clusters"]])
+        return commands.result([f"prepare {nfs['name']}" for nfs in given["clusters"]])
     with cluster.connect(given) as client:
         try:
             task = _Task(client, check=check)

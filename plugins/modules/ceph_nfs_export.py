@@ -135,7 +135,9 @@ _EXPORT: dict[str, dict[str, Any]] = {
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["exports"]
     if module.check_mode and cluster.lacks_connection_files():
-        shown = (f"nfs export apply {one['cluster']} {one['pseudo_path']}" for one in wanted)
+        shown = (
+            f"nfs export apply {export['cluster']} {export['pseudo_path']}" for export in wanted
+        )
         return commands.result(list(shown))
     done: list[str] = []
     failures: list[Failure] = []

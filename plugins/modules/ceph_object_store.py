@@ -222,8 +222,8 @@ def _keep_external(module: AnsibleModule, client: CephClient, done: list[str]) -
 
 
 def _creation_commands(store: Mapping[str, Any]) -> Iterator[str]:
-    found = object_stores.Found()
-    yield from (_format_command(store, words) for words in object_stores.commands(store, found))
+    nothing = object_stores.Found()
+    yield from (_format_command(store, words) for words in object_stores.commands(store, nothing))
 
 
 def _ensure_store(
@@ -253,10 +253,10 @@ def _ensure_store(
             records = Records(client, existing_pools.get(RGW_ROOT_POOL, 0), check)
             store_layouts.ensure(admin, records, store, existing_pools)
             return
-        found = object_stores.observe(name)
-        for words in object_stores.commands(store, found):
+        existing = object_stores.observe(name)
+        for words in object_stores.commands(store, existing):
             restores = words == object_stores.RESTORE_GROUP
-            admin.change(*words, document=found.committed if restores else None)
+            admin.change(*words, document=existing.committed if restores else None)
     except ANY_ERROR as error:
         yield Failure(f"object store {name}", error)
 
@@ -272,17 +272,21 @@ def _remove_store(
     name = store["name"]
     try:
         rules = client.command("osd crush rule dump")
-        there = {one["name"]: one for one in pools.pools(client.command("osd dump"), rules, {})}
-        found = object_store_removal.observe(name, there)
-        if left := object_store_removal.describe_buckets(name, there, found, store["shared_pool"]):
+        existing_pools = {
+            pool["name"]: pool for pool in pools.pools(client.command("osd dump"), rules, {})
+        }
+        existing = object_store_removal.observe(name, existing_pools)
+        if left := object_store_removal.describe_buckets(
+            name, existing_pools, existing, store["shared_pool"]
+        ):
             yield Failure(f"object store {name}", NotEmptyError(f"buckets: [{left}]"))
             return
-        for words in object_store_removal.realm_commands(name, found):
+        for words in object_store_removal.realm_commands(name, existing):
             if not check:
                 object_stores.run_admin(name, words)
             command_log.append(_format_command(store, words))
-        last = object_store_removal.is_last_store(name, found)
-        for command in object_store_removal.pool_commands(store, there, last=last):
+        last = object_store_removal.is_last_store(name, existing)
+        for command in object_store_removal.pool_commands(store, existing_pools, last=last):
             if not check:
                 client.command(command.prefix, **command.arguments)
             command_log.append(command.shown)

@@ -257,9 +257,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["users"]
     if module.check_mode and cluster.lacks_connection_files():
         new = (
-            _format_command(one, words)
-            for one in wanted
-            for words in object_users.commands(one, None)
+            _format_command(user, words)
+            for user in wanted
+            for words in object_users.commands(user, None)
         )
         return commands.result(list(new))
     done: list[str] = []
@@ -310,10 +310,10 @@ def _keep_account(
         yield from () if check or absent else [Failure(subject, "there is no such object store")]
         return
     record = made_objects.OwnerMark(client, accounts.KIND, key, there, check=check)
-    leaving = [one["name"] for one in module.params["removed"] if check]
+    leaving = [user["name"] for user in module.params["removed"] if check]
     try:
-        due = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
-        _run(account, due, command_log, check=check)
+        pending = accounts.removal(account, leaving) if absent else accounts.plan(account, record)
+        _run(account, pending, command_log, check=check)
         if absent and not check:
             made_objects.delete_record(client, accounts.KIND, key)
         elif account.get("record"):
@@ -341,25 +341,25 @@ def _ensure_user(
     if there is None and not check:
         yield Failure(f"user {name} of object store {store}", f"there is no object store {store}")
         return
-    found = None if there is None else _read_user(user)
-    if found and user["account_id"] not in {"", found.get("account_id")}:
+    existing = None if there is None else _read_user(user)
+    if existing and user["account_id"] not in {"", existing.get("account_id")}:
         raise made_objects.ForeignError(
             "it exists outside this account. A move into an account cannot be undone, so do it "
             "with radosgw-admin, or choose another name"
         )
     record = made_objects.OwnerMark(client, KIND, f"{store}/{name}", there or 0, check=check)
     if user["record"]:
-        _claim(client, record, user, found, check=check)
-    due = list(object_users.commands(user, found))
-    if user["record"] and found:
-        due += () if record.taken or user["keys"] else object_users.key_commands(name, found)
-        if due:  # if one of them fails, the earlier manifest must not look applied
+        _claim(client, record, user, existing, check=check)
+    pending = list(object_users.commands(user, existing))
+    if user["record"] and existing:
+        pending += () if record.taken or user["keys"] else object_users.key_commands(name, existing)
+        if pending:  # if one of them fails, the earlier manifest must not look applied
             record.write(UNFINISHED)
     elif user["proof"]:  # only now is it sure that nobody else has made this user
-        _run(user, [due.pop(0)], command_log, check=check)
+        _run(user, [pending.pop(0)], command_log, check=check)
         record.write(UNFINISHED)
-    _run(user, due, command_log, check=check)
-    if _lacks_keys(user, found):
+    _run(user, pending, command_log, check=check)
+    if _lacks_keys(user, existing):
         if not check:
             user_commands.set_keys(user, user["keys"])
         command_log.append(_format_command(user, ("metadata", "put", f"user:{name}")))
@@ -393,7 +393,7 @@ def _claim(
 
 
 def _note_sync(client: CephClient, entry: Mapping[str, Any], *, check: bool) -> None:
-    """Keep the next looks from taking a user for lost who is still on the way to this zone."""
+    """Store that a user is still syncing to this zone, so that later runs do not call it lost."""
     if not check and user_commands.goes_to_master(entry):
         now = str(int(time.time()))
         made_objects.write_record(client, object_users.SENT_TO_MASTER, entry["store"], now)
@@ -414,9 +414,9 @@ def _remove_user(
     """
     name, store = user["name"], user["store"]
     try:
-        if object_stores.meta_pool(user) in pools and (found := _read_user(user)) is not None:
+        if object_stores.meta_pool(user) in pools and (existing := _read_user(user)) is not None:
             # In an account, the buckets belong to the account and not to the user.
-            if not found.get("account_id") and (buckets := _buckets(user)):
+            if not existing.get("account_id") and (buckets := _buckets(user)):
                 left = f"buckets: {pool_removal.abbreviate_names(buckets)}"
                 yield Failure(f"user {name} of object store {store}", NotEmptyError(left))
                 return
@@ -433,7 +433,7 @@ def _buckets(user: Mapping[str, Any]) -> list[str]:
     asked = ("bucket", "list", f"--max-entries={pool_removal.NAMED + 1}", f"--uid={user['name']}")
     answer = user_commands.query(user, asked)
     listed = answer.get("buckets", answer) if isinstance(answer, dict) else answer
-    return [str(one) for one in listed]
+    return [str(bucket) for bucket in listed]
 
 
 def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
@@ -443,20 +443,24 @@ def _read_user(user: Mapping[str, Any]) -> Mapping[str, Any] | None:
     `object_users`.
     """
     try:
-        found: Mapping[str, Any] = user_commands.query(
+        info: Mapping[str, Any] = user_commands.query(
             user, ("user", "info", f"--uid={user['name']}")
         )
     except HostError as error:
         if object_users.UNKNOWN in str(error):
             return None
         raise
-    return found
+    return info
 
 
 def _run(
-    user: Mapping[str, Any], due: Iterable[Sequence[str]], command_log: list[str], *, check: bool
+    user: Mapping[str, Any],
+    pending: Iterable[Sequence[str]],
+    command_log: list[str],
+    *,
+    check: bool,
 ) -> None:
-    for words in due:
+    for words in pending:
         if not check:
             user_commands.run(user, words)
         command_log.append(_format_command(user, words))

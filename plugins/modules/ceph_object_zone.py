@@ -254,14 +254,14 @@ class _Task:
         self.missing: list[str] = []
 
     def create(self) -> None:
-        for one in self._given["realms"]:
-            with self._attempt(one["name"]) as admin:
-                realms.ensure_realm(admin, self._records, one, self._keys(one))
-        for one in self._given["zonegroups"]:
-            with self._attempt(one["realm"], one["name"]) as admin:
-                realms.ensure_group(admin, self._records, one)
-        for one in self._given["zones"]:
-            self._create_zone(one)
+        for realm in self._given["realms"]:
+            with self._attempt(realm["name"]) as admin:
+                realms.ensure_realm(admin, self._records, realm, self._keys(realm))
+        for realm in self._given["zonegroups"]:
+            with self._attempt(realm["realm"], realm["name"]) as admin:
+                realms.ensure_group(admin, self._records, realm)
+        for realm in self._given["zones"]:
+            self._create_zone(realm)
 
     def _create_zone(self, zone: Entry) -> None:
         before, joined = len(self.failures), False
@@ -279,13 +279,13 @@ class _Task:
 
     def remove(self) -> None:
         entries = sorted(
-            self._given["removed"], key=lambda one: (not one["zone"], not one["zonegroup"])
+            self._given["removed"], key=lambda entry: (not entry["zone"], not entry["zonegroup"])
         )
         gone: list[str] = []
-        for one in entries:
-            with self._attempt(one["realm"], one["zonegroup"], one["zone"]) as admin:
+        for removed in entries:
+            with self._attempt(removed["realm"], removed["zonegroup"], removed["zone"]) as admin:
                 if admin.zone:
-                    removal.remove_zone(admin, self._records, one)
+                    removal.remove_zone(admin, self._records, removed)
                     gone.append(admin.zone)
                 elif admin.zonegroup:
                     removal.remove_group(admin, self._records, gone)
@@ -303,8 +303,10 @@ class _Task:
     def _keys(self, entry: Entry) -> Keys | None:
         if not entry["keys_from"]:
             return None
-        found = self._given["secrets"].get(entry["keys_from"]) or {}
-        access, secret = (str(found.get(key) or "").strip() for key in ("access-key", "secret-key"))
+        secret_data = self._given["secrets"].get(entry["keys_from"]) or {}
+        access, secret = (
+            str(secret_data.get(key) or "").strip() for key in ("access-key", "secret-key")
+        )
         if not access or not secret:
             raise HostError(f"the Secret {entry['keys_from']} lacks access-key or secret-key")
         return Keys(access, secret)
@@ -315,7 +317,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     if module.check_mode and cluster.lacks_connection_files():
         return _without_root(module)
     with cluster.connect(given) as client:
-        pools = {str(one["pool_name"]): one["pool"] for one in client.command("osd dump")["pools"]}
+        pools = {
+            str(pool["pool_name"]): pool["pool"] for pool in client.command("osd dump")["pools"]
+        }
         root = pools.get(RGW_ROOT_POOL)
         if root is None:
             return _without_root(module)
@@ -332,9 +336,11 @@ def _without_root(module: AnsibleModule) -> dict[str, Any]:
     because it would create the pool with its own settings.
     """
     nouns = ("realm", "zonegroup", "zone")
-    new = [f"{one['name']}: {noun} create" for noun in nouns for one in module.params[f"{noun}s"]]
+    new = [
+        f"{entry['name']}: {noun} create" for noun in nouns for entry in module.params[f"{noun}s"]
+    ]
     if new and not module.check_mode:
-        missing = [one["name"] for one in module.params["zones"]]
+        missing = [zone["name"] for zone in module.params["zones"]]
         failure = Failure(f"pool {RGW_ROOT_POOL}", "it is not there")
         return commands.result_or_fail(module, [], [failure], missing=missing)
     return commands.result(new)

@@ -57,7 +57,7 @@ _SECONDS = 120.0
 
 
 def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
-    """A record for each host, because the mons limit the size of a value."""
+    """Write the snapshot as one entry for each host, because the mons limit a value's size."""
     for name in sorted(snapshot, key=lambda name: name == "cluster"):
         config_keys.put(client, f"{_PREFIX}{name}", snapshot[name])
     kept = {*snapshot, *(f"host/{name}" for name in snapshot.get("cluster", {}).get("hosts", ()))}
@@ -68,20 +68,24 @@ def _store(client: CephClient, snapshot: Mapping[str, Any]) -> None:
 
 def _is_backend(client: CephClient) -> bool:
     return any(
-        (one["name"], one["value"]) == (_OPTION, ORCH_MODULE)
-        for one in client.command("config dump")
+        (option["name"], option["value"]) == (_OPTION, ORCH_MODULE)
+        for option in client.command("config dump")
     )
 
 
 def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
-    """The mgrs find the module when they restart, and the option allows only Ceph's own names."""
+    """Enable the mgr module as the backend of `ceph orch`, and wait until it answers.
+
+    Both commands need `force`: the mgrs find the module only when they restart, and the option
+    allows only Ceph's own names.
+    """
     try:
         client.command("mgr module enable", module=ORCH_MODULE, force=True)
     except CephError:  # until Ceph 16, the flag is a word
         client.command("mgr module enable", module=ORCH_MODULE, force="--force")
     client.command("config set", who="mgr", name=_OPTION, value=ORCH_MODULE, force=True)
 
-    def look() -> readiness.Look:
+    def probe() -> readiness.Look:
         try:
             with cluster.connect(given) as fresh:
                 fresh.command("orch status", target="mgr")
@@ -89,8 +93,9 @@ def _enable(client: CephClient, given: Mapping[str, Any]) -> None:
             return readiness.Look([error.message], {})
         return readiness.Look([], {})
 
-    for why in readiness.wait_until_ready(look, _SECONDS)[0].missing:
+    if missing := readiness.wait_until_ready(probe, _SECONDS)[0].missing:
         _disable(client)
+        why = missing[0]
         raise CephError(errno.EIO, f"{ORCH_MODULE} does not answer, and is off again: {why}")
 
 

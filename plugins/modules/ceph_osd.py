@@ -232,18 +232,20 @@ def difference(
     prepare: dict[str, Mapping[str, Any]] = {}
     refused = []
     for entry in wanted:
-        look = inspections[entry["path"]]
-        there = len(prepare_orders.osds_on_device(on_volumes, look.device, fsid))
-        if osd_prepare.is_finished_cluster_osd(look.label, fsid) or there >= (
+        inspection = inspections[entry["path"]]
+        there = len(prepare_orders.osds_on_device(on_volumes, inspection.device, fsid))
+        if osd_prepare.is_finished_cluster_osd(inspection.label, fsid) or there >= (
             entry.get("osds_per_device") or 1
         ):
             continue
-        reason = "" if there else blank.refusal_reason(look, allow_loop=allow_loop)
-        reason = reason or ceph_volume_commands.refusal_reason(entry, look.type, look.size)
-        if reason and not osd_prepare.is_unfinished(look):
+        reason = "" if there else blank.refusal_reason(inspection, allow_loop=allow_loop)
+        reason = reason or ceph_volume_commands.refusal_reason(
+            entry, inspection.type, inspection.size
+        )
+        if reason and not osd_prepare.is_unfinished(inspection):
             refused.append((entry["path"], reason))
         else:
-            prepare.setdefault(look.device, entry)
+            prepare.setdefault(inspection.device, entry)
     return Plan(tuple(prepare.values()), tuple(refused))
 
 
@@ -253,7 +255,10 @@ def _lvm_osds(inspections: Mapping[str, blank.Look]) -> list[lvm_list.LvmOsd]:
     ceph-volume is slow, so it runs only if one of the task's devices has logical volumes.
     """
     marks = {"LVM2_member", "crypto_LUKS"}
-    if any(marks & set(look.signatures) or look.type == "lvm" for look in inspections.values()):
+    if any(
+        marks & set(inspection.signatures) or inspection.type == "lvm"
+        for inspection in inspections.values()
+    ):
         return prepare_orders.list_lvm_osds()
     return []
 
@@ -304,7 +309,9 @@ def _prepare_devices(
 def _result(fsid: str, plan: Plan, attempts: Sequence[osd_prepare.Attempt]) -> dict[str, Any]:
     paths = [str(entry["path"]) for entry in plan.prepare]
     failed = [(attempt.path, attempt.reason) for attempt in attempts if attempt.reason]
-    unfinished = [one.result() for one in prepare_records.all_records() if one.fsid == fsid]
+    unfinished = [
+        record.result() for record in prepare_records.all_records() if record.fsid == fsid
+    ]
     return {
         "blank": paths,
         "refused": [{"path": path, "reason": why} for path, why in (*plan.refused, *failed)],

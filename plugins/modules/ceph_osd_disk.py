@@ -123,7 +123,7 @@ def owner_of(fsid: str) -> sanitize.Owner:
     - the OSD uuid from an interrupted OSD preparation, because such a label may have no fsid yet
     """
     records = [record for record in prepare_records.all_records() if record.fsid == fsid]
-    return sanitize.Owner(fsid, frozenset(uuid for one in records for uuid in one.uuids()))
+    return sanitize.Owner(fsid, frozenset(uuid for record in records for uuid in record.uuids()))
 
 
 def decide_lvm_removals(
@@ -135,16 +135,16 @@ def decide_lvm_removals(
     removed.
     """
     by_uuid = {osd.uuid: osd for osd in lvm_osds}
-    found = []
+    outcomes = []
     for uuid in dict.fromkeys(uuids):
         osd = by_uuid.get(uuid)
         if osd is None:
-            found.append(Done(uuid))
+            outcomes.append(Done(uuid))
         elif not fsid or osd.fsid != fsid:
-            found.append(Done(uuid, reason=f"it is of the cluster {osd.fsid or 'of no name'}"))
+            outcomes.append(Done(uuid, reason=f"it is of the cluster {osd.fsid or 'of no name'}"))
         else:
-            found.append(Done(uuid, changed=True))
-    return found
+            outcomes.append(Done(uuid, changed=True))
+    return outcomes
 
 
 def apply(
@@ -218,23 +218,25 @@ def _raise_if_running(osd: lvm_list.LvmOsd) -> None:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     given: SanitizeArguments = module.params
     owner = owner_of(given["fsid"])
-    verdicts = observe(owner, given["devices"])
+    decisions = observe(owner, given["devices"])
     known = _list_lvm_osds(module) if given["osds"] else []
     volumes = decide_lvm_removals(given["osds"], given["fsid"], known)
-    ready = {one.path for one in volumes if one.changed}
+    ready = {volume.path for volume in volumes if volume.changed}
     refusals = {osd: _partition_refusals(osd) for osd in known if osd.uuid in ready}
     if module.check_mode:
-        done = [Done(one.path, one.clear, one.refusal) for one in verdicts] + volumes
+        done = [Done(disk.path, disk.clear, disk.refusal) for disk in decisions] + volumes
     else:
         way = sanitize.Way(given["method"], given["data_source"], given["iteration"])
-        done = apply(verdicts, owner, way) + [one for one in volumes if not one.changed]
+        done = apply(decisions, owner, way) + [volume for volume in volumes if not volume.changed]
         done += [_zap_lvm_osd(osd, way, kept) for osd, kept in refusals.items()]
-        _rescan_devices([one.device for one in verdicts if one.clear])
+        _rescan_devices([disk.device for disk in decisions if disk.clear])
     done += [Done(path, reason=why) for kept in refusals.values() for path, why in kept.items()]
     return {
-        "changed": any(one.changed for one in done),
-        "cleared": [one.path for one in done if one.changed],
-        "refused": [{"path": one.path, "reason": one.reason} for one in done if one.reason],
+        "changed": any(outcome.changed for outcome in done),
+        "cleared": [outcome.path for outcome in done if outcome.changed],
+        "refused": [
+            {"path": outcome.path, "reason": outcome.reason} for outcome in done if outcome.reason
+        ],
     }
 
 

@@ -70,7 +70,7 @@ class Changes(NamedTuple):
 def observe(client: CephClient) -> set[str]:
     """Return the names of the CRUSH buckets that have the flag noout."""
     flags: Mapping[str, Any] = client.command("osd dump").get("crush_node_flags") or {}
-    return {name for name, held in flags.items() if _FLAG in held}
+    return {name for name, bucket_flags in flags.items() if _FLAG in bucket_flags}
 
 
 def difference(current: set[str], present: Sequence[str], absent: Sequence[str]) -> Changes:

@@ -76,7 +76,7 @@ def observe(client: CephClient, osds: Sequence[int]) -> dict[str, Any]:
 
 def _boot_epochs(client: CephClient, osds: Sequence[int]) -> Mapping[str, int]:
     dump = client.command("osd dump")["osds"]
-    return {str(one["osd"]): int(one["up_from"]) for one in dump if one["osd"] in osds}
+    return {str(osd["osd"]): int(osd["up_from"]) for osd in dump if osd["osd"] in osds}
 
 
 def _check_ok_to_stop(module: AnsibleModule) -> dict[str, Any]:

@@ -187,7 +187,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     return {
         "changed": bool(changes.weights or changes.affinities),
         "weights": {str(osd_id): weight for osd_id, weight in changes.weights.items()},
-        "affinities": {str(osd_id): one for osd_id, one in changes.affinities.items()},
+        "affinities": {str(osd_id): affinity for osd_id, affinity in changes.affinities.items()},
         "diff": {
             "before": {"primary_affinity": before, "weight": weights},
             "after": {"primary_affinity": after, "weight": new},

@@ -93,33 +93,33 @@ def volumes_to_wipe(volumes: Mapping[str, Sequence[str]], given: WipeArguments) 
     ]
 
 
-def devices_to_wipe(found: Sequence[devices.Device], given: WipeArguments) -> list[str]:
+def devices_to_wipe(disks: Sequence[devices.Device], given: WipeArguments) -> list[str]:
     """Return the paths of the devices whose BlueStore label has the OSD's uuid.
 
     If `given["data"]` is false, return only the DB and WAL devices. The label tells them apart
     from the data device: only the data device's label contains an OSD id.
     """
     return [
-        one.path
-        for one in found
-        if one.osd and one.osd["uuid"] == given["uuid"] and not one.holders
-        if given["data"] or one.osd["id"] < 0
+        disk.path
+        for disk in disks
+        if disk.osd and disk.osd["uuid"] == given["uuid"] and not disk.holders
+        if given["data"] or disk.osd["id"] < 0
     ]
 
 
 def encrypted_partitions(
-    found: Sequence[devices.Device], links: set[str], uuid: str
+    disks: Sequence[devices.Device], links: set[str], uuid: str
 ) -> dict[str, list[str]]:
     """Map each encrypted partition with the OSD's DB or WAL to its open dm-crypt devices.
 
     A closed one must also be among `links`: its header does not tell a database from data.
     """
     return {
-        device.path: [child.path for child in osd_partitions.opened(device, found)]
-        for device in found
+        device.path: [child.path for child in osd_partitions.opened(device, disks)]
+        for device in disks
         if device.is_partition and device.filesystem == osd_partitions.LUKS
-        if osd_partitions.opened(device, found) or links & set(device.links)
-        if osd_partitions.is_proven(device, found, uuid)
+        if osd_partitions.opened(device, disks) or links & set(device.links)
+        if osd_partitions.is_proven(device, disks, uuid)
     }
 
 
@@ -158,20 +158,20 @@ def _zap_volume(path: str) -> None:
 
 def _wipe(given: WipeArguments, *, check: bool) -> tuple[list[str], dict[str, str]]:
     """Return the wiped devices, and the reason for each partition that is left alone."""
-    found = devices.collect(_LIST_SECONDS)
-    tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(found) else {}
+    all_devices = devices.collect(_LIST_SECONDS)
+    tags = prepare_volumes.read_volume_tags() if lvm_list.may_hold_osds(all_devices) else {}
     volumes = volumes_to_wipe(tags, given)
     links = _partition_links(tags, given["uuid"])
-    partitions = encrypted_partitions(found, links, given["uuid"])
-    refusals = osd_partitions.refusals(links, found, given["uuid"])
+    partitions = encrypted_partitions(all_devices, links, given["uuid"])
+    refusals = osd_partitions.refusals(links, all_devices, given["uuid"])
     zapped = [*partitions, *volumes]
     if check:
-        return zapped or devices_to_wipe(found, given), refusals
+        return zapped or devices_to_wipe(all_devices, given), refusals
     for path, opened in partitions.items():  # first, because only the volumes' tags name them
         _zap_partition(path, opened)
     for path in volumes:
         _zap_volume(path)
-    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else found, given)
+    disks = devices_to_wipe(devices.collect(_LIST_SECONDS) if zapped else all_devices, given)
     owner = sanitize.Owner(given["fsid"], frozenset([given["uuid"]]), only=given["uuid"])
     for path in disks:
         sanitize.clear(path, owner, sanitize.Way())

@@ -214,8 +214,8 @@ _POOL: dict[str, dict[str, Any]] = {
 def observe(client: CephClient) -> tuple[dict[str, Mapping[str, Any]], set[str]]:
     """Return the pools by name, and the names of the CRUSH rules."""
     rules = client.command("osd crush rule dump")
-    found = pools.pools(client.command("osd dump"), rules, {})
-    return {pool["name"]: pool for pool in found}, {rule["rule_name"] for rule in rules}
+    existing = pools.pools(client.command("osd dump"), rules, {})
+    return {pool["name"]: pool for pool in existing}, {rule["rule_name"] for rule in rules}
 
 
 def send_batch(
@@ -224,7 +224,7 @@ def send_batch(
     """Send one Ceph command per pool, all at the same time. Return the errors by pool."""
     new = [pool for pool, command in command_by_pool.items() if command.prefix == pool_setup.INIT]
     others = {pool: command for pool, command in command_by_pool.items() if pool not in new}
-    answers = client.together([(one.prefix, one.arguments) for one in others.values()])
+    answers = client.together([(command.prefix, command.arguments) for command in others.values()])
     pairs = (*zip(others, answers), *zip(new, _init_rbd_pools(new)))
     return {pool: answer for pool, answer in pairs if isinstance(answer, Exception)}
 
@@ -251,36 +251,38 @@ def _init_rbd_pool(pool: str) -> Exception | None:
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted = module.params["pools"]
     if module.check_mode and cluster.lacks_connection_files():
-        new = (one for pool in wanted for one in pool_setup.commands(pool, None, ()))
-        return commands.result([one.shown for one in new])
+        new = (command for pool in wanted for command in pool_setup.commands(pool, None, ()))
+        return commands.result([command.shown for command in new])
     done: list[str] = []
     with cluster.connect(module.params) as client:
-        found, rules = observe(client)
+        existing, rules = observe(client)
         owned = any(pool["owner"] for pool in wanted)
         begun = client.command("config-key dump", key=made_objects.NEW_POOL) if owned else ()
-        due: dict[str, list[commands.Command]] = {}
+        pending: dict[str, list[commands.Command]] = {}
         failures: list[Failure] = []
         for pool in wanted:
             name = pool["name"]
             with alone(f"pool {name}", failures):
-                due[name] = list(pool_setup.commands(pool, found.get(name), rules, begun))
-        wanted = [pool for pool in wanted if pool["name"] in due]
+                pending[name] = list(pool_setup.commands(pool, existing.get(name), rules, begun))
+        wanted = [pool for pool in wanted if pool["name"] in pending]
         recorded = bool(wanted) and module.params["record"] and not module.check_mode
         if recorded:
-            _record_earlier_values(client, wanted, found)
-        steps = {name: {command.shown for command in due[name]} for name in due}
-        failures += _add_crush_rules(client, due, done, check=module.check_mode)
+            _record_earlier_values(client, wanted, existing)
+        steps = {name: {command.shown for command in pending[name]} for name in pending}
+        failures += _add_crush_rules(client, pending, done, check=module.check_mode)
         failures += _set_roots(client, module.params["rule_roots"], done, check=module.check_mode)
-        failures += _send_commands(client, due, done, check=module.check_mode)
+        failures += _send_commands(client, pending, done, check=module.check_mode)
         if recorded:
             sent = set(done)
             failures += _record_pools(
                 client, [pool for pool in wanted if steps[pool["name"]] <= sent]
             )
         if not module.check_mode:
-            failures += _start_emptying_pools(client, set(module.params["emptied"]) & found.keys())
+            failures += _start_emptying_pools(
+                client, set(module.params["emptied"]) & existing.keys()
+            )
         failures += _remove_pools(
-            client, module.params["removed"], found, done, check=module.check_mode
+            client, module.params["removed"], existing, done, check=module.check_mode
         )
         stay = {failure.object for failure in failures}
         gone = [name for name in module.params["removed"] if f"pool {name}" not in stay]
@@ -324,15 +326,15 @@ def _add_crush_rules(
     If a rule cannot be added, yield the error and drop all commands of its pool. The pool is
     then not created.
     """
-    for pool, found in pending_commands.items():
-        rules = [one for one in found if one.prefix == pool_setup.TEXT_RULE]
+    for pool, of_pool in pending_commands.items():
+        rules = [command for command in of_pool if command.prefix == pool_setup.TEXT_RULE]
         try:
             for rule in rules:
                 program.require([crush_text.PROGRAM])
                 if not check:
                     crush_text.add_rule(client, **rule.arguments)
                 command_log.append(rule.shown)
-            pending_commands[pool] = [one for one in found if one not in rules]
+            pending_commands[pool] = [command for command in of_pool if command not in rules]
         except ANY_ERROR as error:
             pending_commands[pool] = []
             yield Failure(f"pool {pool}", error)
@@ -384,8 +386,8 @@ def _remove_pools(
         if left:
             yield Failure(f"pool {name}", NotEmptyError(left))
         else:
-            due = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
-            yield from _send_commands(client, due, command_log, check=check)
+            pending = {name: list(pool_removal.commands(name, existing_pools.get(name), used))}
+            yield from _send_commands(client, pending, command_log, check=check)
 
 
 def _set_rbd_statistics(
@@ -397,12 +399,12 @@ def _set_rbd_statistics(
     check: bool,
 ) -> Iterator[Failure]:
     """Enable or disable RBD statistics as each pool requests. Disable them for deleted pools."""
-    told = {one["name"]: one["statistics"] for one in pools}
-    wanted = {name: on for name, on in told.items() if on is not None}
+    requested = {pool["name"]: pool["statistics"] for pool in pools}
+    wanted = {name: on for name, on in requested.items() if on is not None}
     wanted.update(dict.fromkeys(deleted_pools, False))
     if wanted:
-        due = list(pool_statistics.commands(pool_statistics.read_option(client), wanted))
-        yield from _send_commands(client, {", ".join(wanted): due}, command_log, check=check)
+        pending = list(pool_statistics.commands(pool_statistics.read_option(client), wanted))
+        yield from _send_commands(client, {", ".join(wanted): pending}, command_log, check=check)
 
 
 def _rbd_contents(pool: Mapping[str, Any]) -> str:
@@ -431,9 +433,9 @@ def _send_commands(
     failed: set[str] = set()
     for number in range(max(map(len, pending_commands.values()), default=0)):
         wave = {
-            pool: found[number]
-            for pool, found in pending_commands.items()
-            if number < len(found) and pool not in failed
+            pool: of_pool[number]
+            for pool, of_pool in pending_commands.items()
+            if number < len(of_pool) and pool not in failed
         }
         try:
             errors = {} if check else send_batch(client, wave)

@@ -156,19 +156,24 @@ def _format_command(verb: str, pool: str, name: str) -> str:
 
 def _namespace_names(pool: str) -> set[str]:
     words = ["rbd", "namespace", "ls", *pool_removal.place_options(pool), "--format", "json"]
-    return {str(one["name"]) for one in json.loads(program.run(words, _SECONDS) or "[]")}
+    return {str(entry["name"]) for entry in json.loads(program.run(words, _SECONDS) or "[]")}
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, removed = module.params["namespaces"], module.params["removed"]
     if module.check_mode and cluster.lacks_connection_files():
         return commands.result(
-            [_format_command("create", one["pool"], one["name"]) for one in wanted]
+            [
+                _format_command("create", namespace["pool"], namespace["name"])
+                for namespace in wanted
+            ]
         )
     with cluster.connect(module.params) as client:
-        pools = {one["pool_name"]: one["pool"] for one in client.command("osd dump")["pools"]}
+        pools = {pool["pool_name"]: pool["pool"] for pool in client.command("osd dump")["pools"]}
         work = Namespaces(client, pools, check=module.check_mode)
-        forced = [one for one in removed if one["emptied"] and not module.check_mode]
+        forced = [
+            namespace for namespace in removed if namespace["emptied"] and not module.check_mode
+        ]
         failures = [
             *_apply_to_each(work.keep, wanted),
             *_apply_to_each(work.empty, forced),
@@ -178,11 +183,11 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
 
 
 def _apply_to_each(action: Any, namespaces: list[dict[str, str]]) -> Iterator[Failure]:  # noqa: ANN401 - a method
-    for one in namespaces:
+    for namespace in namespaces:
         try:
-            action(one["pool"], one["name"])
+            action(namespace["pool"], namespace["name"])
         except ANY_ERROR as error:  # noqa: PERF203 - the others go on
-            yield Failure(f"namespace {one['name']} of pool {one['pool']}", error)
+            yield Failure(f"namespace {namespace['name']} of pool {namespace['pool']}", error)
 
 
 def main() -> None:

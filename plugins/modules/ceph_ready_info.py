@@ -152,26 +152,26 @@ _PEERING_SECONDS = 60.0
 
 def observe(client: CephClient, parameters: Mapping[str, Any]) -> Look:
     """Check whether the task's mons, mgrs and OSDs are ready. Skip unneeded queries."""
-    looks = [readiness.check_mons(client.command("mon dump"), parameters["mons"])]
+    probes = [readiness.check_mons(client.command("mon dump"), parameters["mons"])]
     if parameters["mgrs"]:
-        looks.append(readiness.check_mgrs(client.command("mgr dump"), parameters["mgrs"]))
-    found: dict[str, Any] = {"osds": [], "unknown_osds": []}
+        probes.append(readiness.check_mgrs(client.command("mgr dump"), parameters["mgrs"]))
+    details: dict[str, Any] = {"osds": [], "unknown_osds": []}
     if parameters["osds"]:
-        looks.append(readiness.check_osds(client.command("osd dump"), parameters["osds"]))
-    for look in looks:
-        found.update(look.found)
-    return Look([name for look in looks for name in look.missing], found)
+        probes.append(readiness.check_osds(client.command("osd dump"), parameters["osds"]))
+    for probe in probes:
+        details.update(probe.found)
+    return Look([name for probe in probes for name in probe.missing], details)
 
 
 def _local_quorum_check(parameters: Mapping[str, Any]) -> Callable[[], Look]:
     hastener = readiness.Hastener()
 
-    def look() -> Look:
+    def probe() -> Look:
         if parameters["first_quorum"]:
             hastener.look()
         return readiness.check_local_quorum(parameters["mons"], parameters["fsid"])
 
-    return look
+    return probe
 
 
 @contextlib.contextmanager
@@ -199,31 +199,31 @@ def _connect_with_retries(parameters: Mapping[str, Any], seconds: float) -> Iter
 def _wait(parameters: Mapping[str, Any], seconds: float) -> tuple[Look, float]:
     waited = 0.0
     if parameters["mons"] and mon_store.local_ids():
-        look, waited = readiness.wait_until_ready(_local_quorum_check(parameters), seconds)
-        if look.missing:
-            return look, waited
+        probe, waited = readiness.wait_until_ready(_local_quorum_check(parameters), seconds)
+        if probe.missing:
+            return probe, waited
     start = time.monotonic()
     with _connect_with_retries(parameters, seconds) as client:
         waited += time.monotonic() - start
         left = max(0.0, seconds - waited)
         read = partial(read_until, time.monotonic() + left, client)
-        look, longer = readiness.wait_until_ready(
+        probe, longer = readiness.wait_until_ready(
             lambda: read(lambda: observe(client, parameters)), left
         )
-        look.found["fsid"] = read(lambda: cluster.fsid_of(client))
-        classes = read(lambda: readiness.device_classes(client)) if look.found["osds"] else {}
+        probe.found["fsid"] = read(lambda: cluster.fsid_of(client))
+        classes = read(lambda: readiness.device_classes(client)) if probe.found["osds"] else {}
         restarted = [osd["id"] for osd in parameters["osds"] if osd["booted_after"] >= 0]
-        if restarted and not look.missing and left > longer:
+        if restarted and not probe.missing and left > longer:
             longer += _wait_for_peering(client, restarted, min(left - longer, _PEERING_SECONDS))
-        is_ready = seconds and not look.missing
-        look.found["ready"] = _ready(client, parameters, look) if is_ready else {}
-    for osd in look.found["osds"]:
+        is_ready = seconds and not probe.missing
+        probe.found["ready"] = _ready(client, parameters, probe) if is_ready else {}
+    for osd in probe.found["osds"]:
         osd["device_class"] = classes.get(osd["id"], "")
-    return look, waited + longer
+    return probe, waited + longer
 
 
-def _ready(client: CephClient, parameters: Mapping[str, Any], look: Look) -> dict[str, str]:
-    known = {osd["id"] for osd in look.found["osds"]}
+def _ready(client: CephClient, parameters: Mapping[str, Any], probe: Look) -> dict[str, str]:
+    known = {osd["id"] for osd in probe.found["osds"]}
     osds = {f"osd.{osd['id']}": osd["path"] for osd in parameters["osds"] if osd["id"] in known}
     mgrs = parameters["mgrs"]
     if any(osd["joined"] for osd in parameters["osds"]):  # a new cluster has no wait for its mgrs
@@ -234,7 +234,10 @@ def _ready(client: CephClient, parameters: Mapping[str, Any], look: Look) -> dic
 
 
 def _wait_for_peering(client: CephClient, osds: list[int], seconds: float) -> float:
-    """An OSD is up before it serves. This fails nothing: the next restart has its own check."""
+    """Wait for the PGs to peer, because an OSD is up before it serves.
+
+    A timeout is no failure: the next restart has its own check.
+    """
     began = time.monotonic()
     with contextlib.suppress(CephError):  # only a mgr knows placement groups
         upgrade_checks.ask_for_reports(client, [f"osd.{osd}" for osd in osds])
@@ -281,17 +284,17 @@ def main() -> None:
     names_daemons = any(module.params[kind] for kind in ("mons", "mgrs", "osds"))
     seconds = module.params["wait"] if names_daemons and not module.check_mode else 0.0
     try:
-        look, waited = _wait(module.params, seconds)
+        probe, waited = _wait(module.params, seconds)
     except CephError as error:
         if _is_missing_quorum(module.params, error):
             names = [f"mon.{name}" for name in module.params["mons"]]
             module.exit_json(changed=False, waited=seconds, missing=names, **_NOTHING)
         module.fail_json(msg=error.message, errno=error.errno)
-    if look.missing and module.params["fail"] and not module.check_mode:
+    if probe.missing and module.params["fail"] and not module.check_mode:
         module.fail_json(
-            msg=f"not ready after {waited:.0f} s: {', '.join(look.missing)}", missing=look.missing
+            msg=f"not ready after {waited:.0f} s: {', '.join(probe.missing)}", missing=probe.missing
         )
-    module.exit_json(changed=False, waited=round(waited, 2), missing=look.missing, **look.found)
+    module.exit_json(changed=False, waited=round(waited, 2), missing=probe.missing, **probe.found)
 
 
 if __name__ == "__main__":

@@ -68,10 +68,10 @@ def _read(module: AnsibleModule) -> dict[str, Any]:
     if wanted == "keys":
         return {"changed": False, "held": json.dumps(list(host_state.held_users()))}
     with host_state.scratch_folder() as scratch:
-        found = {"begun": bool(host_state.begun(fsid))}
+        report = {"begun": bool(host_state.begun(fsid))}
         if wanted == "stores":
-            found |= host_state.describe(fsid, module.params["passphrases"], scratch)
-    return {"changed": False, "recovery": found}
+            report |= host_state.describe(fsid, module.params["passphrases"], scratch)
+    return {"changed": False, "recovery": report}
 
 
 def main() -> None:

@@ -150,27 +150,34 @@ def observe(client: CephClient, group: Mapping[str, Any]) -> Mapping[str, Any] |
     """Return the output of `fs subvolumegroup info`, or None if the group does not exist."""
     place = {"vol_name": group["filesystem"], "group_name": group["name"]}
     try:
-        found: Mapping[str, Any] = client.command(_INFO, target="mgr", **place)
+        info: Mapping[str, Any] = client.command(_INFO, target="mgr", **place)
     except CephError as error:
         if error.errno != errno.ENOENT:
             raise
         return None
-    return found
+    return info
 
 
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     wanted, check = module.params["groups"], module.check_mode
     if check and cluster.lacks_connection_files():
         return commands.result(
-            [one.shown for each in wanted for one in subvolume_groups.commands(each, None)]
+            [
+                command.shown
+                for group in wanted
+                for command in subvolume_groups.commands(group, None)
+            ]
         )
     done: list[str] = []
     with cluster.connect(module.params) as client:
         ids = {
-            one["mdsmap"]["fs_name"]: one["id"] for one in client.command("fs dump")["filesystems"]
+            filesystem["mdsmap"]["fs_name"]: filesystem["id"]
+            for filesystem in client.command("fs dump")["filesystems"]
         }
         failures = [
-            one for each in wanted for one in _ensure_group(client, each, ids, done, check=check)
+            failure
+            for group in wanted
+            for failure in _ensure_group(client, group, ids, done, check=check)
         ]
         failures += [
             failure
@@ -195,7 +202,7 @@ def _ensure_group(
     """
     try:
         # In check mode the filesystem may not be there yet.
-        found = (
+        existing = (
             None if check and group["filesystem"] not in filesystem_ids else observe(client, group)
         )
         name, parent = (
@@ -204,13 +211,13 @@ def _ensure_group(
         )
         record = made_objects.OwnerMark(client, KIND, name, parent, check=check)
         if group["record"] and not group["ours"]:
-            differing = list(subvolume_groups.differences(group, found)) if found else []
+            differing = list(subvolume_groups.differences(group, existing)) if existing else []
             record.claim(
-                exists=found is not None, differences=[] if group["take_over"] else differing
+                exists=existing is not None, differences=[] if group["take_over"] else differing
             )
-        if group["record"] and group["exact"] and found:
+        if group["record"] and group["exact"] and existing:
             record.write("changing")  # after a failure, the earlier manifest must be applied again
-        for command in subvolume_groups.commands(group, found):
+        for command in subvolume_groups.commands(group, existing):
             if not check:
                 client.command(command.prefix, target="mgr", **command.arguments)
             command_log.append(command.shown)
@@ -233,8 +240,10 @@ def _remove_group(
     place = {"vol_name": filesystem, "group_name": name}
     try:
         if filesystem in filesystems and observe(client, group) is not None:
-            if held := client.command("fs subvolume ls", target="mgr", **place):
-                names = pool_removal.abbreviate_names([str(one["name"]) for one in held])
+            if subvolumes := client.command("fs subvolume ls", target="mgr", **place):
+                names = pool_removal.abbreviate_names(
+                    [str(subvolume["name"]) for subvolume in subvolumes]
+                )
                 why = NotEmptyError(f"subvolumes: {names}{group['hint']}")
                 yield Failure(f"group {name} of filesystem {filesystem}", why)
                 return

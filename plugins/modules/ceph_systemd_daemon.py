@@ -245,12 +245,12 @@ def _placed_for_removal(entry: DaemonRemoval) -> Mapping[str, Any]:
 
 def _prepare_places(module: AnsibleModule, daemons: list[daemon_description.Daemon]) -> list[str]:
     """Move daemons between packages and containers, and give containers their scripts."""
-    moving = [one for one in daemons if one.place != layout.of(one.type, one.id)]
+    moving = [daemon for daemon in daemons if daemon.place != layout.of(daemon.type, daemon.id)]
     serving_setup.check_certificates(moving)
     for daemon in moving:
         conversion.check(daemon)
-    places = [one.place for one in daemons]
-    actions = [f"put {one.name} into {one.data_dir}" for one in moving]
+    places = [daemon.place for daemon in daemons]
+    actions = [f"put {daemon.name} into {daemon.data_dir}" for daemon in moving]
     actions += [f"write {file.path}" for file in container_setup.lacking_files(places)]
     if not module.check_mode:
         for daemon in daemons:
@@ -288,8 +288,8 @@ class _DaemonSet:
             if entry["state"] == "absent":
                 self._gone.append(daemon_description.parse(entry))
             else:
-                own = given_files.files(entry, given["secrets"])
-                self._wanted.append(daemon_description.parse(entry, [*files, *own]))
+                daemon_files = given_files.files(entry, given["secrets"])
+                self._wanted.append(daemon_description.parse(entry, [*files, *daemon_files]))
 
     def remove(self) -> None:
         if self._gone:
@@ -314,7 +314,7 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries: dict[tuple[str, ...], list[dict[str, Any]]] = {}
     for entry in module.params["daemons"]:
         entries.setdefault(_set_name(entry), []).append(entry)
-    sets = [_DaemonSet(module, own) for own in entries.values()] or [_DaemonSet(module, [])]
+    sets = [_DaemonSet(module, of_set) for of_set in entries.values()] or [_DaemonSet(module, [])]
     # Each step is taken for all sets, so old daemons free their ports and new ones start together.
     for step in (_DaemonSet.read, _DaemonSet.remove, _DaemonSet.start, _DaemonSet.wait):
         for daemon_set in sets:
@@ -337,14 +337,15 @@ def _remove_daemons(
     changes = removal.difference(state, daemons)
     shown = removal.diff(state, changes)
     if not module.check_mode:
-        serving_setup.kill_if_unused([one for one in daemons if one.unit in changes.stop])
+        serving_setup.kill_if_unused([daemon for daemon in daemons if daemon.unit in changes.stop])
         removal.apply(changes, module.params["wait"], module.params["fsid"])
     still = set() if not module.check_mode else set(changes.stop)
     return {
         "changed": bool(changes.actions()),
         "actions": changes.actions(),
         "daemons": [
-            {"name": one.name, "unit": one.unit, "active": one.unit in still} for one in daemons
+            {"name": daemon.name, "unit": daemon.unit, "active": daemon.unit in still}
+            for daemon in daemons
         ],
         "diff": shown,
     }
@@ -356,26 +357,29 @@ def _start_daemons(
     """Set the daemons up. Return a function that waits for them and returns the result."""
     given = module.params["descriptions"]
     known = [
-        replace(one, described=records.read(one.type, one.id).description_for(one.record, given))
-        for one in map(daemon_setup.fill_from_record, wanted_daemons)
+        replace(
+            daemon,
+            described=records.read(daemon.type, daemon.id).description_for(daemon.record, given),
+        )
+        for daemon in map(daemon_setup.fill_from_record, wanted_daemons)
     ]
     waiting = daemon_setup.with_postponed_restart(known)
-    daemons = [one for one in known if one not in waiting]
-    program.require(sorted({one.program for one in daemons}))
+    daemons = [daemon for daemon in known if daemon not in waiting]
+    program.require(sorted({daemon.program for daemon in daemons}))
     conf = daemon_setup.Conf(module.params["conf"], module.params["conf_defaults"])
     prepared = _prepare_places(module, daemons)
     state = daemon_setup.observe(conf, daemons)
     daemon_setup.check(state, daemons)
     changes = daemon_setup.difference(state, daemons, enabled=module.params["enabled"])
-    upgraded = [one.name for one in daemons if one.name in module.params["upgraded"]]
+    upgraded = [daemon.name for daemon in daemons if daemon.name in module.params["upgraded"]]
     outdated = set(daemon_upgrade.outdated_units(upgraded))
-    outdated |= {one.unit for one in daemons if one.name in module.params["renewed"]}
+    outdated |= {daemon.unit for daemon in daemons if daemon.name in module.params["renewed"]}
     changes.restart += sorted(outdated - {*changes.start, *changes.restart})
     serving_setup.check_certificates(changes.starting(daemons))
     shown = daemon_setup.diff(state, changes)
     began = time.time()
     if not module.check_mode:
-        for place in (one.place for one in daemons if one.unit in outdated):
+        for place in (daemon.place for daemon in daemons if daemon.unit in outdated):
             container_setup.renew_image(place)
         daemon_setup.begin(changes, daemons)
     restarted = set() if module.check_mode else set(changes.restart)
@@ -385,14 +389,14 @@ def _start_daemons(
         "actions": [*prepared, *changes.actions()],
         "daemons": [
             {
-                "name": one.name,
-                "unit": one.unit,
-                "active": state.units[one.unit].running or one.unit in started,
-                "restarted": one.unit in restarted,
+                "name": daemon.name,
+                "unit": daemon.unit,
+                "active": state.units[daemon.unit].running or daemon.unit in started,
+                "restarted": daemon.unit in restarted,
             }
-            for one in daemons
+            for daemon in daemons
         ],
-        "waiting": [one.name for one in waiting],
+        "waiting": [daemon.name for daemon in waiting],
         "diff": shown,
     }
 

@@ -65,11 +65,11 @@ def explanation(units: Mapping[str, systemctl.Unit]) -> str:
 
 def _explain_daemons(module: AnsibleModule) -> dict[str, Any]:
     units = observe(module.params["daemons"])
-    found = [
+    states = [
         {"unit": name, "active": unit.active, "sub": unit.sub, "restarts": unit.restarts}
         for name, unit in units.items()
     ]
-    return {"changed": False, "daemons": found, "text": explanation(units)}
+    return {"changed": False, "daemons": states, "text": explanation(units)}
 
 
 def main() -> None:

@@ -74,7 +74,9 @@ def files_to_write(user: str, key: str) -> list[ManagedFile]:
         # Update our record of the keyring files that we created. Otherwise they would not be
         # removed together with the service.
         ours = [
-            one for one in files if keyring_record.content_after_removal("crash", one.path) is None
+            file
+            for file in files
+            if keyring_record.content_after_removal("crash", file.path) is None
         ]
         return [*filter(None, [keyring_record.build_record_file("crash", ours)]), *files]
     return _daemon_files(user, key)
@@ -116,7 +118,9 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
             if not module.check_mode:
                 managed_file.write(file)
     if str(ETC / "ceph.client.crash.keyring") in written:  # a container keeps the former file
-        restarts += [one.name for one in layout.containers() if one.type == "crash"]
+        restarts += [
+            container.name for container in layout.containers() if container.type == "crash"
+        ]
     for daemon in () if module.check_mode else restarts:
         _restart(daemon)
     return {"changed": bool(written or restarts), "written": written}

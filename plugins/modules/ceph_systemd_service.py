@@ -138,13 +138,17 @@ from ..module_utils.daemon import (
 def _reconcile(module: AnsibleModule) -> dict[str, Any]:
     entries = module.params["services"]
     services = [service_setup.parse(entry, module.params["descriptions"]) for entry in entries]
-    wanted = {one["program"] for one in entries if one["state"] == "present" and one["program"]}
+    wanted = {
+        entry["program"] for entry in entries if entry["state"] == "present" and entry["program"]
+    }
     program.require(sorted(wanted))
     services, contained = (
         list(map(container_services.adapted, services)),
         container_setup.uses_containers(),
     )
-    for crash in (one for one in services if one.name == "crash" and not module.check_mode):
+    for crash in (
+        service for service in services if service.name == "crash" and not module.check_mode
+    ):
         if crash.present and contained:
             container_services.prepare_collector()
         else:

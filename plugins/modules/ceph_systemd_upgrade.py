@@ -68,10 +68,10 @@ def _reconcile(module: AnsibleModule) -> dict[str, Any]:
         daemon_upgrade.restart(units, seconds)
     if not (module.check_mode or module.params["only_ended"]):
         daemon_upgrade.wait_for_installed_version(daemons, seconds)
-        for mon in (one for one in daemons if units and one.startswith("mon.")):
+        for mon in (daemon for daemon in daemons if units and daemon.startswith("mon.")):
             readiness.hasten_election_once(mon.removeprefix("mon."))
     actions = [f"restart {unit}" for unit in units]
-    diff = {"before": "", "after": "".join(f"{one}\n" for one in actions)}
+    diff = {"before": "", "after": "".join(f"{action}\n" for action in actions)}
     return {"changed": bool(units), "actions": actions, "diff": diff}
 
 

@@ -17,13 +17,13 @@ class _HandingOver:
     SECRET = "credentials"  # noqa: S105 - the name of the part, not a secret
 
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
-        found: dict[str, Any] = super()._execute_module(*args, **options)  # type: ignore[misc]
+        task_result: dict[str, Any] = super()._execute_module(*args, **options)  # type: ignore[misc]
         pipe = self._task.args.get("pipe")  # type: ignore[attr-defined]
-        if pipe and self.SECRET in found:
-            secret = json.dumps(found.pop(self.SECRET))
+        if pipe and self.SECRET in task_result:
+            secret = json.dumps(task_result.pop(self.SECRET))
             with Path(pipe).open("a", encoding="utf-8") as file:
                 file.write(secret)
-        return found
+        return task_result
 
 
 def action(name: str) -> type[Any]:

@@ -58,8 +58,8 @@ class InProcess(Normal):  # type: ignore[misc]  # Ansible has no types
     def _execute_module(self, *args: Any, **options: Any) -> dict[str, Any]:  # noqa: ANN401
         elsewhere = options.get("wrap_async") or self._connection.transport != "local"
         if elsewhere or not _is_in_process_enabled():
-            found: dict[str, Any] = super()._execute_module(*args, **options)
-            return found
+            task_result: dict[str, Any] = super()._execute_module(*args, **options)
+            return task_result
         given = dict(options.get("module_args") or self._task.args)
         self._update_module_args(self._task.action, given, options.get("task_vars") or {})
         answer = {"stdout": self._run_in_process(given), "stderr": ""}

@@ -142,9 +142,9 @@ def _new_address(host: str, ansible_host: str, report: Report, networks: str) ->
     """Choose a new mon's address. The inventory may have a DNS name, or a NAT router's address."""
     if "addresses" not in report:  # a pod gets an address from its supervisor if it has none
         return ansible_host
-    own = [ipaddress.ip_address(text) for text in report["addresses"]]
+    host_addresses = [ipaddress.ip_address(text) for text in report["addresses"]]
     with suppress(ValueError):
-        if (named := ipaddress.ip_address(ansible_host or host)) in own:
+        if (named := ipaddress.ip_address(ansible_host or host)) in host_addresses:
             return str(named)
     try:
         public = [
@@ -153,7 +153,7 @@ def _new_address(host: str, ansible_host: str, report: Report, networks: str) ->
     except ValueError:
         text = f"ceph_public_network is {networks!r}; write networks such as 192.0.2.0/24"
         raise AnsibleFilterError(text) from None
-    for address in own:
+    for address in host_addresses:
         if not public or any(address in network for network in public):
             return str(address)
     where = f" in ceph_public_network ({networks})" if public else ""

@@ -36,7 +36,7 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
     locked_out = {osd["id"] for osd in rekeyed if osd.get("restart")}
     reachable = {osd["id"] for osd in rekeyed if not osd.get("restart")}
     restarted = [daemon["name"] for daemon in kept if daemon.get("restarted")]
-    due = [int(number) for number in renewed if f"osd.{number}" not in restarted]
+    to_redeploy = [int(number) for number in renewed if f"osd.{number}" not in restarted]
     return {
         "stopped": [osd for osd in osds if not osd["new"] and not osd["running"]],
         "unknown": [osd for osd in osds if osd["uuid"] in purged],
@@ -45,9 +45,11 @@ def osd_work(  # noqa: PLR0913 - the options of a filter
         "weighted": [osd for osd in run if osd["initial_weight"] or osd["primary_affinity"]],
         "run": run,
         "forced": [
-            osd for osd in run if osd["id"] in due or (osd["running"] and osd["id"] in locked_out)
+            osd
+            for osd in run
+            if osd["id"] in to_redeploy or (osd["running"] and osd["id"] in locked_out)
         ],
-        "restarted": [*restarted, *(f"osd.{number}" for number in due)],
+        "restarted": [*restarted, *(f"osd.{number}" for number in to_redeploy)],
     }
 
 

@@ -18,5 +18,8 @@ class _SecretOptions:
 
 
 def action(name: str) -> type[Any]:
-    """The variable `ceph_secret_options` names the file. It has the options for each host."""
+    """Return an action class that adds secret options to the module `name`.
+
+    The variable `ceph_secret_options` names the file. It has the options for each host.
+    """
     return type("ActionModule", (_SecretOptions, in_process.action(name)), {})

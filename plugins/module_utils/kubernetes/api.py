@@ -78,12 +78,12 @@ class Api:
 
     def get(self, kind: str, name: str) -> Object | None:
         try:
-            found = self._resource(kind).get(name=name, namespace=self._namespace)
+            live = self._resource(kind).get(name=name, namespace=self._namespace)
         except Exception as error:
             if kube_requests.http_status(error) == _GONE:
                 return None
             raise _api_error(f"get {kind} {name}", error) from error
-        return _as_dict(found)
+        return _as_dict(live)
 
     def list(self, kind: str, selector: str = "", fields: str = "") -> Objects:
         """List the Kubernetes objects of one kind.
@@ -120,16 +120,16 @@ class Api:
         The host name is read from the given node label.
         """
         try:
-            found = _fetch_all_pages(self._resource("Node").get)
+            nodes = _fetch_all_pages(self._resource("Node").get)
         except Exception as error:
             raise _api_error("list Node", error) from error
-        return {hostname(node, label): internal_address(node) for node in found}
+        return {hostname(node, label): internal_address(node) for node in nodes}
 
     def node_labels(self) -> dict[str, dict[str, str]]:
         """Map the name of each Node object to its labels."""
         return {
-            one["metadata"]["name"]: one["metadata"].get("labels") or {}
-            for one in self.list("Node")
+            node["metadata"]["name"]: node["metadata"].get("labels") or {}
+            for node in self.list("Node")
         }
 
     def create(self, body: Object) -> Object:
@@ -244,8 +244,10 @@ class Api:
         if kind not in self._newest:
             group = _GROUPS[kind]
             listed = self._client.resources.search(group=group, kind=kind)
-            held = [one.group_version for one in listed]
-            self._newest[kind] = f"{group}/v1" if f"{group}/v1" in held else f"{group}/v1beta1"
+            served_versions = [resource.group_version for resource in listed]
+            self._newest[kind] = (
+                f"{group}/v1" if f"{group}/v1" in served_versions else f"{group}/v1beta1"
+            )
         return self._newest[kind]
 
     def _resource(self, kind: str) -> Any:  # noqa: ANN401 - kubernetes.dynamic's

@@ -46,7 +46,8 @@ def budgets(cluster: Cluster, version: str, asked: Mapping[str, Any]) -> list[Ob
         return [kubernetes_mon.disruption_budget(cluster, version, "osd", most)]
     level = str(asked["level"])
     return [
-        _blocking_budget(cluster, version, level, str(one)) for one in asked.get("domains") or ()
+        _blocking_budget(cluster, version, level, str(domain))
+        for domain in asked.get("domains") or ()
     ]
 
 
@@ -109,7 +110,7 @@ def drain_config_map(
     same = before.get(_DRAINING) == draining
     since = (before.get(_SINCE) or now) if same else now
     away = drain_settings.get("mons_away")
-    made = [one["metadata"]["name"] for one in budgets(cluster, "", drain_settings)]
+    made = [budget["metadata"]["name"] for budget in budgets(cluster, "", drain_settings)]
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -146,8 +147,8 @@ def report_state(
     `live` is the ConfigMap that tracks node drains. `budgets` has the existing budgets by name.
     `of_mons` says whether the mons are to have one.
     """
-    held = (live or {}).get("data") or {}
-    names = [name for name in str(held.get(_MADE) or "").split(",") if name]
+    state = (live or {}).get("data") or {}
+    names = [name for name in str(state.get(_MADE) or "").split(",") if name]
     complaints = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, budgets
     )
@@ -155,9 +156,9 @@ def report_state(
         complaints.append(f"{kubernetes_cluster.BUDGET} {OF_MONS} misses a change of maintenance")
     drifted = complaints if kubernetes_cluster.record(live) else []
     notes = {
-        "draining": str(held.get(_DRAINING) or ""),
-        "seconds": str(_age(held.get(_SINCE), now)),
-        "noout": str(held.get(_NOOUT) or ""),
+        "draining": str(state.get(_DRAINING) or ""),
+        "seconds": str(_age(state.get(_SINCE), now)),
+        "noout": str(state.get(_NOOUT) or ""),
     }
     return {**kubernetes_report.service_facts(NAME, live, drifted), "notes": notes}
 

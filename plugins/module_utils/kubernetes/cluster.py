@@ -85,20 +85,23 @@ class Cluster:
 
         If `daemon` has no key `object`, return this `Cluster` unchanged.
         """
-        found = daemon.get("object")
-        if not found:
+        resource = daemon.get("object")
+        if not resource:
             return self
         return replace(
             self,
-            kind=str(found["kind"]),
-            name=str(found["name"]),
-            uid=str(found.get("uid") or ""),
-            spec={**self.spec, **self._sections(str(daemon["type"]), found.get("settings") or {})},
+            kind=str(resource["kind"]),
+            name=str(resource["name"]),
+            uid=str(resource.get("uid") or ""),
+            spec={
+                **self.spec,
+                **self._sections(str(daemon["type"]), resource.get("settings") or {}),
+            },
         )
 
     def _sections(self, daemon_type: str, pod_settings: Mapping[str, Any]) -> Object:
         """Convert the pod settings of an MDS or RGW daemon into sections of a CephCluster spec."""
-        own = {
+        sections = {
             section: {daemon_type: pod_settings.get(name) or {}}
             for section, name in (
                 ("placement", "placement"),
@@ -109,14 +112,14 @@ class Cluster:
         }
         resources = {**self.section("resources"), daemon_type: pod_settings.get("resources") or {}}
         probes = {name: {daemon_type: pod_settings.get(name) or {}} for name in _PROBES}
-        return {**own, "resources": resources, "healthCheck": probes}
+        return {**sections, "resources": resources, "healthCheck": probes}
 
     def section(self, *path: str) -> Mapping[str, Any]:
         """Return the spec section at the given key path, or {} if it is missing."""
-        found: Any = self.spec
+        section: Any = self.spec
         for name in path:
-            found = (found or {}).get(name)
-        return found or {}
+            section = (section or {}).get(name)
+        return section or {}
 
     @property
     def resource(self) -> str:
@@ -159,7 +162,9 @@ class Cluster:
     def msgr2_only(self) -> bool:
         asked = self.section("network", "connections")
         abilities = (asked.get("encryption") or {}, asked.get("compression") or {})
-        return bool(asked.get("requireMsgr2")) or any(one.get("enabled") for one in abilities)
+        return bool(asked.get("requireMsgr2")) or any(
+            feature.get("enabled") for feature in abilities
+        )
 
     def count(self, kind: str, default: int) -> int:
         return int(self.section(kind).get("count") or default)
@@ -223,11 +228,11 @@ def pinned_node(pod: Mapping[str, Any]) -> str:
 
 
 def describe(wanted: dict[str, Any], live: Mapping[str, Any] | None, **settings: object) -> None:
-    """Note on a Deployment the settings behind its hashes. While these stay, nothing changes."""
+    """Annotate a Deployment with the settings behind its hashes, if these hashes change."""
     notes = wanted["metadata"]["annotations"]
-    held = (live["metadata"].get("annotations") or {}) if live else {}
-    if all(held.get(name) == notes.get(name) for name in (RECORD, SETTINGS)):
-        notes.update({name: held[name] for name in held.keys() & {DESCRIBED}})
+    live_notes = (live["metadata"].get("annotations") or {}) if live else {}
+    if all(live_notes.get(name) == notes.get(name) for name in (RECORD, SETTINGS)):
+        notes.update({name: live_notes[name] for name in live_notes.keys() & {DESCRIBED}})
     elif settings["own"]:
         notes[DESCRIBED] = json.dumps(settings, sort_keys=True, default=str)
 
@@ -284,14 +289,14 @@ def deployment_name(kind: str, daemon_id: str) -> str:
 
 def selector(cluster: Cluster, kind: str, daemon_id: str) -> dict[str, str]:
     """Return the selector labels of a daemon's Deployment. The selector is immutable."""
-    found = {"app": app(kind), "rook_cluster": cluster.namespace}
+    common = {"app": app(kind), "rook_cluster": cluster.namespace}
     daemon_id = id_to_label(kind, daemon_id)
     if kind == "osd":
-        return {**found, "ceph-osd-id": daemon_id}
+        return {**common, "ceph-osd-id": daemon_id}
     more = {"mon": {"mon_cluster": cluster.namespace}, "mgr": {"instance": daemon_id}}
     more["nfs"] = {"instance": daemon_id.rpartition("-")[2]}
     return {
-        **found,
+        **common,
         kind: daemon_id,
         "ceph_daemon_id": daemon_id,
         **more.get(kind, {}),
@@ -352,5 +357,5 @@ def labels_or_annotations(cluster: Cluster, section: str, kind: str) -> dict[str
 
     A value for this daemon type overrides the value under the key `all`.
     """
-    found = cluster.section(section)
-    return {**(found.get("all") or {}), **(found.get(kind) or {})}
+    by_type = cluster.section(section)
+    return {**(by_type.get("all") or {}), **(by_type.get(kind) or {})}

@@ -89,7 +89,7 @@ class Known:
         One proof is that a mgr or an OSD has a Deployment. Before the first quorum, only mons get
         Deployments.
         """
-        later = any(kind_of(one) not in ("", "mon") for one in self.deployments)
+        later = any(kind_of(deployment) not in ("", "mon") for deployment in self.deployments)
         return self.mons.formed or later or bool(self.members)
 
     def has_alone(self, kind: str, name: str) -> bool:
@@ -108,17 +108,19 @@ def list_on_node(snapshot: Known, node: str, *, first: bool) -> list[Object]:
     With `first=True`, also include the daemons that have no node. Pass this for exactly
     one node, so that every daemon is reported once.
     """
-    found = [
-        _daemon_report(snapshot, kind, one)
-        for one in snapshot.daemons
-        for kind in [kind_of(one)]
-        if kind and (_node(snapshot, one, kind) or (node if first else "")) == node
+    reports = [
+        _daemon_report(snapshot, kind, deployment)
+        for deployment in snapshot.daemons
+        for kind in [kind_of(deployment)]
+        if kind and (_node(snapshot, deployment, kind) or (node if first else "")) == node
     ]
-    there = {(one["type"], one["id"]) for one in found}
-    found += [
-        one for one in _mons_without_deployment(snapshot, node) if ("mon", one["id"]) not in there
+    deployed = {(report["type"], report["id"]) for report in reports}
+    reports += [
+        mon
+        for mon in _mons_without_deployment(snapshot, node)
+        if ("mon", mon["id"]) not in deployed
     ]
-    return sorted(found, key=lambda one: (one["type"], len(one["id"]), one["id"]))
+    return sorted(reports, key=lambda report: (report["type"], len(report["id"]), report["id"]))
 
 
 def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
@@ -126,23 +128,25 @@ def osds_outside_nodes(snapshot: Known, nodes: Collection[str]) -> list[Object]:
 
     The reports of these nodes do not include such OSDs.
     """
-    found = [one for one in snapshot.daemons if kind_of(one) == "osd"]
+    deployments = [deployment for deployment in snapshot.daemons if kind_of(deployment) == "osd"]
     return [
-        _daemon_report(snapshot, "osd", one)
-        for one in found
-        if _node(snapshot, one, "osd") not in nodes
+        _daemon_report(snapshot, "osd", deployment)
+        for deployment in deployments
+        if _node(snapshot, deployment, "osd") not in nodes
     ]
 
 
 def data_dirs(snapshot: Known) -> list[str]:
     """List the dataDirHostPath folders that the mons use, based on their Deployments."""
-    found = set()
-    for one in snapshot.deployments:
-        end = f"/mon-{id_of(one)}/data"
-        volumes = (_pod_spec(one).get("volumes") or []) if kind_of(one) == "mon" else []
+    folders = set()
+    for deployment in snapshot.deployments:
+        end = f"/mon-{id_of(deployment)}/data"
+        volumes = (
+            (_pod_spec(deployment).get("volumes") or []) if kind_of(deployment) == "mon" else []
+        )
         paths = [str((volume.get("hostPath") or {}).get("path") or "") for volume in volumes]
-        found |= {path[: -len(end)] for path in paths if path.endswith(end)}
-    return sorted(found)
+        folders |= {path[: -len(end)] for path in paths if path.endswith(end)}
+    return sorted(folders)
 
 
 def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
@@ -154,7 +158,7 @@ def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
     if pinned:
         return pinned
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    placed = [one for one in snapshot.pods if _matches(one, wanted) and _pod_node_name(one)]
+    placed = [pod for pod in snapshot.pods if _matches(pod, wanted) and _pod_node_name(pod)]
     running = sorted(placed, key=_is_terminating)
     if running and claim_of(deployment):
         return snapshot.hostnames.get(_pod_node_name(running[0]), _pod_node_name(running[0]))
@@ -164,8 +168,8 @@ def _node(snapshot: Known, deployment: Mapping[str, Any], kind: str) -> str:
     if kind in kubernetes_cluster.OF_OBJECTS:
         # If the pod's node is gone, report the daemon under the first node. Otherwise the daemon
         # would seem to be missing.
-        found = _pod_node_name(running[0]) if running else ""
-        return found if found in snapshot.nodes else ""
+        node = _pod_node_name(running[0]) if running else ""
+        return node if node in snapshot.nodes else ""
     notes = deployment["metadata"].get("annotations") or {}
     return _pod_node_name(running[0]) if running else str(notes.get(kubernetes_cluster.HOST) or "")
 
@@ -196,8 +200,8 @@ def _matches(pod: Mapping[str, Any], wanted: Mapping[str, str]) -> bool:
 
 
 def _pod_spec(deployment: Mapping[str, Any]) -> Mapping[str, Any]:
-    found = (deployment["spec"].get("template") or {}).get("spec") or {}
-    return found if isinstance(found, dict) else {}
+    spec = (deployment["spec"].get("template") or {}).get("spec") or {}
+    return spec if isinstance(spec, dict) else {}
 
 
 def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
@@ -206,7 +210,9 @@ def _mons_without_deployment(snapshot: Known, node: str) -> Iterator[Object]:
     While the cluster is being deleted, report all of them, because each may have left data on
     the node. At other times, report only the mons that were once in quorum.
     """
-    made = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
+    made = {
+        id_of(deployment) for deployment in snapshot.deployments if kind_of(deployment) == "mon"
+    }
     for mon in snapshot.mons.mons.values():
         counted = snapshot.cluster.deleting or _was_ever_in_quorum(snapshot, mon.name)
         if mon.node == node and mon.name not in made and counted:
@@ -233,7 +239,7 @@ def _was_ever_in_quorum(snapshot: Known, mon: str) -> bool:
 
 
 def _is_member(snapshot: Known, mon: str) -> bool:
-    return any(one["name"] == mon for one in snapshot.members)
+    return any(member["name"] == mon for member in snapshot.members)
 
 
 def _max_mon_id_drift(snapshot: Known, mon: str) -> list[str]:
@@ -253,12 +259,12 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
     notes = deployment["metadata"].get("annotations") or {}
     edited = kubernetes_drift.edited_paths(deployment)
     settings = notes.get(kubernetes_cluster.SETTINGS)
-    wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, held=str(settings or ""))
+    wanted = kubernetes_pod.settings_hash(snapshot.cluster, kind, existing=str(settings or ""))
     outdated = settings is not None and (
         settings != wanted or privileges.are_missing(snapshot.cluster, deployment)
     )
     alone, lost = snapshot.has_alone(kind, name), _lost_keyrings(snapshot, kind, name)
-    found = {
+    report = {
         **_empty_report(kind, name),
         "data": True,
         "keyring": not lost,
@@ -278,25 +284,25 @@ def _daemon_report(snapshot: Known, kind: str, deployment: Mapping[str, Any]) ->
         "made_seconds": _deployment_age(snapshot, deployment),
         **({"claim": claim_of(deployment)} if claim_of(deployment) else {}),
     }
-    if own := kubernetes_cluster.described(deployment, "own"):
-        found["described"] = own
+    if description := kubernetes_cluster.described(deployment, "own"):
+        report["described"] = description
     if outdated:
-        found["stale"] = "its pod has other settings than the CephCluster asks for"
+        report["stale"] = "its pod has other settings than the CephCluster asks for"
         if before := kubernetes_cluster.described(deployment, "pod"):
-            found["pod_settings"] = [kubernetes_pod.pod_settings(snapshot.cluster, kind), before]
+            report["pod_settings"] = [kubernetes_pod.pod_settings(snapshot.cluster, kind), before]
     if kind == "mon":
-        return _mon_report(_mark_if_outdated(found, outdated=outdated), snapshot)
+        return _mon_report(_mark_if_outdated(report, outdated=outdated), snapshot)
     if kind == "osd":
         if _is_pod_template_edited(edited):
-            found["stale"] = "; ".join(_edit_messages(deployment, edited))
+            report["stale"] = "; ".join(_edit_messages(deployment, edited))
         elif _has_conf_map_changed(snapshot, deployment):
-            found["stale"] = "its ceph.conf comes from another ConfigMap now"
-        return _osd_report(found, snapshot, deployment, stale="stale" in found)
+            report["stale"] = "its ceph.conf comes from another ConfigMap now"
+        return _osd_report(report, snapshot, deployment, stale="stale" in report)
     if kind in kubernetes_cluster.OF_OBJECTS:
         labels = deployment["spec"]["selector"]["matchLabels"]
         pods = (pod for pod in snapshot.pods if _matches(pod, labels))
-        found["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
-    return _mark_if_outdated(found, outdated=outdated)
+        report["not_serving"] = kubernetes_rollout.why_not_serving(deployment, pods)
+    return _mark_if_outdated(report, outdated=outdated)
 
 
 def _ceph_version(deployment: Mapping[str, Any]) -> str:
@@ -360,15 +366,17 @@ def _mon_state(snapshot: Known, name: str, *, runs: bool) -> str:
 def _running_seconds(snapshot: Known, kind: str, deployment: Mapping[str, Any]) -> float:
     """Return how long the daemon's process has run, or -1 if it does not run."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = (one for one in snapshot.pods if _matches(one, wanted) and not _is_terminating(one))
+    pods = (pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod))
     statuses = (
-        one for pod in pods for one in (pod.get("status") or {}).get("containerStatuses") or []
+        status
+        for pod in pods
+        for status in (pod.get("status") or {}).get("containerStatuses") or []
     )
     begun = [
-        ((one.get("state") or {}).get("running") or {}).get("startedAt")
-        for one in statuses
-        if one.get("name") == kubernetes_cluster.container_name(kind)
-        and (kind != "nfs" or one.get("ready"))  # Ceph cannot tell whether an NFS server works
+        ((status.get("state") or {}).get("running") or {}).get("startedAt")
+        for status in statuses
+        if status.get("name") == kubernetes_cluster.container_name(kind)
+        and (kind != "nfs" or status.get("ready"))  # Ceph cannot tell whether an NFS server works
     ]
     moments = filter(None, map(kubernetes_cluster.parse_timestamp, begun))
     ages = [snapshot.now - seconds for seconds in moments]
@@ -386,11 +394,11 @@ def _monmap(snapshot: Known) -> list[Object]:
     if snapshot.members:
         return [
             {
-                "name": str(one["name"]),
-                "addr": _ip_address(one["addrs"]),
-                "addrs": list(one["addrs"]),
+                "name": str(member["name"]),
+                "addr": _ip_address(member["addrs"]),
+                "addrs": list(member["addrs"]),
             }
-            for one in snapshot.members
+            for member in snapshot.members
         ]
     return [
         {"name": mon.name, "addr": mon.address, "addrs": mon.addrs.strip("[]").split(",")}
@@ -431,21 +439,21 @@ def _key_digest(snapshot: Known, deployment: Mapping[str, Any]) -> str:
     The digest is the termination message of the init container `activate`. Pods from Rook or from
     an earlier release of this operator lack the message.
     """
-    told = _last_words(snapshot, deployment, kubernetes_osd.ACTIVATION)
-    return told.pop() if len(told) == 1 and all(map(_DIGEST.fullmatch, told)) else ""
+    digests = _last_words(snapshot, deployment, kubernetes_osd.ACTIVATION)
+    return digests.pop() if len(digests) == 1 and all(map(_DIGEST.fullmatch, digests)) else ""
 
 
 def _last_words(snapshot: Known, deployment: Mapping[str, Any], init_container: str) -> set[str]:
     """Return the termination messages of one init container in the pods of a Deployment."""
     wanted = deployment["spec"]["selector"]["matchLabels"]
-    pods = [one for one in snapshot.pods if _matches(one, wanted) and not _is_terminating(one)]
+    pods = [pod for pod in snapshot.pods if _matches(pod, wanted) and not _is_terminating(pod)]
     ended = [
-        (one.get("state") or {}).get("terminated") or {}
+        (status.get("state") or {}).get("terminated") or {}
         for pod in pods
-        for one in (pod.get("status") or {}).get("initContainerStatuses") or []
-        if one.get("name") == init_container
+        for status in (pod.get("status") or {}).get("initContainerStatuses") or []
+        if status.get("name") == init_container
     ]
-    return {str(one.get("message") or "").strip() for one in ended}
+    return {str(state.get("message") or "").strip() for state in ended}
 
 
 def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
@@ -455,7 +463,9 @@ def environment_of(deployment: Mapping[str, Any]) -> dict[str, str]:
     """
     containers = _pod_spec(deployment).get("containers") or [{}]
     listed = containers[0].get("env") or []
-    return {str(one["name"]): str(one["value"]) for one in listed if "value" in one}
+    return {
+        str(variable["name"]): str(variable["value"]) for variable in listed if "value" in variable
+    }
 
 
 def _has_conf_map_changed(snapshot: Known, deployment: Mapping[str, Any]) -> bool:
@@ -481,7 +491,10 @@ def _edit_messages(deployment: Mapping[str, Any], edited_paths: list[str]) -> li
 
 
 def _lost_owner(snapshot: Known, deployment: Mapping[str, Any]) -> Iterator[str]:
-    """`kubectl rook-ceph restore-deleted` removes the owners, and the operator must set them."""
+    """Yield a message if our Deployment has no ownerReference.
+
+    `kubectl rook-ceph restore-deleted` removes the owners, and the operator must set them again.
+    """
     metadata, is_ours = deployment["metadata"], kubernetes_cluster.record(deployment)
     if snapshot.cluster.uid and is_ours and not metadata.get("ownerReferences"):
         yield f"Deployment {metadata['name']} has no owner"
@@ -489,8 +502,8 @@ def _lost_owner(snapshot: Known, deployment: Mapping[str, Any]) -> Iterator[str]
 
 def _lost_keyrings(snapshot: Known, kind: str, name: str) -> list[str]:
     shared = [kubernetes_mon.KEYRING, kubernetes_identity.ADMIN_KEYRING] if kind == "mon" else []
-    own = daemon_types.by_name(kind).secret(name)
-    return sorted({*shared, own} - {""} - snapshot.keyrings)
+    daemon_secret = daemon_types.by_name(kind).secret(name)
+    return sorted({*shared, daemon_secret} - {""} - snapshot.keyrings)
 
 
 def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
@@ -499,23 +512,25 @@ def _shared_object_drift(snapshot: Known, kind: str, name: str) -> list[str]:
     noted = _max_mon_id_drift(snapshot, name) if kind == "mon" else []
     if kind == "mon" and not snapshot.cluster.host_network:
         mon = snapshot.mons.mons.get(name)
-        own = kubernetes_cluster.deployment_name("mon", name)
-        wanted = [own] if mon and mon.address != mon.node_address else []
+        mon_service = kubernetes_cluster.deployment_name("mon", name)
+        wanted = [mon_service] if mon and mon.address != mon.node_address else []
     if kind == "mgr":
-        wanted = [one["metadata"]["name"] for one in kubernetes_mgr.services(snapshot.cluster)]
-    found = [
+        wanted = [
+            service["metadata"]["name"] for service in kubernetes_mgr.services(snapshot.cluster)
+        ]
+    messages = [
         *noted,
         *kubernetes_drift.describe_missing_or_edited("Service", wanted, snapshot.services),
     ]
     if name != _lowest_daemon_id(snapshot, kind):
-        return found
+        return messages
     budgets = kubernetes_desired.budgets(snapshot.cluster, {kind}, "")
-    names = [one["metadata"]["name"] for one in budgets]
+    names = [budget["metadata"]["name"] for budget in budgets]
     wrong = kubernetes_drift.describe_missing_or_edited(
         kubernetes_cluster.BUDGET, names, snapshot.budgets
     )
     stale = _stale_endpoints(snapshot) if kind == "mon" else []
-    return [*found, *wrong, *stale, *_missing_config_maps(snapshot, kind)]
+    return [*messages, *wrong, *stale, *_missing_config_maps(snapshot, kind)]
 
 
 def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -523,9 +538,11 @@ def required_config_maps(deployments: Sequence[Mapping[str, Any]]) -> list[str]:
 
     Each Deployment lists them in its annotation `orchestrator.ceph.io/beside`.
     """
-    notes = (one["metadata"].get("annotations") or {} for one in deployments)
-    listed = (str(one.get(kubernetes_cluster.BESIDE) or "").split(",") for one in notes)
-    pairs = (one.partition("/") for names in listed for one in names)
+    notes = (deployment["metadata"].get("annotations") or {} for deployment in deployments)
+    listed = (
+        str(annotations.get(kubernetes_cluster.BESIDE) or "").split(",") for annotations in notes
+    )
+    pairs = (reference.partition("/") for names in listed for reference in names)
     return [name for kind, __, name in pairs if kind == "ConfigMap"]
 
 
@@ -535,17 +552,17 @@ def _supporting_object_drift(snapshot: Known, annotation: str) -> list[str]:
     `annotation` lists these objects, for example `Service/NAME,ConfigMap/NAME`. Return a
     message for each object that is missing or was edited.
     """
-    held: dict[str, Mapping[str, Mapping[str, Any]]] = {
+    live_by_kind: dict[str, Mapping[str, Mapping[str, Any]]] = {
         "Service": snapshot.services,
         kubernetes_cluster.BUDGET: snapshot.budgets,
         "ConfigMap": {name: {"metadata": {}} for name in snapshot.maps},  # users may edit the data
     }
     return [
         complaint
-        for one in filter(None, annotation.split(","))
-        for kind, __, name in [one.partition("/")]
+        for reference in filter(None, annotation.split(","))
+        for kind, __, name in [reference.partition("/")]
         for complaint in kubernetes_drift.describe_missing_or_edited(
-            kind, [name], held.get(kind, {})
+            kind, [name], live_by_kind.get(kind, {})
         )
     ]
 
@@ -558,9 +575,9 @@ def _lowest_daemon_id(snapshot: Known, kind: str) -> str:
     Several daemons can share a PodDisruptionBudget or a ConfigMap. To avoid duplicates, a
     problem with a shared object appears only in the report of the daemon with the lowest id.
     """
-    there = {id_of(one) for one in snapshot.daemons if kind_of(one) == kind}
-    ids = [one for one in there if not snapshot.has_alone(kind, one)]
-    return min(ids, key=lambda one: (len(one), one), default="")
+    deployed = {id_of(deployment) for deployment in snapshot.daemons if kind_of(deployment) == kind}
+    ids = [daemon_id for daemon_id in deployed if not snapshot.has_alone(kind, daemon_id)]
+    return min(ids, key=lambda daemon_id: (len(daemon_id), daemon_id), default="")
 
 
 def _stale_endpoints(snapshot: Known) -> list[str]:
@@ -571,7 +588,9 @@ def _stale_endpoints(snapshot: Known) -> list[str]:
     if not snapshot.quorum:
         return []
     listed = snapshot.mons
-    deployed = {id_of(one) for one in snapshot.deployments if kind_of(one) == "mon"}
+    deployed = {
+        id_of(deployment) for deployment in snapshot.deployments if kind_of(deployment) == "mon"
+    }
     members = {member["name"]: _ip_address(member["addrs"]) for member in snapshot.members}
     usable = {name: mon.address for name, mon in listed.mons.items() if name not in listed.out}
     serving = deployed & members.keys() & set(snapshot.quorum)

@@ -46,7 +46,7 @@ class Daemons:
         """Build a daemon's Deployment from the description that an Ansible role provides."""
         if daemon["type"] in kubernetes_cluster.OF_OBJECTS:
             built = self._deployment_of_resource(self.cluster.seen_by(daemon), daemon)
-            beside = [f"{one['kind']}/{one['metadata']['name']}" for one in self.beside(daemon)]
+            beside = [f"{body['kind']}/{body['metadata']['name']}" for body in self.beside(daemon)]
             built["metadata"]["annotations"][kubernetes_cluster.BESIDE] = ",".join(beside)
             return built
         if daemon["type"] == "mon":
@@ -56,10 +56,10 @@ class Daemons:
             watch = self.programs.get(WATCHER, "")
             return kubernetes_mgr.deployment(self.cluster, daemon, self.fsid, self.node, watch)
         if daemon["type"] == "osd":
-            told, programs = self._osd_description(daemon), self.programs
+            osd, programs = self._osd_description(daemon), self.programs
             if daemon.get("claim"):
-                return kubernetes_osd_on_claims.deployment(self.cluster, told, self.fsid, programs)
-            return kubernetes_osd.deployment(self.cluster, told, self.fsid, self.node, programs)
+                return kubernetes_osd_on_claims.deployment(self.cluster, osd, self.fsid, programs)
+            return kubernetes_osd.deployment(self.cluster, osd, self.fsid, self.node, programs)
         raise _unknown_type_error(daemon)
 
     def _deployment_of_resource(
@@ -89,21 +89,23 @@ class Daemons:
         cluster = self.cluster.seen_by(daemon)
         if daemon["type"] == "nfs":
             return kubernetes_nfs.supporting_objects(cluster, daemon)
-        found = (
+        objects = (
             kubernetes_rgw.supporting_objects(cluster, daemon) if daemon["type"] == "rgw" else []
         )
         wanted = self.cluster.section("disruptionManagement").get("managePodBudgets")
         if wanted and (daemon.get("object") or {}).get("staying"):
-            found.append(kubernetes_budgets.mds_or_rgw_budget(cluster, api_version, daemon))
-        return found
+            objects.append(kubernetes_budgets.mds_or_rgw_budget(cluster, api_version, daemon))
+        return objects
 
     def status_map(self, daemons: Sequence[Mapping[str, Any]]) -> Object | None:
         """Return the ConfigMap that lists the node's OSDs for Rook's tools.
 
         Return None if there is no OSD.
         """
-        on_disks = (one for one in daemons if one["type"] == "osd" and not one.get("claim"))
-        osds = [self._osd_description(one) for one in on_disks]
+        on_disks = (
+            daemon for daemon in daemons if daemon["type"] == "osd" and not daemon.get("claim")
+        )
+        osds = [self._osd_description(daemon) for daemon in on_disks]
         return kubernetes_osd.status_map(self.cluster, self.node, osds) if osds else None
 
     def _osd_description(self, daemon: Mapping[str, Any]) -> Object:
@@ -142,13 +144,13 @@ def budgets(
     """Return the PodDisruptionBudgets of mons and mgrs, if the manifest enables them."""
     if not cluster.section("disruptionManagement").get("managePodBudgets"):
         return []
-    found: list[Object] = []
+    wanted: list[Object] = []
     if "mon" in kinds:
         budget = kubernetes_mon.quorum_budget(cluster, version, cluster.count("mon", 3), mons_away)
-        found += [budget] if budget else []
+        wanted += [budget] if budget else []
     if "mgr" in kinds and cluster.count("mgr", 1) > 1:
-        found.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))
-    return found
+        wanted.append(kubernetes_mon.disruption_budget(cluster, version, "mgr", 1))
+    return wanted
 
 
 def unwanted_services(cluster: kubernetes_cluster.Cluster, kinds: set[str]) -> list[str]:
@@ -169,9 +171,14 @@ def is_rolled_out(deployment: Mapping[str, Any]) -> bool:
 
 def has_finished_init(pods: Sequence[Mapping[str, Any]]) -> bool:
     """Return whether any pod has ended its init phase, with success or with a permanent error."""
-    conditions = (one for pod in pods for one in (pod.get("status") or {}).get("conditions") or [])
-    through = any(one["type"] == "Initialized" and one["status"] == "True" for one in conditions)
-    return through or bool(permanent_init_errors(pods))
+    conditions = (
+        condition for pod in pods for condition in (pod.get("status") or {}).get("conditions") or []
+    )
+    initialized = any(
+        condition["type"] == "Initialized" and condition["status"] == "True"
+        for condition in conditions
+    )
+    return initialized or bool(permanent_init_errors(pods))
 
 
 def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
@@ -182,8 +189,8 @@ def permanent_init_errors(pods: Sequence[Mapping[str, Any]]) -> list[str]:
     return [
         f"{pod['metadata']['name']}: {ended.get('message') or 'refused'}".strip()
         for pod in pods
-        for one in (pod.get("status") or {}).get("initContainerStatuses") or []
-        for ended in [_terminated_state(one)]
+        for status in (pod.get("status") or {}).get("initContainerStatuses") or []
+        for ended in [_terminated_state(status)]
         if ended.get("exitCode") == kubernetes_mon.REFUSED
     ]
 

@@ -68,7 +68,7 @@ def _names() -> list[str]:
 
 def devices() -> list[Object]:
     """List the block devices in the format that Rook's discovery daemon uses."""
-    return sorted(_walk_devices(sysfs.tree(), ""), key=lambda one: str(one["name"]))
+    return sorted(_walk_devices(sysfs.tree(), ""), key=lambda device: str(device["name"]))
 
 
 def _walk_devices(nodes: Sequence[Mapping[str, Any]], parent: str) -> Iterator[Object]:
@@ -163,21 +163,21 @@ class Discovery:
         A scan is due after an event, or if the last scan was long ago.
         """
         now, self._left = fingerprint(), self._left - 1
-        due = now != self._seen or self._left <= 0
+        needs_scan = now != self._seen or self._left <= 0
         self._seen = now
-        return due
+        return needs_scan
 
     def tell(self) -> str:
         """Scan the disks, and publish the list if it has changed. Return the error text or ""."""
-        found = devices()
+        disks = devices()
         self._left = self._whole_looks
-        if found == self._written:
+        if disks == self._written:
             return ""
-        problem = publish_in_subprocess(self._node, self._namespace, found)
+        problem = publish_in_subprocess(self._node, self._namespace, disks)
         if problem:
             self._left = 1  # try again with the next check
         else:
-            self._written = found
+            self._written = disks
         return problem
 
     def run(self, stopped: threading.Event) -> None:

@@ -118,32 +118,32 @@ def recover_mon_map(deployments: Sequence[Mapping[str, Any]]) -> MonMap:
 
     maxMonId cannot be recovered, so it is set to the highest id of the existing mons.
     """
-    found = (_mon_from_deployment(one) for one in deployments)
-    mons = {mon.name: mon for mon in found if mon.name and mon.address}
+    parsed = (_mon_from_deployment(deployment) for deployment in deployments)
+    mons = {mon.name: mon for mon in parsed if mon.name and mon.address}
     return MonMap(mons=mons, highest=max(map(letters.place, mons), default=letters.NO_PLACE))
 
 
 def _mon_from_deployment(deployment: Mapping[str, Any]) -> Mon:
     pod = deployment["spec"]["template"]["spec"]
-    own = (one for one in pod["containers"] if one["name"] == "mon")
-    container: Mapping[str, Any] = next(own, {})
+    mon_containers = (candidate for candidate in pod["containers"] if candidate["name"] == "mon")
+    container: Mapping[str, Any] = next(mon_containers, {})
     words = container.get("args") or []
-    told = [word[len(_ADDRESS) :] for word in words if word.startswith(_ADDRESS)]
-    old = [one for one in container.get("ports") or [] if one["name"] == "tcp-msgr1"]
+    addresses = [word[len(_ADDRESS) :] for word in words if word.startswith(_ADDRESS)]
+    msgr1_ports = [port for port in container.get("ports") or [] if port["name"] == "tcp-msgr1"]
     return Mon(
         name=str((deployment["metadata"].get("labels") or {}).get("mon") or ""),
-        address=told[0] if told else "",
-        port=kubernetes_mon.MSGR1 if old else kubernetes_mon.MSGR2,
+        address=addresses[0] if addresses else "",
+        port=kubernetes_mon.MSGR1 if msgr1_ports else kubernetes_mon.MSGR2,
         node=kubernetes_cluster.pinned_node(pod),
     )
 
 
 def _nodes(text: str) -> Mapping[str, Mapping[str, Any]]:
     try:
-        found = (json.loads(text) or {}).get("node")
+        nodes = (json.loads(text) or {}).get("node")
     except ValueError:
         return {}
-    return found if isinstance(found, dict) else {}
+    return nodes if isinstance(nodes, dict) else {}
 
 
 def _parse_max_mon_id(text: str | None) -> int:
@@ -171,7 +171,7 @@ def endpoints_config_map(cluster: Cluster, mon_map: MonMap) -> Object:
         "kind": "ConfigMap",
         "metadata": {**metadata, "finalizers": [DISASTER_PROTECTION]},
         "data": {
-            "data": ",".join(f"{mon.name}={one}" for mon, one in zip(mons, listed)),
+            "data": ",".join(f"{mon.name}={endpoint}" for mon, endpoint in zip(mons, listed)),
             "mapping": json.dumps({"node": places}, separators=(",", ":")),
             "maxMonId": str(mon_map.highest),
             "outOfQuorum": ",".join(mon_map.out),
@@ -187,7 +187,7 @@ def mon_endpoints(mon_map: MonMap) -> list[str]:
 
 
 def _sorted_mons(mon_map: MonMap) -> list[Mon]:
-    return [mon_map.mons[name] for name in sorted(mon_map.mons, key=lambda one: (len(one), one))]
+    return [mon_map.mons[name] for name in sorted(mon_map.mons, key=lambda name: (len(name), name))]
 
 
 def _node_entry(mon: Mon) -> Object | None:
@@ -239,13 +239,13 @@ def identity_secrets(cluster: Cluster, fsid: str, mon_key: str, admin_key: str) 
     """
     admin = keyring.render(ADMIN, admin_key, _ADMIN_CAPS)
     mons = keyring.render("mon.", mon_key, {"mon": "allow *"}) + admin
-    own = {
+    values = {
         "fsid": fsid,
         "mon-secret": mon_key,
         "ceph-username": ADMIN,
         "ceph-secret": admin_key,
     }
-    first = secret(cluster, MON_SECRET, own)
+    first = secret(cluster, MON_SECRET, values)
     first["metadata"]["finalizers"] = [DISASTER_PROTECTION]
     return [
         first,
@@ -316,14 +316,14 @@ def read_identity(mon_secret: Mapping[str, Any] | None) -> Identity:
 
     An old Secret has no field for the Ceph user. In that case, use `client.admin` and its key.
     """
-    held = secret_values(mon_secret)
-    old = held.get("admin-secret", "")
-    key = held.get("ceph-secret") or ("" if old == "admin-secret" else old)
-    mon_key = held.get("mon-secret", "")
+    values = secret_values(mon_secret)
+    old = values.get("admin-secret", "")
+    key = values.get("ceph-secret") or ("" if old == "admin-secret" else old)
+    mon_key = values.get("mon-secret", "")
     return Identity(
-        fsid=held.get("fsid", "").lower(),
+        fsid=values.get("fsid", "").lower(),
         mon_key="" if mon_key == "mon-secret" else mon_key,
-        user=held.get("ceph-username") or ADMIN,
+        user=values.get("ceph-username") or ADMIN,
         user_key=key,
     )
 

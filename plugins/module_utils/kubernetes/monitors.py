@@ -57,10 +57,10 @@ def report_state(cluster: Cluster, live: Sequence[Mapping[str, Any]] | None) -> 
     `live` lists the existing ServiceMonitors. It is None if the ServiceMonitor CRD is not
     installed in Kubernetes.
     """
-    held = {one["metadata"]["name"]: one for one in live or ()}
-    made = held.get(MGR)
+    existing = {monitor["metadata"]["name"]: monitor for monitor in live or ()}
+    made = existing.get(MGR)
     record = kubernetes_cluster.record(made)
-    drifted = _drift_messages(cluster, held, record) if record else []
+    drifted = _drift_messages(cluster, existing, record) if record else []
     return kubernetes_report.service_facts(NAME, made, drifted, installed=live is not None)
 
 
@@ -68,14 +68,14 @@ def _drift_messages(
     cluster: Cluster, existing: Mapping[str, Mapping[str, Any]], record: str
 ) -> list[str]:
     """List the ServiceMonitors that are missing or do not match the manifest."""
-    found = []
+    messages = []
     for wanted in monitors(cluster, record):
         name = wanted["metadata"]["name"]
         live = existing.get(name)
         if live is None:
-            found.append(f"{KIND} {name}: missing")
+            messages.append(f"{KIND} {name}: missing")
         elif kubernetes_cluster.has_do_not_reconcile(live):
             continue
         elif differing := kubernetes_drift.paths_to_update(live, wanted):
-            found.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
-    return found
+            messages.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
+    return messages

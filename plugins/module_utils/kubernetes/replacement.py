@@ -35,9 +35,11 @@ def report(deployment: Mapping[str, Any]) -> dict[str, str]:
     Empty values are left out, so the result is usually {}.
     """
     notes = deployment["metadata"].get("annotations") or {}
-    shown = (one for one in ("ready-for-swap", "in-progress") if f"{REPLACE_OSD}-{one}" in notes)
-    found = {"replace_request": notes.get(REPLACE_OSD, ""), "replace_stage": next(shown, "")}
-    return {name: value for name, value in found.items() if value}
+    shown = (
+        stage for stage in ("ready-for-swap", "in-progress") if f"{REPLACE_OSD}-{stage}" in notes
+    )
+    fields = {"replace_request": notes.get(REPLACE_OSD, ""), "replace_stage": next(shown, "")}
+    return {name: value for name, value in fields.items() if value}
 
 
 def at_stage(deployment: Mapping[str, Any], stage: str) -> dict[str, Any]:

@@ -42,7 +42,7 @@ def _name(body: Object) -> str:
 
 
 def _is_of_ceph(secret: Object) -> bool:
-    """A Secret that was restored by hand may lack the type."""
+    """Return whether a Secret belongs to Ceph. One that was restored by hand may lack the type."""
     return secret.get("type") == cluster.SECRET_TYPE or _name(secret).startswith(_NAMES)
 
 
@@ -52,7 +52,7 @@ def _uuid(claim: Object) -> str:
 
 
 def _portable(kind: str, body: Object) -> Object:
-    """Leave out what only holds in this Kubernetes, such as the note that a claim is bound."""
+    """Return the object without what holds only in this Kubernetes, such as a PVC's binding."""
     live = body["metadata"]
     metadata = {key: live[key] for key in ("name", "namespace", "labels") if key in live}
     metadata["annotations"] = {

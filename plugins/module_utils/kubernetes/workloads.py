@@ -45,17 +45,17 @@ def report(api: Api, deployments: Sequence[Object], pods: Sequence[Object]) -> l
     """
     return [
         {
-            "name": one["metadata"]["name"],
+            "name": deployment["metadata"]["name"],
             "kind": owner[0],
             "owner": owner[1],
-            "record": kubernetes_cluster.record(one),
-            "described": kubernetes_cluster.described(one, "own"),
-            "held": kubernetes_cluster.has_do_not_reconcile(one),
-            "drifted": list(_drift(api, one)),
-            "problem": _problem(one, pods),
+            "record": kubernetes_cluster.record(deployment),
+            "described": kubernetes_cluster.described(deployment, "own"),
+            "held": kubernetes_cluster.has_do_not_reconcile(deployment),
+            "drifted": list(_drift(api, deployment)),
+            "problem": _problem(deployment, pods),
         }
-        for one in deployments
-        if (owner := owner_of(one))
+        for deployment in deployments
+        if (owner := owner_of(deployment))
     ]
 
 
@@ -67,8 +67,8 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
         return
     for kind, needed in _supporting_objects(name, template["spec"]):
         live = api.get(kind, needed)
-        found = {needed: live} if live else {}
-        yield from kubernetes_drift.describe_missing_or_edited(kind, [needed], found)
+        existing = {needed: live} if live else {}
+        yield from kubernetes_drift.describe_missing_or_edited(kind, [needed], existing)
     for volume in template["spec"].get("volumes") or ():
         source = volume.get("configMap") or {}
         is_foreign = source and source["name"] != kubernetes_nvmeof.config_map_name(name)
@@ -80,9 +80,12 @@ def _drift(api: Api, deployment: Object) -> Iterator[str]:
 
 def _supporting_objects(name: str, pod: Object) -> Iterator[tuple[str, str]]:
     yield "Service", name
-    own = kubernetes_nvmeof.config_map_name(name)
-    if any((one.get("configMap") or {}).get("name") == own for one in pod.get("volumes") or ()):
-        yield "ConfigMap", own
+    config_map = kubernetes_nvmeof.config_map_name(name)
+    if any(
+        (volume.get("configMap") or {}).get("name") == config_map
+        for volume in pod.get("volumes") or ()
+    ):
+        yield "ConfigMap", config_map
 
 
 def _problem(deployment: Object, pods: Sequence[Object]) -> str:
@@ -93,17 +96,23 @@ def _problem(deployment: Object, pods: Sequence[Object]) -> str:
     if current and counts == {1}:
         return ""
     selector = deployment["spec"]["selector"]["matchLabels"].items()
-    own = (one for one in pods if selector <= (one["metadata"].get("labels") or {}).items())
-    reasons = (reason for pod in own for reason in _pod_problems(pod.get("status") or {}))
-    refused = (one for one in status.get("conditions") or () if one["type"] == "ReplicaFailure")
-    return next(reasons, "") or next((str(one["message"]) for one in refused), "it starts")
+    its_pods = (pod for pod in pods if selector <= (pod["metadata"].get("labels") or {}).items())
+    reasons = (reason for pod in its_pods for reason in _pod_problems(pod.get("status") or {}))
+    refused = (
+        condition
+        for condition in status.get("conditions") or ()
+        if condition["type"] == "ReplicaFailure"
+    )
+    return next(reasons, "") or next(
+        (str(condition["message"]) for condition in refused), "it starts"
+    )
 
 
 def _pod_problems(status: Object) -> Iterator[str]:
-    for one in status.get("conditions") or ():
-        if one["type"] == "PodScheduled" and one["status"] == "False":
-            yield str(one.get("reason") or "Unschedulable")
+    for condition in status.get("conditions") or ():
+        if condition["type"] == "PodScheduled" and condition["status"] == "False":
+            yield str(condition.get("reason") or "Unschedulable")
     for part in ("initContainerStatuses", "containerStatuses"):
-        for one in status.get(part) or ():
-            if waiting := (one.get("state") or {}).get("waiting"):
-                yield f"container {one['name']}: {waiting.get('reason')}"
+        for condition in status.get(part) or ():
+            if waiting := (condition.get("state") or {}).get("waiting"):
+                yield f"container {condition['name']}: {waiting.get('reason')}"

@@ -1,4 +1,4 @@
-"""Judges the certificates in secrets. Only the controller does that: hosts lack cryptography."""
+"""Checks the certificates in secrets. It runs on the controller: hosts lack cryptography."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _STAMP = "%Y-%m-%dT%H:%M:%SZ"
 def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str, Any]]:
     """Say of each secret's certificate whom it names, when it ends, and why it is unfit."""
     return {
-        str(name): _judge(
+        str(name): _check_certificate(
             *(str(keys.get("cert") or keys.get(key)) for key in ("tls.crt", "tls.key"))
         )
         for name, keys in secrets.items()
@@ -25,8 +25,8 @@ def certificates(secrets: Mapping[str, Mapping[str, Any]]) -> dict[str, dict[str
     }
 
 
-def _judge(chain: str, key: str) -> dict[str, Any]:
-    # Most clusters have no certificate, and each look would pay for these imports.
+def _check_certificate(chain: str, key: str) -> dict[str, Any]:
+    # Most clusters have no certificate, and these imports would slow down each fact gathering.
     from cryptography import x509  # noqa: PLC0415
 
     try:
@@ -85,6 +85,6 @@ def _fitness(leaf: Any, key: str) -> dict[str, str]:  # noqa: ANN401 - hosts lac
 
 
 def _time(certificate: object, name: str) -> str:
-    """The names with `_utc` are from cryptography 42."""
-    found: datetime = getattr(certificate, f"{name}_utc", None) or getattr(certificate, name)
-    return found.strftime(_STAMP)
+    """Return a time of the certificate as text. The names with `_utc` need cryptography 42."""
+    moment: datetime = getattr(certificate, f"{name}_utc", None) or getattr(certificate, name)
+    return moment.strftime(_STAMP)

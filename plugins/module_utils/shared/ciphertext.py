@@ -1,4 +1,4 @@
-"""Tells values that are still encrypted. Everybody who reads the repository has such a text."""
+"""Detects secrets that are still encrypted. Anyone who reads the repository knows such a text."""
 
 from __future__ import annotations
 

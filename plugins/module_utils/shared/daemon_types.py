@@ -143,8 +143,8 @@ def by_name(name: str) -> DaemonType:
 
 def parse_unit_name(unit: str) -> tuple[str, str] | None:
     """Return the type and id of a systemd unit's Ceph daemon, or None for a non-Ceph unit."""
-    found = ((one.name, extract_id(unit, one.unit(ANY))) for one in TYPES.values())
-    return next((identity for identity in found if identity[1]), None)
+    candidates = ((kind.name, extract_id(unit, kind.unit(ANY))) for kind in TYPES.values())
+    return next((identity for identity in candidates if identity[1]), None)
 
 
 def of_entity(entity: str) -> tuple[DaemonType, str]:
@@ -167,5 +167,5 @@ def extract_id(name: str, pattern: str) -> str:
     Return "" if the name does not match the pattern.
     """
     before, _any, after = pattern.partition(ANY)
-    found = name[len(before) : len(name) - len(after)]
-    return found if name == f"{before}{found}{after}" else ""
+    daemon_id = name[len(before) : len(name) - len(after)]
+    return daemon_id if name == f"{before}{daemon_id}{after}" else ""

@@ -17,8 +17,8 @@ def hostname(node: Mapping[str, Any], label: str) -> str:
 def internal_address(node: Mapping[str, Any]) -> str:
     """Return the node's InternalIP, or else its ExternalIP, as Rook does."""
     listed = (node.get("status") or {}).get("addresses") or []
-    found = {one["type"]: str(one["address"]) for one in reversed(listed)}
-    return found.get("InternalIP") or found.get("ExternalIP") or ""
+    by_type = {entry["type"]: str(entry["address"]) for entry in reversed(listed)}
+    return by_type.get("InternalIP") or by_type.get("ExternalIP") or ""
 
 
 def parse_mount_options(text: str) -> dict[str, str]:

@@ -49,17 +49,17 @@ def read_all(ask: Callable[..., dict[str, Any]]) -> dict[str, Any]:
     `ask` is a function that sends one list request. `ask(limit=..., _continue=...)` must return one
     page, and `ask()` must return the whole list.
     """
-    found = ask(limit=PAGE_SIZE)
-    items = list(found.get("items") or ())
-    while mark := (found.get("metadata") or {}).get("continue"):
+    page = ask(limit=PAGE_SIZE)
+    items = list(page.get("items") or ())
+    while mark := (page.get("metadata") or {}).get("continue"):
         try:
-            found = ask(limit=PAGE_SIZE, _continue=mark)
+            page = ask(limit=PAGE_SIZE, _continue=mark)
         except Exception as error:
             if http_status(error) != HTTPStatus.GONE:
                 raise
             return ask()  # the continue token has expired: list again without pagination
-        items += found.get("items") or ()
-    return {**found, "items": items}
+        items += page.get("items") or ()
+    return {**page, "items": items}
 
 
 def http_status(error: object) -> int:

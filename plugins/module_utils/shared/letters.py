@@ -23,9 +23,9 @@ def place(name: str) -> int:
 
     Return `NO_PLACE` if the name is invalid.
     """
-    found = 0
-    for one in name:
-        if one not in _LETTERS:
+    number = 0
+    for character in name:
+        if character not in _LETTERS:
             return NO_PLACE
-        found = found * len(_LETTERS) + _LETTERS.index(one) + 1
-    return found - 1
+        number = number * len(_LETTERS) + _LETTERS.index(character) + 1
+    return number - 1

@@ -1,4 +1,4 @@
-"""Asks again and again, until the answer is right or the time is over."""
+"""Polls until a condition holds or a timeout expires."""
 
 from __future__ import annotations
 
@@ -25,6 +25,6 @@ def wait_until(
     return answer
 
 
-def wait_while(obstacle: Callable[[], _Answer], seconds: float, pause: float) -> _Answer:
-    """Wait until there is no obstacle. Return the one that is left when the time is over."""
-    return wait_until(obstacle, seconds, pause, operator.not_)
+def wait_while(blocker: Callable[[], _Answer], seconds: float, pause: float) -> _Answer:
+    """Poll until `blocker` returns nothing, or the timeout expires. Return its last answer."""
+    return wait_until(blocker, seconds, pause, operator.not_)

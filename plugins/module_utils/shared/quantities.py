@@ -15,10 +15,10 @@ _FORM = re.compile(r"([+-]?[0-9.]+)(?:([eE][+-]?[0-9.]+)|([A-Za-z]*))")
 
 def exact(quantity: int | str) -> Decimal:
     """Convert a validated Kubernetes quantity to its exact value: `500m` gives 0.5."""
-    found = _FORM.fullmatch(str(quantity))
-    if found is None:
+    match = _FORM.fullmatch(str(quantity))
+    if match is None:
         raise ValueError(f"{quantity!r} is no quantity")
-    number, exponent, suffix = Decimal(found[1]), found[2], found[3] or ""
+    number, exponent, suffix = Decimal(match[1]), match[2], match[3] or ""
     if exponent:
         return number.scaleb(int(max(-_LARGEST, min(Decimal(exponent[1:]), _LARGEST))))
     if suffix in _BINARY:

@@ -69,7 +69,10 @@ class Secrets:
         raise UnreadableError("is no mapping of names to values")
 
     def _text(self, given: object) -> str:
-        """A template may give a list or a mapping: until 2.18, Ansible takes JSON for one."""
+        """Evaluate one value, and return it as text. Raises UnreadableError.
+
+        A template may give a list or a mapping: until 2.18, Ansible takes JSON for one.
+        """
         if isinstance(given, _NO_TEXT):
             raise UnreadableError("is no text")
         if (value := self._evaluate(given)) is None:

@@ -188,7 +188,7 @@ def run_queries(  # noqa: PLR0913 - one keyword for each optional question
     questions[USAGE] = lambda: osd_usage.query(client, answers.get("df"), answers.get("mgr dump"))
     questions[NAMESPACES] = lambda: rados_namespaces.query(client, answers.get(MADE))
     questions[FILES] = lambda: file_view.query(client, answers, timeout)
-    # This comes last, so that a silent peer takes no time from other questions.
+    # This comes last, so that an unreachable peer takes no time from other queries.
     questions[MIRRORING] = lambda: mirror_view.query(client, answers, timeout)
     for command, question in questions.items():
         if time.monotonic() > until:
@@ -346,8 +346,8 @@ def _paths_of_hosts(tree: Mapping[str, Any]) -> dict[str, list[dict[str, str]]]:
         if item in below:
             raise ValueError(f"bucket {names[item]} stands above itself")
         for parent in parents.get(item, {}).values():
-            own = {str(parent["type"]): str(parent["name"])}
-            yield from ({**own, **above} for above in paths(parent["id"], (*below, item)))
+            level = {str(parent["type"]): str(parent["name"])}
+            yield from ({**level, **above} for above in paths(parent["id"], (*below, item)))
         if item not in parents:
             yield {}
 
@@ -372,7 +372,9 @@ def osd_flags(dump: Mapping[str, Any]) -> dict[str, list[str]]:
         **dump.get("device_class_flags", {}),
         **{f"osd.{osd['osd']}": osd.get("state", ()) for osd in dump["osds"]},
     }
-    holding = {name: [x for x in every[name] if x.startswith(("no", "pause"))] for name in every}
+    holding = {
+        name: [flag for flag in every[name] if flag.startswith(("no", "pause"))] for name in every
+    }
     return {name: flags for name, flags in holding.items() if flags}
 
 
@@ -403,15 +405,15 @@ def mgr(dump: Mapping[str, Any]) -> MgrFacts:
         "available": bool(dump["available"]),
         "active": str(dump.get("active_name") or ""),
         "address": _ip_of(str(dump.get("active_addr") or "")),
-        "standbys": [_entry_name(one) for one in dump.get("standbys") or ()],
+        "standbys": [_entry_name(standby) for standby in dump.get("standbys") or ()],
         "services": {str(name): str(url) for name, url in (dump.get("services") or {}).items()},
     }
 
 
 def _ip_of(address: str) -> str:
     """Return the IP of a Ceph address: 10.1.2.3 for 10.1.2.3:6800/7."""
-    found = address.rpartition(":")[0].strip("[]")
-    return "" if found in _NO_ADDRESS else found
+    ip = address.rpartition(":")[0].strip("[]")
+    return "" if ip in _NO_ADDRESS else ip
 
 
 _NO_ADDRESS = ("", ":", "-", "0.0.0.0", "::")  # noqa: S104 - Ceph's output without a mgr
@@ -427,14 +429,14 @@ def mgr_modules(dump: Mapping[str, Any]) -> dict[str, Any]:
     return {
         "enabled": sorted(dump["modules"]),
         "always_on": sorted({name for names in always_on.values() for name in names}),
-        "available": sorted(_entry_name(one) for one in dump.get("available_modules") or ()),
+        "available": sorted(_entry_name(module) for module in dump.get("available_modules") or ()),
         **({"failed": failed} if failed else {}),
     }
 
 
 def mutes(status: Mapping[str, Any]) -> list[dict[str, Any]]:
     listed = (require_dict(status).get("health") or {}).get("mutes") or ()
-    return [{"code": str(one["code"]), "sticky": bool(one.get("sticky"))} for one in listed]
+    return [{"code": str(mute["code"]), "sticky": bool(mute.get("sticky"))} for mute in listed]
 
 
 def describe_users(auth_list: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -445,13 +447,15 @@ def describe_users(auth_list: Mapping[str, Any]) -> list[dict[str, Any]]:
     """
     return [
         {
-            "entity": str(one["entity"]),
-            "caps": {k: str(v) for k, v in one["caps"].items()},
+            "entity": str(user["entity"]),
+            "caps": {k: str(v) for k, v in user["caps"].items()},
             **({"key_type": key_type} if key_type else {}),
-            **({"key_digest": owned.digest(str(one["key"]))} if _may_have_key_copies(one) else {}),
+            **(
+                {"key_digest": owned.digest(str(user["key"]))} if _may_have_key_copies(user) else {}
+            ),
         }
-        for one in auth_list["auth_dump"]
-        for key_type in [cephx_keys.type_of(str(one.get("key") or ""))]
+        for user in auth_list["auth_dump"]
+        for key_type in [cephx_keys.type_of(str(user.get("key") or ""))]
     ]
 
 

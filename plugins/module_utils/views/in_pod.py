@@ -27,7 +27,7 @@ def call(place: Mapping[str, str], program: str, parameters: Mapping[str, Any]) 
 
 
 def ask(place: Mapping[str, str], script: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """Like `call`, for a script whose programs the pod has already."""
+    """Run a script that the pod has already, and return its JSON. See `call`."""
     answer: dict[str, Any] = json.loads(_output(place, script, json.dumps(parameters).encode()))
     if answer.get("error"):
         raise api.KubernetesError(answer["error"])

@@ -55,7 +55,7 @@ def _read(api: Api, cluster: Cluster, given: Object) -> Object:
         "has_endpoints": endpoints is not None,
         "mons": {name: asdict(mon) for name, mon in listed.mons.items()},
         "addrs": {name: mon.addrs for name, mon in listed.mons.items()},
-        "osds": [_osd(one, cluster) for one in api.list("Deployment", _OSDS)],
+        "osds": [_osd(deployment, cluster) for deployment in api.list("Deployment", _OSDS)],
         "used": [letters.letter(place) for place in range(listed.highest + 1)],
     }
 
@@ -70,12 +70,15 @@ def _osd(deployment: Object, cluster: Cluster) -> Object:
 
 
 def _held_users(api: Api, _cluster: Cluster, _given: Object) -> Object:
-    found: list[Object] = []
+    stored_users: list[Object] = []
     for secret in api.list("Secret", fields=f"type={kubernetes_cluster.SECRET_TYPE}"):
         values = identity.secret_values(secret)
-        own = keyring.render(f"client.{values.get('userID')}", values.get("userKey", ""))
-        found += users.parse(values.get("keyring") or own)
-    return {"keys": json.dumps(found), "names": sorted({user["entity"] for user in found})}
+        csi_keyring = keyring.render(f"client.{values.get('userID')}", values.get("userKey", ""))
+        stored_users += users.parse(values.get("keyring") or csi_keyring)
+    return {
+        "keys": json.dumps(stored_users),
+        "names": sorted({user["entity"] for user in stored_users}),
+    }
 
 
 def _stop_others(api: Api, _cluster: Cluster, given: Object) -> Object:

@@ -81,13 +81,14 @@ class Objects:
     @cached_property
     def services(self) -> Mapping[str, Object]:
         return {
-            one["metadata"]["name"]: one for one in self.api.list("Service", self._cluster_selector)
+            service["metadata"]["name"]: service
+            for service in self.api.list("Service", self._cluster_selector)
         }
 
     @cached_property
     def budgets(self) -> Mapping[str, Object]:
-        found = self.api.list("PodDisruptionBudget")  # Rook's have no labels
-        return {one["metadata"]["name"]: one for one in found}
+        budgets = self.api.list("PodDisruptionBudget")  # Rook's have no labels
+        return {budget["metadata"]["name"]: budget for budget in budgets}
 
     @cached_property
     def maps(self) -> frozenset[str]:
@@ -110,9 +111,9 @@ class Objects:
         """
         if not self.deployments:
             return frozenset()
-        found = self.api.list("ConfigMap", f"app notin ({','.join(_OF_DISKS)})")
+        config_maps = self.api.list("ConfigMap", f"app notin ({','.join(_OF_DISKS)})")
         begin = kubernetes_pod.CONF_MAP_OF_NODE.format("")
-        names = (str(one["metadata"]["name"]) for one in found)
+        names = (str(config_map["metadata"]["name"]) for config_map in config_maps)
         return frozenset(name for name in names if name.startswith(begin))
 
     @cached_property
@@ -125,8 +126,8 @@ class Objects:
 
     @cached_property
     def slices(self) -> Mapping[str, Object]:
-        found = self.api.list(kubernetes_slices.KIND, self._cluster_selector)
-        return {one["metadata"]["name"]: one for one in found}
+        slices = self.api.list(kubernetes_slices.KIND, self._cluster_selector)
+        return {body["metadata"]["name"]: body for body in slices}
 
     @cached_property
     def monitors(self) -> list[Object] | None:
@@ -153,12 +154,12 @@ class Objects:
         A manually restored Secret may lack the type `kubernetes.io/rook`. So the Secrets
         that daemons need are also looked up by name.
         """
-        found = {one["metadata"]["name"]: one for one in self.secrets}
+        by_name = {secret["metadata"]["name"]: secret for secret in self.secrets}
         asked = {
-            name: self.api.get("Secret", name) for name in self._needed_secret_names - set(found)
+            name: self.api.get("Secret", name) for name in self._needed_secret_names - set(by_name)
         }
-        found |= {name: one for name, one in asked.items() if one}
-        return frozenset(name for name, one in found.items() if _has_keyring(one))
+        by_name |= {name: secret for name, secret in asked.items() if secret}
+        return frozenset(name for name, secret in by_name.items() if _has_keyring(secret))
 
     @cached_property
     def hostnames(self) -> dict[str, str]:
@@ -185,13 +186,15 @@ class Objects:
     def _needed_secret_names(self) -> set[str]:
         """The names of the Secrets that daemons and services need."""
         kinds = kubernetes_daemons
-        daemons = ((kinds.kind_of(one), kinds.id_of(one)) for one in self.deployments)
-        own = (daemon_types.by_name(kind).secret(name) for kind, name in daemons if kind)
+        daemons = (
+            (kinds.kind_of(deployment), kinds.id_of(deployment)) for deployment in self.deployments
+        )
+        of_daemons = (daemon_types.by_name(kind).secret(name) for kind, name in daemons if kind)
         users = kubernetes_services.USERS.values()
         return {
             kubernetes_mon.KEYRING,
             kubernetes_identity.ADMIN_KEYRING,
-            *filter(None, own),
+            *filter(None, of_daemons),
             *map(kubernetes_identity.keyring_name, users),
             *kubernetes_csi.SECRETS,
         }
@@ -220,7 +223,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     cluster = kubernetes_cluster.parse(parameters["cluster"])
     api = kubernetes_api.Api(cluster.namespace)
     claimed = bucket_claims.claimed(api, cluster.namespace, parameters.get("only_claims"))
-    identity, found, asked = _query_cluster(api, {**parameters, "claimed": claimed})
+    identity, mon_map, asked = _query_cluster(api, {**parameters, "claimed": claimed})
     seen = asked.cluster
     if seen and cluster.section("external").get("enable"):
         seen = {**seen, "made": made_objects.parse_records(RecordSecret(api).records)}
@@ -230,7 +233,7 @@ def collect(parameters: Mapping[str, Any]) -> Object:
     known = kubernetes_daemons.Known(
         cluster=cluster,
         identity=identity,
-        mons=found,
+        mons=mon_map,
         deployments=objects.deployments,
         pods=objects.pods,
         services=objects.services,
@@ -293,10 +296,10 @@ def cluster_wide_facts(
 def _query_cluster(
     api: kubernetes_api.Api | kubernetes_client_conf.Stored, parameters: Mapping[str, Any]
 ) -> tuple[kubernetes_identity.Identity, kubernetes_identity.MonMap, Asked]:
-    identity, found = kubernetes_client_conf.load_and_write_conf(api)
-    has_mons = found.mons or kubernetes_client_conf.deployed_mons(api).mons
+    identity, mon_map = kubernetes_client_conf.load_and_write_conf(api)
+    has_mons = mon_map.mons or kubernetes_client_conf.deployed_mons(api).mons
     if not (identity.fsid and identity.user_key and has_mons):
-        return identity, found, Asked()
+        return identity, mon_map, Asked()
     if parameters.get("pod"):
         given = {
             **parameters,
@@ -304,7 +307,7 @@ def _query_cluster(
             "stored": kubernetes_client_conf.objects_for_client(api),
         }
         answer = in_pod.call(parameters["pod"], "views.kubernetes_view", given)
-        return identity, found, Asked(answer["cluster"], answer["monmap_age"])
+        return identity, mon_map, Asked(answer["cluster"], answer["monmap_age"])
     waiting = questions.Waiting(
         parameters.get("restarting_osds") or (),
         parameters.get("restarting_at_once") or 1,
@@ -315,9 +318,9 @@ def _query_cluster(
         only_claims=parameters.get("only_claims"),
     )
     digests = (parameters.get("digests") or {}).values()
-    hidden = [one for keys in digests for one in keys.values()]
+    hidden = [digest for keys in digests for digest in keys.values()]
     seconds = float(parameters.get("timeout") or 10.0)
-    return identity, found, query_ceph(identity.user, seconds, waiting, hidden)
+    return identity, mon_map, query_ceph(identity.user, seconds, waiting, hidden)
 
 
 def node_facts(
@@ -369,10 +372,11 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
     if snapshot.cluster.deleting:
         return [budgets] if first else []
     live: dict[tuple[str, str], Mapping[str, Any]] = {
-        ("Deployment", one["metadata"]["name"]): one for one in snapshot.deployments
+        ("Deployment", deployment["metadata"]["name"]): deployment
+        for deployment in snapshot.deployments
     }
-    live |= {("Service", name): one for name, one in snapshot.services.items()}
-    found = kubernetes_services.report_for_node(
+    live |= {("Service", name): service for name, service in snapshot.services.items()}
+    reports = kubernetes_services.report_for_node(
         snapshot.cluster, node, live, snapshot.keyrings, snapshot.programs
     )
     mons = kubernetes_identity.mon_endpoints(snapshot.mons)
@@ -388,7 +392,10 @@ def service_facts(snapshot: kubernetes_daemons.Known, node: str, *, first: bool)
         kubernetes_monitors.report_state(snapshot.cluster, snapshot.monitors),
         kubernetes_pruner.report_state(snapshot.cluster, snapshot.pruner),
     ]
-    return [*(_with_orphans(one, snapshot, node) for one in found), *(once if first else [])]
+    return [
+        *(_with_orphans(report, snapshot, node) for report in reports),
+        *(once if first else []),
+    ]
 
 
 def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str) -> Object:
@@ -404,7 +411,7 @@ def _with_orphans(report: Object, snapshot: kubernetes_daemons.Known, node: str)
     if node != min(names.keys() & snapshot.nodes, default=""):
         return report
     gone = sorted(names.keys() & snapshot.deleted_nodes)
-    orphans = [f"Deployment {names[one]}: its node was deleted" for one in gone]
+    orphans = [f"Deployment {names[deleted_node]}: its node was deleted" for deleted_node in gone]
     return {**report, "drifted": [*report["drifted"], *orphans]}
 
 

@@ -60,7 +60,7 @@ def _describe(mon: str) -> dict[str, Any]:
 
 
 def _port(member: monmap.Member) -> int:
-    """Rook names a mon by its port of msgr1, if it has one."""
+    """Return a mon's port of msgr1 if it has one, as Rook does, or else that of msgr2."""
     return int(min(member.addrs).partition("/")[0].rpartition(":")[2])
 
 
@@ -79,8 +79,8 @@ def keys(mon: str) -> dict[str, Any]:
     with _scratch_copy(mon) as copy:
         stores.reduce_to_one(copy, mon, address := private_mon.free_address())
         with private_mon.running(copy, mon, address) as client:
-            found = cephx_keys.read_all_keys(client)
-    return {"mon_key": found["mon."], "admin_key": found["client.admin"]}
+            by_user = cephx_keys.read_all_keys(client)
+    return {"mon_key": by_user["mon."], "admin_key": by_user["client.admin"]}
 
 
 def prepare(mon: str, copy: str, *, alone: bool) -> dict[str, Any]:
@@ -95,7 +95,7 @@ def prepare(mon: str, copy: str, *, alone: bool) -> dict[str, Any]:
     if alone:
         members = stores.extract_monmap(_data(mon), "monmap").members
         stores.reduce_to_one(
-            _data(mon), mon, next(one.vector for one in members if one.name == mon)
+            _data(mon), mon, next(member.vector for member in members if member.name == mon)
         )
     return {}
 

@@ -18,17 +18,20 @@ _PIECE = 8 << 20
 
 
 def osds(fsid: str, passphrases: Mapping[str, str], on_claims: Sequence[int]) -> dict[str, Any]:
-    """An OSD on a claim is only asked. Its pod has devices of its own, which we must not open."""
-    found = [
+    """Describe the node's OSDs.
+
+    An OSD on a PVC is only asked through its admin socket. We must not open its pod's devices.
+    """
+    reports = [
         osd_maps.describe(osd, passphrases.get(osd["uuid"], ""), _SOCKETS)
         for osd in host_state.osds(fsid)
         if osd["id"] not in on_claims
     ]
     for number in on_claims:
-        if (told := osd_maps.status(number, _SOCKETS)).get("cluster_fsid") == fsid:
-            state = {"epoch": osd_maps.newest_epoch(told), "runs": True, "on_claim": True}
-            found.append({"id": number, "uuid": told["osd_fsid"], **state})
-    return {"osds": found}
+        if (status := osd_maps.status(number, _SOCKETS)).get("cluster_fsid") == fsid:
+            state = {"epoch": osd_maps.newest_epoch(status), "runs": True, "on_claim": True}
+            reports.append({"id": number, "uuid": status["osd_fsid"], **state})
+    return {"osds": reports}
 
 
 def export(fsid: str, uuid: str, passphrase: str) -> dict[str, Any]:

@@ -1,6 +1,6 @@
-"""Asks the mons the little that tells whether the disruption budgets may be outdated.
+"""Asks the mons for a short summary that shows whether the disruption budgets may be outdated.
 
-The operator does so every few seconds, so this must stay far cheaper than a look.
+The operator does so every few seconds, so this must stay far cheaper than gathering facts.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ _RESTLESS = ("epoch", "num_remapped_pgs")
 
 
 def answer(parameters: Mapping[str, Any]) -> dict[str, Any]:
-    """`cluster` is None if the mons do not answer."""
+    """Return the summary under the key `cluster`. It is None if the mons do not answer."""
     identity, _mons = client_conf.load_and_write_conf(client_conf.Stored(parameters["stored"]))
     try:
         with ceph_client.CephClient(name=identity.user, timeout=parameters["timeout"]) as client:

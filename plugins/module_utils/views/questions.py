@@ -1,4 +1,4 @@
-"""What a look asks the cluster beside its usual queries."""
+"""The extra queries that the cluster may get while facts are gathered."""
 
 from __future__ import annotations
 

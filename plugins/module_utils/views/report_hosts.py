@@ -16,7 +16,7 @@ _RUNNING = 1
 
 
 class Hosts:
-    """`found` has for each host what the module ceph_host_info would have said."""
+    """The hosts of a report. `found` has the facts of each, in the form of ceph_host_info."""
 
     def __init__(self, answers: Json) -> None:
         self._answers, self._report = answers, answers["report"]
@@ -31,10 +31,10 @@ class Hosts:
         self._add_services()
 
     def _host(self, name: str) -> dict[str, Any]:
-        """Daemons in containers may know the domain of their host, while others do not."""
+        """Return the facts of a host. Some daemons name it with its domain, and others without."""
         short = name if name.replace(".", "").isdecimal() else name.partition(".")[0]
-        same = (x for x in (name, short) if x in self.found)
-        longer = (x for x in self.found if x.startswith(f"{name}."))
+        same = (candidate for candidate in (name, short) if candidate in self.found)
+        longer = (candidate for candidate in self.found if candidate.startswith(f"{name}."))
         name = next(same, "") or next(longer, name)
         empty = {"hostname": name, "daemons": [], "containers": {"services": {}, "others": []}}
         return self.found.setdefault(name, empty)
@@ -58,7 +58,9 @@ class Hosts:
             osd = osds.get(about["id"])
             if osd and "hostname" in about and "destroyed" not in osd["state"]:
                 self._add(about["hostname"], "osd", about["id"], about)
-                for address in (monmap.ip_of(osd[x]) for x in ("public_addr", "cluster_addr")):
+                for address in (
+                    monmap.ip_of(osd[field]) for field in ("public_addr", "cluster_addr")
+                ):
                     if osd["up"] or address not in self._at:
                         self._at[address] = about["hostname"]
 
@@ -71,21 +73,26 @@ class Hosts:
             services[f"rgw.{about['id']}"] = f"rgw.{about['id'].partition('.')[0]}"
 
     def _add_mons(self) -> None:
-        told = {one["name"]: one for one in self._answers.get("mon metadata", ())}
+        metadata = {entry["name"]: entry for entry in self._answers.get("mon metadata", ())}
         for mon in monmap.parse_status(dict(self._report)).members:
-            about = told.get(mon.name, {})
+            about = metadata.get(mon.name, {})
             name = about.get("hostname") or self._host_at(mon.address, mon.name)
             self._add(name, "mon", mon.name, about)
 
     def _add_mds(self) -> None:
-        told = {one["name"]: one for one in self._answers.get("mds metadata", ())}
+        metadata = {entry["name"]: entry for entry in self._answers.get("mds metadata", ())}
         files = self._report["fsmap"]
-        names = {one["id"]: one["mdsmap"]["fs_name"] for one in files["filesystems"]}
+        names = {fs["id"]: fs["mdsmap"]["fs_name"] for fs in files["filesystems"]}
         ranks = (
-            (x, one["id"]) for one in files["filesystems"] for x in one["mdsmap"]["info"].values()
+            (daemon, fs["id"])
+            for fs in files["filesystems"]
+            for daemon in fs["mdsmap"]["info"].values()
         )
-        for mds, number in (*((x, x.get("join_fscid")) for x in files["standbys"]), *ranks):
-            about = told.get(mds["name"], {})
+        for mds, number in (
+            *((standby, standby.get("join_fscid")) for standby in files["standbys"]),
+            *ranks,
+        ):
+            about = metadata.get(mds["name"], {})
             name = about.get("hostname") or self._host_at(monmap.ip_of(mds["addr"]), "")
             # In Kubernetes, the MDS starts again on another node. So it is the same where it is.
             name = name or next(iter(self.found), "")
@@ -96,8 +103,11 @@ class Hosts:
                 )
 
     def _host_at(self, address: str, guess: str) -> str:
-        """A further address is a further host. But in Kubernetes, it may be that of a Service."""
-        if address not in self._at and not any(one["pods"] for one in self.found.values()):
+        """Return the name of the host at an address.
+
+        An unknown address counts as another host, except in Kubernetes, where it may be a Service.
+        """
+        if address not in self._at and not any(host["pods"] for host in self.found.values()):
             self._at[address] = guess or address
         return self._at.get(address, "")
 

@@ -25,20 +25,24 @@ _MOST_PGS = 1_000_000
 def read(answers: Json, crush: CrushMap) -> Maps:
     """Raise HostError if the places cannot be known."""
     report = answers["report"]
-    dump, stats = report["osdmap"], {one["poolid"]: one for one in report["pool_stats"]}
+    dump, stats = report["osdmap"], {entry["poolid"]: entry for entry in report["pool_stats"]}
     if sum(entry["pg_num"] for entry in dump["pools"]) > _MOST_PGS:
         raise HostError(f"the cluster has more than {_MOST_PGS} PGs")
     pools = {
-        x["pool"]: Pool(x, erasure_codes.of_pool(x, dump).data, (), raw_bytes(stats.get(x["pool"])))
-        for x in dump["pools"]
+        pool["pool"]: Pool(
+            pool, erasure_codes.of_pool(pool, dump).data, (), raw_bytes(stats.get(pool["pool"]))
+        )
+        for pool in dump["pools"]
     }
     bare = Maps(dump, crush, sorted({*crush.classes.values()} - {""}), pools, sizes(answers), {})
     if listed := maps.parse_pgs(answers.get("pg ls", "")):
         pgs = {number: list(_listed(pool, listed)) for number, pool in pools.items()}
     else:
         pgs = _computed(bare, report, stats)
-    found = replace(bare, pools={x: replace(pools[x], pgs=pgs[x]) for x in pools})
-    return replace(found, used=measured(answers) or _estimated(found, report))
+    with_pgs = replace(
+        bare, pools={pool_id: replace(pools[pool_id], pgs=pgs[pool_id]) for pool_id in pools}
+    )
+    return replace(with_pgs, used=measured(answers) or _estimated(with_pgs, report))
 
 
 def raw_bytes(stats: Json | None) -> int:
@@ -51,13 +55,13 @@ def stored_bytes(stats: Json) -> int:
 
 
 def sizes(answers: Json) -> dict[int, int]:
-    """As `osd df`, leave out the OSDs that are out."""
+    """Return the size of each OSD in bytes. Like `osd df`, leave out the OSDs that are out."""
     if nodes := answers.get("osd df", {}).get("nodes"):
         return {node["id"]: node["kb"] << 10 for node in nodes if node["kb"]}
     report = answers["report"]
     inside = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["in"]}
-    listed = (one for one in report.get("osd_metadata", ()) if one["id"] in inside)
-    return {x["id"]: size for x in listed if (size := int(x.get("bluestore_bdev_size", 0)))}
+    listed = (osd for osd in report.get("osd_metadata", ()) if osd["id"] in inside)
+    return {osd["id"]: size for osd in listed if (size := int(osd.get("bluestore_bdev_size", 0)))}
 
 
 def measured(answers: Json) -> dict[int, int]:
@@ -71,7 +75,10 @@ def _listed(pool: Pool, listed: Mapping[str, Pg]) -> Iterator[Pg]:
 
 
 def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, list[Pg]]:
-    """Each PG of a pool gets the same share of its data. Any of them may be one that recovers."""
+    """Compute the PGs of each pool, for a report that comes without `pg ls`.
+
+    Each PG gets the same share of its pool's data. Any of them may be one that recovers.
+    """
     future, pgs = Future(bare), {}
     temporary = {entry["pgid"]: entry["osds"] for entry in bare.dump["pg_temp"]}
     state = "recovering" if recovering(report) else "active"
@@ -89,7 +96,7 @@ def _computed(bare: Maps, report: Json, stats: Mapping[int, Json]) -> dict[int, 
 
 
 def recovering(report: Json) -> int:
-    return sum(one["num"] for one in report["num_pg_by_state"] if "recover" in one["state"])
+    return sum(entry["num"] for entry in report["num_pg_by_state"] if "recover" in entry["state"])
 
 
 def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
@@ -100,21 +107,23 @@ def _alive(osds: list[int], pool: Pool, future: Future) -> list[int]:
 
 
 def _compare(pgs: Mapping[int, Sequence[Pg]], report: Json) -> None:
-    """The report counts the PGs of each OSD. Places with other counts cannot be trusted."""
+    """Raise HostError if the computed PGs do not match the report's count of PGs for each OSD."""
     ours = Counter(osd for pool in pgs.values() for pg in pool for osd in pg.acting)
     up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
-    theirs = {one["osd"]: one["num_acting_pg"] for one in report["num_pg_by_osd"]}
+    theirs = {entry["osd"]: entry["num_acting_pg"] for entry in report["num_pg_by_osd"]}
     if any(ours[osd] != theirs.get(osd, 0) for osd in up):
         raise HostError("the report was made while PGs changed their OSDs; make a new one")
 
 
-def _estimated(found: Maps, report: Json) -> dict[int, int]:
-    """What the pools do not explain, such as the databases, is spread evenly."""
-    held: dict[int, float] = dict.fromkeys(found.sizes, 0.0)
-    for pool in found.pools.values():
+def _estimated(maps: Maps, report: Json) -> dict[int, int]:
+    """Estimate each OSD's used bytes. What no pool explains, such as the DB, is spread evenly."""
+    bytes_by_osd: dict[int, float] = dict.fromkeys(maps.sizes, 0.0)
+    for pool in maps.pools.values():
         share = pool.pgs[0].bytes * pool.on_disk if pool.pgs else 0
-        for osd, count in Counter(x for pg in pool.pgs for x in pg.acting).items():
-            if osd in held:
-                held[osd] += count * share
-    rest = max(0, (report["osd_sum"]["kb_used"] << 10) - sum(held.values())) / (len(held) or 1)
-    return {osd: int(size + rest) for osd, size in held.items()}
+        for osd, count in Counter(osd for pg in pool.pgs for osd in pg.acting).items():
+            if osd in bytes_by_osd:
+                bytes_by_osd[osd] += count * share
+    rest = max(0, (report["osd_sum"]["kb_used"] << 10) - sum(bytes_by_osd.values())) / (
+        len(bytes_by_osd) or 1
+    )
+    return {osd: int(size + rest) for osd, size in bytes_by_osd.items()}

@@ -41,8 +41,10 @@ class Report:
         errors: list[str] = []
         sections = cluster_view.build_sections(self._as_answers(), errors)
         mons = cluster_view.from_mon(monmap.parse_status(dict(self._report)))
-        own = {"conf": {"sections": {"global": self._local_options()}}}
-        hosts = {name: {**x, **own} for name, x in report_hosts.Hosts(self._answers).found.items()}
+        conf = {"conf": {"sections": {"global": self._local_options()}}}
+        hosts = {
+            name: {**host, **conf} for name, host in report_hosts.Hosts(self._answers).found.items()
+        }
         return {"hosts": hosts, "cluster": {**mons, **sections, "errors": errors}}
 
     def ask(self, question: Json) -> dict[str, Any]:
@@ -54,16 +56,16 @@ class Report:
         if "edits" in question:
             return forecast.answer(self._maps, question["edits"])
         stored = {
-            one["name"]: one["value"]
+            option["name"]: option["value"]
             for section in ("global", "mon")
-            for one in self._answers.get(config_dump.COMMAND, ())
-            if one["section"] == section
+            for option in self._answers.get(config_dump.COMMAND, ())
+            if option["section"] == section
         }
-        told = losses.Losses(self._maps, {**losses.OPTIONS, **stored}).answer(question)
-        for loss in () if "pg ls" in self._answers else told["losses"]:
+        answer = losses.Losses(self._maps, {**losses.OPTIONS, **stored}).answer(question)
+        for loss in () if "pg ls" in self._answers else answer["losses"]:
             most = report_maps.recovering(self._report)
             loss["recovering_pgs"] = min(loss["recovering_pgs"], most)
-        return told
+        return answer
 
     @cached_property
     def _maps(self) -> Maps | HostError:
@@ -75,7 +77,10 @@ class Report:
     def _as_answers(self) -> dict[str, Any]:
         """Return what the commands of `cluster_view` would have answered."""
         report = self._report
-        states = [{"state_name": x["state"], "count": x["num"]} for x in report["num_pg_by_state"]]
+        states = [
+            {"state_name": entry["state"], "count": entry["num"]}
+            for entry in report["num_pg_by_state"]
+        ]
         return {
             "status": {
                 "health": report["health"],
@@ -99,7 +104,9 @@ class Report:
         for osd, kind in crush.classes.items():
             weight = crush.weights.get(osd, 0) / ONE
             yield {"id": osd, "type": "osd", "device_class": kind, "crush_weight": weight}
-        for bucket in (one for one in crush.buckets.values() if "~" not in one["name"]):
+        for bucket in (
+            candidate for candidate in crush.buckets.values() if "~" not in candidate["name"]
+        ):
             children = [item["id"] for item in bucket["items"]]
             yield {**bucket, "type": bucket["type_name"], "children": children}
 
@@ -107,16 +114,16 @@ class Report:
         names = {pool["pool"]: pool["pool_name"] for pool in self._report["osdmap"]["pools"]}
         total = self._report["osd_sum"]
         pools = [
-            {"id": x["poolid"], "name": names[x["poolid"]]}
-            | {"stats": {"stored": report_maps.stored_bytes(x), "objects": _objects(x)}}
-            for x in self._report["pool_stats"]
-            if x["poolid"] in names
+            {"id": pool["poolid"], "name": names[pool["poolid"]]}
+            | {"stats": {"stored": report_maps.stored_bytes(pool), "objects": _objects(pool)}}
+            for pool in self._report["pool_stats"]
+            if pool["poolid"] in names
         ]
         stats = {"total_bytes": total["kb"] << 10, "total_used_raw_bytes": total["kb_used"] << 10}
         return {"stats": stats, "pools": pools}
 
     def _usage(self) -> dict[str, dict[str, int]] | None:
-        """As in a look, it is None while the pools are nearly empty, and {} if it is not known."""
+        """Return each OSD's size and use: None while the pools are nearly empty, {} if unknown."""
         raw = sum(map(report_maps.raw_bytes, self._report["pool_stats"]))
         used = report_maps.measured(self._answers)
         if not used and raw < NEARLY_EMPTY * (self._report["osd_sum"]["kb"] << 10):
@@ -127,24 +134,30 @@ class Report:
         return {str(osd): {"size": sizes[osd], "used": used[osd]} for osd in used}
 
     def _versions(self) -> Json:
-        """Of the mons, the report names only the version of the one that wrote it."""
+        """Count the daemons by version. Of the mons, only the one that wrote the report tells."""
         report = self._report
         up = {osd["osd"] for osd in report["osdmap"]["osds"] if osd["up"]}
         release = report["monmap"]["min_mon_release_name"]
         texts = {
             "mon": [f"ceph version {report['version']} ({report['commit']}) {release}"],
-            "osd": [x["ceph_version"] for x in report.get("osd_metadata", ()) if x["id"] in up],
-            "rgw": [x["metadata"]["ceph_version"] for x in report_hosts.gateways(report)],
+            "osd": [
+                osd["ceph_version"] for osd in report.get("osd_metadata", ()) if osd["id"] in up
+            ],
+            "rgw": [rgw["metadata"]["ceph_version"] for rgw in report_hosts.gateways(report)],
         }
-        every = {**texts, "overall": [text for own in texts.values() for text in own]}
-        return {kind: dict(Counter(own)) for kind, own in every.items() if own}
+        every = {**texts, "overall": [text for versions in texts.values() for text in versions]}
+        return {kind: dict(Counter(versions)) for kind, versions in every.items() if versions}
 
     def _local_options(self) -> dict[str, str]:
-        """One OSD has told what its ceph.conf overrides. The other hosts are taken to be alike."""
+        """Return the options that one OSD's ceph.conf overrides. We assume them on all hosts."""
         with suppress(KeyError):
             shown = self._answers["config show"]
-            local = (one for one in shown if one["source"] not in ("default", "mon"))
-            return {x["name"]: x["value"] for x in local if x["name"].startswith(_OF_AUDIT)}
+            local = (option for option in shown if option["source"] not in ("default", "mon"))
+            return {
+                option["name"]: option["value"]
+                for option in local
+                if option["name"].startswith(_OF_AUDIT)
+            }
         return {}
 
 

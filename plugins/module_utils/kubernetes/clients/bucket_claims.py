@@ -50,15 +50,15 @@ def claimed(api: Api, namespace: str, only: list[str] | None = None) -> list[tup
 
 def release(api: Api, claim: str) -> bool:
     """Set the phase of the claim's ObjectBucket to `Released`. Return whether it changed."""
-    found = api.get(OBJECT_BUCKET, object_bucket_name(claim))
-    return found is not None and _set_phase(api, found, "Released")
+    bucket = api.get(OBJECT_BUCKET, object_bucket_name(claim))
+    return bucket is not None and _set_phase(api, bucket, "Released")
 
 
-def _set_phase(api: Api, found: Object, phase: str) -> bool:
-    status = found.get("status") or {}
+def _set_phase(api: Api, resource: Object, phase: str) -> bool:
+    status = resource.get("status") or {}
     if status.get("phase") == phase:
         return False
-    api.replace_status({**found, "status": {**status, "phase": phase}})
+    api.replace_status({**resource, "status": {**status, "phase": phase}})
     return True
 
 
@@ -119,11 +119,15 @@ class Delivery:
         if live is None:
             return None
         metadata = live["metadata"]
-        if self._entry["uid"] not in [one["uid"] for one in metadata.get("ownerReferences") or ()]:
+        if self._entry["uid"] not in [
+            owner["uid"] for owner in metadata.get("ownerReferences") or ()
+        ]:
             raise KubernetesError(f"{kind} {self._name} is not this OBC's, so it stays as it is")
         if not metadata.get("deletionTimestamp"):
             return live
-        others = [one for one in metadata.get("finalizers") or () if one != FINALIZER]
+        others = [
+            finalizer for finalizer in metadata.get("finalizers") or () if finalizer != FINALIZER
+        ]
         self._api.replace({**live, "metadata": {**metadata, "finalizers": others}})
         return None
 

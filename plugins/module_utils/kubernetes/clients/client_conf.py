@@ -84,8 +84,8 @@ class Stored:
     objects: Mapping[str, Any] = field(repr=False)
 
     def get(self, kind: str, name: str) -> dict[str, Any] | None:
-        found = self.objects.get(f"{kind}/{name}")
-        return found if isinstance(found, dict) else None
+        stored = self.objects.get(f"{kind}/{name}")
+        return stored if isinstance(stored, dict) else None
 
     def list(self, kind: str, selector: str = "") -> list[dict[str, Any]]:
         """Return the objects under the name of the kind. The caller has selected them."""
@@ -112,18 +112,18 @@ def load_and_write_conf(
     Also write a ceph.conf and a keyring, so that local Ceph clients can connect.
     """
     stored = api.get("Secret", MON_SECRET)
-    found = kubernetes_identity.read_identity(stored)
-    if stored and not found.user_key:
+    identity = kubernetes_identity.read_identity(stored)
+    if stored and not identity.user_key:
         given = api.get("Secret", OPERATOR_CREDENTIALS)
-        found = kubernetes_identity.with_credentials(found, given)
+        identity = kubernetes_identity.with_credentials(identity, given)
     mons = read_mon_map(api)
     namespace = str(((stored or {}).get("metadata") or {}).get("namespace") or "")
     # The ConfigMap may be stale, such as one from a backup. Only Ceph's answer can mend it.
     listed = {mon.address for name, mon in mons.mons.items() if name not in mons.out}
     others = (mon.addrs for mon in deployed_mons(api).mons.values() if mon.address not in listed)
     hosts = ",".join(filter(None, (kubernetes_identity.mon_host(mons), *others)))
-    write(found.fsid, hosts, found.user, found.user_key, namespace)
-    return found, mons
+    write(identity.fsid, hosts, identity.user, identity.user_key, namespace)
+    return identity, mons
 
 
 def read_mon_map(api: Api | Stored) -> kubernetes_identity.MonMap:

@@ -107,11 +107,11 @@ def mount_options(cluster: Cluster) -> dict[str, str]:
     if not kernel and cluster.msgr2_only:
         encrypted = cluster.section("network", "connections", "encryption").get("enabled")
         kernel = f"ms_mode={'secure' if encrypted else 'prefer-crc'}"
-    found = {
+    options = {
         "kernelMountOptions": kernel,
         "fuseMountOptions": str(asked.get("fuseMountOptions") or ""),
     }
-    return {name: value for name, value in found.items() if value}
+    return {name: value for name, value in options.items() if value}
 
 
 def _merged_config_json(
@@ -124,21 +124,23 @@ def _merged_config_json(
 
     All entries that belong to this cluster get the current mon addresses.
     """
-    own = json.loads(cluster_config_json(cluster, mons))
+    our_entries = json.loads(cluster_config_json(cluster, mons))
     others = [
-        {**one, "monitors": list(mons)} if one.get("namespace") == cluster.namespace else one
-        for one in _parse_entries((live or {}).get("data") or {})
-        if one.get("clusterID") != cluster.namespace
+        {**entry, "monitors": list(mons)} if entry.get("namespace") == cluster.namespace else entry
+        for entry in _parse_entries((live or {}).get("data") or {})
+        if entry.get("clusterID") != cluster.namespace
     ]
-    return json.dumps([*own, *others], separators=(",", ":"), sort_keys=True)
+    return json.dumps([*our_entries, *others], separators=(",", ":"), sort_keys=True)
 
 
 def _parse_entries(data: Mapping[str, str]) -> list[Object]:
     try:
-        found = json.loads(data.get(KEY) or "[]")
+        entries = json.loads(data.get(KEY) or "[]")
     except ValueError:
         return []
-    return [one for one in found if hasattr(one, "items")] if isinstance(found, list) else []
+    return (
+        [entry for entry in entries if hasattr(entry, "items")] if isinstance(entries, list) else []
+    )
 
 
 def config_map(

@@ -57,13 +57,15 @@ def write(
     With `new=False`, only existing resources are updated, and none are created.
     """
     place, done = api.elsewhere(cluster.operator_namespace), []
-    for one in resources_to_write(cluster, mons, read_existing(api, cluster)):
-        is_new = "uid" not in one["metadata"]
+    for resource in resources_to_write(cluster, mons, read_existing(api, cluster)):
+        is_new = "uid" not in resource["metadata"]
         if is_new and not new:
             continue
-        done.append(f"{'create' if is_new else 'change'} {one['kind']} {one['metadata']['name']}")
+        done.append(
+            f"{'create' if is_new else 'change'} {resource['kind']} {resource['metadata']['name']}"
+        )
         if not check:
-            (place.create if is_new else place.replace)(one)
+            (place.create if is_new else place.replace)(resource)
     return done
 
 
@@ -84,21 +86,21 @@ def resources_to_write(cluster: Cluster, mons: Sequence[str], there: Held) -> li
 
     Spec fields that we do not set are preserved, such as Rook's mirroring settings.
     """
-    found = []
+    to_write = []
     for wanted in (_connection(cluster, mons, there.get(MIRROR) or ()), _profile(cluster)):
         listed = there.get(wanted["kind"])
         if listed is None or (wanted["kind"] == CONNECTION and not mons):
             continue
         name = wanted["metadata"]["name"]
-        live = next((one for one in listed if one["metadata"]["name"] == name), None)
+        live = next((resource for resource in listed if resource["metadata"]["name"] == name), None)
         body = _merge_spec(live, wanted) if live else wanted
         if live is None or body["spec"] != live.get("spec"):
-            found.append(_with_node_secret(cluster, body) if body["kind"] == PROFILE else body)
-    return found
+            to_write.append(_with_node_secret(cluster, body) if body["kind"] == PROFILE else body)
+    return to_write
 
 
 def _with_node_secret(cluster: Cluster, profile: Object) -> Object:
-    """Older CRDs drop this field, so its lack alone is no reason to write."""
+    """Return the profile with the node Secret. Older CRDs drop it, so its lack causes no write."""
     secret = {"nodePublishSecret": {"name": "rook-csi-rbd-node", "namespace": cluster.namespace}}
     return dict(_deep_merge({"spec": {"rbd": {"cephCsiSecrets": secret}}}, profile))
 
@@ -106,17 +108,21 @@ def _with_node_secret(cluster: Cluster, profile: Object) -> Object:
 def drift_messages(cluster: Cluster, mons: Sequence[str], there: Held) -> list[str]:
     """Return a message for each missing or outdated CephConnection or ClientProfile."""
     return [
-        f"{one['kind']} {one['metadata']['name']}: {_describe_drift(one, there)}"
-        for one in resources_to_write(cluster, mons, there)
+        f"{resource['kind']} {resource['metadata']['name']}: {_describe_drift(resource, there)}"
+        for resource in resources_to_write(cluster, mons, there)
     ]
 
 
 def _describe_drift(wanted: Object, existing: Held) -> str:
     name = wanted["metadata"]["name"]
-    live = [one for one in existing[wanted["kind"]] or () if one["metadata"]["name"] == name]
+    live = [
+        resource
+        for resource in existing[wanted["kind"]] or ()
+        if resource["metadata"]["name"] == name
+    ]
     if not live:
         return "missing"
-    specs = ({"spec": one.get("spec")} for one in (live[0], wanted))
+    specs = ({"spec": resource.get("spec")} for resource in (live[0], wanted))
     return (
         "differs: "
         f"{kubernetes_drift.summarize_paths(kubernetes_drift.differences(*specs) or ['spec'])}"
@@ -130,7 +136,7 @@ def _merge_spec(live: Mapping[str, Any], wanted: Object) -> Object:
     option that somebody else added.
     """
     before = {key: value for key, value in (live.get("spec") or {}).items() if key != _AFFINITY}
-    metadata = {key: one for key, one in live["metadata"].items() if key != "managedFields"}
+    metadata = {key: value for key, value in live["metadata"].items() if key != "managedFields"}
     return {**wanted, "metadata": metadata, "spec": _deep_merge(before, wanted["spec"])}
 
 

@@ -1,4 +1,4 @@
-"""Keeps our records in a Secret, for an external cluster: its mons are not ours to write to."""
+"""Keeps our config-key entries in a Secret, because we may not write to an external cluster."""
 
 from __future__ import annotations
 

@@ -29,7 +29,9 @@ def slices(cluster: Cluster, mon_map: MonMap, api_version: str) -> list[Object]:
     An EndpointSlice without addresses is left out. Mons out of quorum are left out too.
     """
     active = [mon.address for name, mon in sorted(mon_map.mons.items()) if name not in mon_map.out]
-    families = {number: [one for one in active if _family(one) == number] for number in FAMILIES}
+    families = {
+        number: [address for address in active if _family(address) == number] for number in FAMILIES
+    }
     return [
         _slice(cluster, number, addresses, api_version)
         for number, addresses in families.items()
@@ -62,7 +64,9 @@ def _slice(cluster: Cluster, ip_version: int, addresses: list[str], api_version:
         "kind": KIND,
         "metadata": cluster.metadata(f"{SERVICE}-{family.lower()}", labels),
         "addressType": family,
-        "endpoints": [{"addresses": [one], "conditions": {"ready": True}} for one in addresses],
+        "endpoints": [
+            {"addresses": [address], "conditions": {"ready": True}} for address in addresses
+        ],
         "ports": [{"name": name, "port": port, "protocol": "TCP"} for name, port in ports],
     }
 
@@ -74,14 +78,14 @@ def drift_messages(
 
     A different apiVersion is ignored.
     """
-    told = []
+    messages = []
     for wanted in slices(cluster, mon_map, ""):
         name = wanted["metadata"]["name"]
         there = live.get(name)
         if there is None:
-            told.append(f"{KIND} {name}: missing")
+            messages.append(f"{KIND} {name}: missing")
             continue
         body = {**wanted, "apiVersion": there.get("apiVersion", "")}
         if differing := kubernetes_drift.differences(there, body):
-            told.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
-    return told
+            messages.append(f"{KIND} {name} differs: {kubernetes_drift.summarize_paths(differing)}")
+    return messages

@@ -65,14 +65,18 @@ def owner_uid(live: Mapping[str, Any]) -> str:
     Secret with the cluster's peer token for mirroring.
     """
     listed = live["metadata"].get("ownerReferences") or ()
-    ours = (one for one in listed if one.get("apiVersion") == _VERSION and one.get("controller"))
+    ours = (
+        owner for owner in listed if owner.get("apiVersion") == _VERSION and owner.get("controller")
+    )
     is_token = str(live["metadata"].get("name")).startswith("cluster-peer-token-")
-    return next((str(one["uid"]) for one in ours if is_token or one["kind"] != "CephCluster"), "")
+    return next(
+        (str(owner["uid"]) for owner in ours if is_token or owner["kind"] != "CephCluster"), ""
+    )
 
 
 def report_secrets(secrets: Iterable[Mapping[str, Any]]) -> list[Object]:
     """Report the Secrets of users, with digests in place of their values."""
-    return [_secret_report(one) for one in secrets if owner_uid(one)]
+    return [_secret_report(secret) for secret in secrets if owner_uid(secret)]
 
 
 def _secret_report(live: Mapping[str, Any]) -> Object:

@@ -41,10 +41,10 @@ def deployment(
     data = f"/var/lib/ceph/mgr/ceph-{mgr}"
     mounted = [*kubernetes_pod.mounts(keyring_secret_name(mgr)), {"name": _DATA, "mountPath": data}]
     several = cluster.count("mgr", 1) >= _SEVERAL
-    own = cluster.section("mgr").get("hostNetwork")
+    host_network = cluster.section("mgr").get("hostNetwork")
     pod = {
         **kubernetes_scheduling.with_fast_eviction(kubernetes_scheduling.placement(cluster, "mgr")),
-        **kubernetes_pod.network(cluster, own),
+        **kubernetes_pod.network(cluster, host_network),
         **kubernetes_scheduling.priority(cluster, "mgr"),
         "serviceAccountName": "rook-ceph-mgr",
         "initContainers": [
@@ -144,13 +144,13 @@ def dashboard_port(cluster: Cluster) -> int:
 def services(cluster: Cluster) -> list[Object]:
     """Return the Services for the mgr's metrics and, if it is enabled, for the dashboard."""
     asked = cluster.section("dashboard")
-    found = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
+    wanted = [_service(cluster, "rook-ceph-mgr", "http-metrics", METRICS, METRICS)]
     if asked.get("enabled"):
         inside = dashboard_port(cluster)
         name = "https-dashboard" if asked.get("ssl") else "http-dashboard"
         outside = int(asked.get("port") or inside)
-        found.append(_service(cluster, "rook-ceph-mgr-dashboard", name, outside, inside))
-    return found
+        wanted.append(_service(cluster, "rook-ceph-mgr-dashboard", name, outside, inside))
+    return wanted
 
 
 def unwanted_services(cluster: Cluster) -> list[str]:

@@ -196,13 +196,13 @@ def _address_arguments(cluster: Cluster, daemon: Mapping[str, Any], address: str
     A mon that uses only msgr2 binds to `POD_IP:3300`. In a dual-stack cluster we omit the
     port, because we know no syntax for it that works with both IPv4 and IPv6.
     """
-    own = f"--public-addr={address}"
+    public_addr = f"--public-addr={address}"
     if cluster.host_network:
-        return [own]
+        return [public_addr]
     bound = "$(ROOK_POD_IP)"
     if _is_msgr2_only(cluster, daemon) and not cluster.section("network").get("dualStack"):
         bound = f"[{bound}]:{MSGR2}" if ":" in address else f"{bound}:{MSGR2}"
-    return [own, f"--public-bind-addr={bound}"]
+    return [public_addr, f"--public-bind-addr={bound}"]
 
 
 def _is_msgr2_only(cluster: Cluster, daemon: Mapping[str, Any]) -> bool:

@@ -76,7 +76,7 @@ def _volumes(server_id: str) -> list[Object]:
     names = daemon_types.by_name("nfs")
     items = [{"key": "config", "path": "ganesha.conf"}]
     return [
-        *({"name": one["name"], "emptyDir": {}} for one in (_CEPH, _DBUS, _RUN)),
+        *({"name": mount["name"], "emptyDir": {}} for mount in (_CEPH, _DBUS, _RUN)),
         {"name": _KEYRING["name"], "secret": {"secretName": names.secret(server_id)}},
         {
             "name": _CONFIG["name"],
@@ -165,8 +165,8 @@ def supporting_objects(cluster: Cluster, daemon: Mapping[str, Any]) -> list[Obje
         **({"clusterIP": "None"} if on_host else {}),
         "selector": kubernetes_cluster.selector(cluster, "nfs", server_id),
         "ports": [
-            {"name": one, "port": port, "targetPort": port, "protocol": "TCP"}
-            for one, port in ports.items()
+            {"name": port_name, "port": port, "targetPort": port, "protocol": "TCP"}
+            for port_name, port in ports.items()
         ],
     }
     parts: dict[str, Object] = {

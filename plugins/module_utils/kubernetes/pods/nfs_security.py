@@ -38,7 +38,7 @@ class _Additions:
 
     def mount(self, name: str, source: Mapping[str, Any], path: str, file: str = "") -> Object:
         """Add a volume to the pod. Return a mount for the whole volume or for one of its files."""
-        if all(one["name"] != name for one in self.volumes):
+        if all(volume["name"] != name for volume in self.volumes):
             self.volumes.append({"name": name, **source})
         return {"name": name, "mountPath": path, **({"subPath": file} if file else {})}
 
@@ -128,12 +128,14 @@ def _add_sssd(more: _Additions, cluster: Cluster, sidecar: Mapping[str, Any]) ->
 
 def _sssd_files(more: _Additions, sidecar: Mapping[str, Any]) -> list[Object]:
     conf = _source(sidecar, "sssdConfigFile")
-    own = [more.mount("sssd-conf", conf, "/etc/sssd/sssd.conf", "sssd.conf")] if conf else []
-    return own + [
+    conf_mounts = (
+        [more.mount("sssd-conf", conf, "/etc/sssd/sssd.conf", "sssd.conf")] if conf else []
+    )
+    return conf_mounts + [
         more.mount(
             f"sssd-additional-{index}",
-            one["volumeSource"],
-            f"/etc/sssd/rook-additional/{one['subPath']}",
+            extra["volumeSource"],
+            f"/etc/sssd/rook-additional/{extra['subPath']}",
         )
-        for index, one in enumerate(sidecar.get("additionalFiles") or ())
+        for index, extra in enumerate(sidecar.get("additionalFiles") or ())
     ]

@@ -154,11 +154,15 @@ def _volumes(config_map: str) -> list[Object]:
 
 
 def _preparing_container(owner: Cluster, name: str, settings: Mapping[str, Any]) -> Object:
-    own = {"GATEWAY_NAME": name, "POOL_NAME": settings["pool"], "ANA_GROUP": settings["group"]}
+    variables = {
+        "GATEWAY_NAME": name,
+        "POOL_NAME": settings["pool"],
+        "ANA_GROUP": settings["group"],
+    }
     return {
         **kubernetes_pod.container(owner, "generate-ceph-conf", [_KEYRING, _CONF, _GIVEN]),
         "command": ["bash", "-c", _PREPARE],
-        "env": _environment(owner, own),
+        "env": _environment(owner, variables),
         "resources": kubernetes_pod.resources(owner, _TYPE),
     }
 
@@ -185,8 +189,8 @@ def _gateway_container(owner: Cluster, settings: Mapping[str, Any], fsid: str) -
     }
 
 
-def _environment(owner: Cluster, own: Mapping[str, str]) -> list[Object]:
-    added = ({"name": name, "value": value} for name, value in own.items())
+def _environment(owner: Cluster, variables: Mapping[str, str]) -> list[Object]:
+    added = ({"name": name, "value": value} for name, value in variables.items())
     return [*kubernetes_pod.environment(owner), *added]
 
 

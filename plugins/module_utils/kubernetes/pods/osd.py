@@ -196,7 +196,9 @@ def _growth_container(
     The container runs our script `ceph-osd-grow`. The script calls ceph-bluestore-tool only
     if that is safe, because the tool could destroy data in the added space.
     """
-    text = next((one for path, one in programs.items() if path.endswith("/ceph-osd-grow")), "")
+    text = next(
+        (source for path, source in programs.items() if path.endswith("/ceph-osd-grow")), ""
+    )
     return {
         **_privileged_container(cluster, GROWTH, volume_mounts),
         "command": ["python3", "-c", text] if text else [GROWTH_TOOL],
@@ -222,7 +224,7 @@ def _resources(cluster: Cluster, daemon: Mapping[str, Any], node: str) -> Object
         part: {**(every.get(part) or {}), **(here.get(part) or {})}
         for part in ("limits", "requests")
     }
-    return {**every, **here, **{part: found for part, found in amounts.items() if found}}
+    return {**every, **here, **{part: amount for part, amount in amounts.items() if amount}}
 
 
 def _node_resources(cluster: Cluster, node: str) -> Object:
@@ -233,11 +235,11 @@ def _node_resources(cluster: Cluster, node: str) -> Object:
     """
     storage = cluster.section("storage")
     listed = [] if storage.get("useAllNodes") else storage.get("nodes") or []
-    names = [(str(one.get("name") or ""), one) for one in listed]
-    named = [one for name, one in names if name == node]
-    meant = [one for name, one in names if _short_hostname(name) == _short_hostname(node)]
-    found = (named or meant or [{}])[0]
-    return dict(found.get("resources") or {})
+    names = [(str(entry.get("name") or ""), entry) for entry in listed]
+    named = [entry for name, entry in names if name == node]
+    meant = [entry for name, entry in names if _short_hostname(name) == _short_hostname(node)]
+    node_spec = (named or meant or [{}])[0]
+    return dict(node_spec.get("resources") or {})
 
 
 def _short_hostname(name: str) -> str:
@@ -311,10 +313,10 @@ def _rook_env(daemon: Mapping[str, Any], node: str) -> list[Object]:
 
 
 def _custom_env(daemon: Mapping[str, Any]) -> list[Object]:
-    found = daemon.get("environment") or {}
+    variables = daemon.get("environment") or {}
     return [
         {"name": str(name), "value": arguments.in_pod(str(value))}
-        for name, value in sorted(found.items())
+        for name, value in sorted(variables.items())
     ]
 
 
@@ -323,7 +325,7 @@ def status_map(
 ) -> Object:
     """Return the ConfigMap that tells Rook's tools which OSDs were prepared on a node."""
     name = kube_names.object_name("rook-ceph-osd-{}-status", node)
-    listed = [_status_entry(one, node) for one in osds]
+    listed = [_status_entry(osd, node) for osd in osds]
     status = {
         "osds": listed,
         "status": "completed",

@@ -73,8 +73,8 @@ def conf_map_name(node: str, existing_names: Collection[str]) -> str:
     Use the node-specific ConfigMap if it exists, or else the cluster-wide
     `rook-config-override`. `existing_names` lists the names of the existing ConfigMaps.
     """
-    own = kube_names.object_name(CONF_MAP_OF_NODE, node)
-    return own if own in existing_names else CONFIG_OVERRIDE
+    node_map = kube_names.object_name(CONF_MAP_OF_NODE, node)
+    return node_map if node_map in existing_names else CONFIG_OVERRIDE
 
 
 def mounted_conf_map_name(pod: Mapping[str, Any]) -> str:
@@ -82,7 +82,7 @@ def mounted_conf_map_name(pod: Mapping[str, Any]) -> str:
     for volume in pod.get("volumes") or ():
         if volume.get("name") == CONFIG_OVERRIDE:
             sources = (volume.get("projected") or {}).get("sources") or [volume]
-            maps = [one["configMap"] for one in sources if one.get("configMap")]
+            maps = [source["configMap"] for source in sources if source.get("configMap")]
             return str(maps[0]["name"]) if maps else ""
     return ""
 
@@ -92,7 +92,7 @@ def volumes(cluster: Cluster, keyring: str = "", conf: str = CONFIG_OVERRIDE) ->
 
     The parameter `conf` names the ConfigMap that contains ceph.conf.
     """
-    found = [
+    pod_volumes = [
         {
             "name": CONFIG_OVERRIDE,
             "projected": {
@@ -112,8 +112,8 @@ def volumes(cluster: Cluster, keyring: str = "", conf: str = CONFIG_OVERRIDE) ->
         host_path("rook-ceph-crash", f"{cluster.namespace_dir}/crash"),
     ]
     if keyring:
-        found.append({"name": keyring, "secret": {"secretName": keyring}})
-    return found
+        pod_volumes.append({"name": keyring, "secret": {"secretName": keyring}})
+    return pod_volumes
 
 
 def host_path(name: str, path: str, kind: str = "DirectoryOrCreate") -> Object:
@@ -121,15 +121,15 @@ def host_path(name: str, path: str, kind: str = "DirectoryOrCreate") -> Object:
 
 
 def mounts(keyring: str = "") -> list[Object]:
-    found: list[Object] = [
+    volume_mounts: list[Object] = [
         {"name": CONFIG_OVERRIDE, "mountPath": "/etc/ceph", "readOnly": True},
         {"name": "ceph-daemons-sock-dir", "mountPath": "/run/ceph"},
         {"name": "rook-ceph-log", "mountPath": "/var/log/ceph"},
         {"name": "rook-ceph-crash", "mountPath": "/var/lib/ceph/crash"},
     ]
     if keyring:
-        found.append({"name": keyring, "mountPath": _KEYRING_STORE, "readOnly": True})
-    return found
+        volume_mounts.append({"name": keyring, "mountPath": _KEYRING_STORE, "readOnly": True})
+    return volume_mounts
 
 
 def environment(cluster: Cluster) -> list[Object]:
@@ -182,11 +182,11 @@ def log_collector(
     if not _has_log_collector(cluster):
         return []
     name, socket = f"{kind}.{daemon_id}", f"/run/ceph/ceph-{kind}.{daemon_id}.asok"
-    told = (name, *_logrotate_settings(cluster), _ASK.replace("'", '"'), socket)
+    script_values = (name, *_logrotate_settings(cluster), _ASK.replace("'", '"'), socket)
     return [
         {
             **container(cluster, "log-collector", volume_mounts),
-            "command": ["sh", "-c", _ROTATION, "log-collector", *map(str, told)],
+            "command": ["sh", "-c", _ROTATION, "log-collector", *map(str, script_values)],
             "resources": resources(cluster, "logcollector"),
         }
     ]
@@ -261,8 +261,8 @@ def resources(cluster: Cluster, *keys: str) -> Object:
 
     `keys` names the entries to try, in order. Return the first non-empty entry, or {}.
     """
-    found = cluster.section("resources")
-    return next((dict(found[key]) for key in keys if found.get(key)), {})
+    by_key = cluster.section("resources")
+    return next((dict(by_key[key]) for key in keys if by_key.get(key)), {})
 
 
 def probes(cluster: Cluster, kind: str, daemon_id: str) -> Object:
@@ -309,17 +309,21 @@ def network(cluster: Cluster, host_network: Any = None) -> Object:  # noqa: ANN4
     return {"hostNetwork": True, "dnsPolicy": "ClusterFirstWithHostNet"}
 
 
-def settings_hash(cluster: Cluster, kind: str, held: str = "") -> str:
+def settings_hash(cluster: Cluster, kind: str, existing: str = "") -> str:
     """Return a hash of all manifest settings that affect the pods of this daemon type.
 
     A Deployment with a different hash is outdated.
 
     Older operator releases computed the hash differently: they did not convert `1024Mi` to `1Gi`.
-    This difference alone must not restart a pod. So if the Deployment's existing hash (`held`) is
+    This difference alone must not restart a pod. So if the Deployment's hash (`existing`) is
     correct by the old method, we return it unchanged.
     """
     shape = pod_settings(cluster, kind)
-    return held if held == _hash(shape) else _hash(kubernetes_quantities.normalize_resources(shape))
+    return (
+        existing
+        if existing == _hash(shape)
+        else _hash(kubernetes_quantities.normalize_resources(shape))
+    )
 
 
 def _hash(settings: Object) -> str:
@@ -362,17 +366,17 @@ def _log_settings(cluster: Cluster) -> Object:
 
 def _type_specific_settings(cluster: Cluster, kind: str) -> Object:
     section = cluster.section(kind)
-    found: Object = {"shared": bool(section.get("allowMultiplePerNode"))}
+    settings: Object = {"shared": bool(section.get("allowMultiplePerNode"))}
     hours = cluster.section("storage").get("flappingRestartIntervalHours")
     if kind == "osd" and hours:
-        found["flapping"] = hours
+        settings["flapping"] = hours
     if kind == "mon" and section.get("stretchCluster"):
-        found["arbiter"] = dict(cluster.section("placement", "arbiter"))
+        settings["arbiter"] = dict(cluster.section("placement", "arbiter"))
     if kind == "mgr":
-        found["several"] = cluster.count("mgr", 1) > 1
-        found["network"] = section.get("hostNetwork")
-        found["dashboard"] = dict(cluster.section("dashboard"))
-    return found
+        settings["several"] = cluster.count("mgr", 1) > 1
+        settings["network"] = section.get("hostNetwork")
+        settings["dashboard"] = dict(cluster.section("dashboard"))
+    return settings
 
 
 def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
@@ -387,7 +391,7 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
     pod_annotations: Mapping[str, str] | None = None,
 ) -> Object:
     """Return the Deployment of one daemon for the given pod."""
-    own = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
+    our_labels = {**kubernetes_cluster.labels(cluster, kind, daemon_id), **(labels or {})}
     theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", kind)
     noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", kind)
     keep = {
@@ -401,7 +405,7 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
         "apiVersion": "apps/v1",
         "kind": "Deployment",
         "metadata": cluster.metadata(
-            kubernetes_cluster.deployment_name(kind, daemon_id), {**theirs, **own}, keep
+            kubernetes_cluster.deployment_name(kind, daemon_id), {**theirs, **our_labels}, keep
         ),
         "spec": {
             "replicas": 1,
@@ -410,7 +414,7 @@ def deployment(  # noqa: PLR0913 - one keyword for each part of a Deployment
             "selector": {"matchLabels": kubernetes_cluster.selector(cluster, kind, daemon_id)},
             "template": {
                 "metadata": {
-                    "labels": {**theirs, **own},
+                    "labels": {**theirs, **our_labels},
                     **({"annotations": inside} if inside else {}),
                 },
                 "spec": {"restartPolicy": "Always", **pod},

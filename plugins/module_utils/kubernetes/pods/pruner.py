@@ -54,9 +54,11 @@ def cron_job(cluster: Cluster, version: str, record: str = "") -> Object:
 def _pod(cluster: Cluster) -> Object:
     """Return the CronJob's pod spec. The pod only talks to Ceph, so it has no hostPath volumes."""
     keyring = kubernetes_identity.keyring_name(_USER)
-    volumes = [one for one in kubernetes_pod.volumes(cluster, keyring) if "hostPath" not in one]
-    names = {one["name"] for one in volumes}
-    mounted = [one for one in kubernetes_pod.mounts(keyring) if one["name"] in names]
+    volumes = [
+        volume for volume in kubernetes_pod.volumes(cluster, keyring) if "hostPath" not in volume
+    ]
+    names = {volume["name"] for volume in volumes}
+    mounted = [mount for mount in kubernetes_pod.mounts(keyring) if mount["name"] in names]
     return {
         "restartPolicy": "Never",
         **kubernetes_services.tolerations(cluster, kubernetes_services.CRASH),

@@ -112,7 +112,7 @@ def _container(
 ) -> Object:
     gateway, ports = daemon["object"]["gateway"], _ports(cluster, daemon["object"]["gateway"])
     settings = {rgw_frontends.OPTION: _frontends(gateway, ports), **(daemon.get("settings") or {})}
-    own = [
+    rgw_mounts = [
         {"name": _MIME, "mountPath": "/etc/ceph/rgw", "readOnly": True},
         *(
             [{"name": _TLS, "mountPath": _CERTIFICATES, "readOnly": True}]
@@ -121,13 +121,13 @@ def _container(
         ),
     ]
     return {
-        **kubernetes_pod.container(cluster, "rgw", [*volume_mounts, *own]),
+        **kubernetes_pod.container(cluster, "rgw", [*volume_mounts, *rgw_mounts]),
         "command": ["radosgw"],
         "args": [
             f"--fsid={fsid}",
             f"--keyring={kubernetes_pod.KEYRING}",
             # Replicas on one node would write the same file, so all messages go to stderr.
-            *(one for one in kubernetes_pod.arguments(cluster) if "-log-to-file" not in one),
+            *(flag for flag in kubernetes_pod.arguments(cluster) if "-log-to-file" not in flag),
             "--default-log-to-file=false",
             "--default-mon-cluster-log-to-file=false",
             f"--id=rgw.{daemon['id']}",
@@ -161,8 +161,8 @@ def _ports(cluster: Cluster, gateway: Mapping[str, Any]) -> dict[str, int]:
     """Map `http` and `https` to the ports on which the gateway listens in its pod."""
     plain, secure = int(gateway.get("port") or 0), int(gateway.get("secure_port") or 0)
     on_host = kubernetes_pod.network(cluster, gateway.get("host_network"))
-    found = {"http": (plain if on_host else INSIDE) if plain else 0}
-    return {name: port for name, port in {**found, "https": secure}.items() if port}
+    http = {"http": (plain if on_host else INSIDE) if plain else 0}
+    return {name: port for name, port in {**http, "https": secure}.items() if port}
 
 
 def _frontends(gateway: Mapping[str, Any], ports: Mapping[str, int]) -> str:
@@ -186,15 +186,15 @@ def with_certificate_type(daemon: Mapping[str, Any], secret: Mapping[str, Any] |
     """
     keys = (secret or {}).get("data") or {}
     forms = (_TLS_KEYS, (CERTIFICATE_AND_KEY,))
-    found = next((form for form in forms if all(map(keys.get, form))), None)
-    if found is None:
+    key_names = next((form for form in forms if all(map(keys.get, form))), None)
+    if key_names is None:
         state = "lacks certificate or key" if secret else "is not there"
         raise HostError(
             f"rgw.{daemon['id']}: the Secret {certificate_secret_name(daemon)} of spec.gateway."
             f"sslCertificateRef {state}. Make it with `kubectl create secret tls`"
         )
     owner = daemon["object"]
-    gateway = {**owner["gateway"], "certificate_type": found[0]}
+    gateway = {**owner["gateway"], "certificate_type": key_names[0]}
     return {**daemon, "object": {**owner, "gateway": gateway}}
 
 

@@ -38,11 +38,11 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
     They come from the manifest's `placement`. For example, a field in `placement.mon` overrides
     that field in `placement.all`. Tolerations are the exception: both lists are combined.
     """
-    found = cluster.section("placement")
-    general = {} if daemon_type == _ARBITER else found.get("all") or {}
-    own = found.get(daemon_type) or {}
-    merged = {**general, **{name: value for name, value in own.items() if value}}
-    tolerations = [*(general.get("tolerations") or []), *(own.get("tolerations") or [])]
+    by_type = cluster.section("placement")
+    general = {} if daemon_type == _ARBITER else by_type.get("all") or {}
+    specific = by_type.get(daemon_type) or {}
+    merged = {**general, **{name: value for name, value in specific.items() if value}}
+    tolerations = [*(general.get("tolerations") or []), *(specific.get("tolerations") or [])]
     affinity = {
         name: merged[name]
         for name in ("nodeAffinity", "podAffinity", "podAntiAffinity")
@@ -57,32 +57,44 @@ def placement(cluster: Cluster, daemon_type: str) -> Object:
 
 
 def osd_placement(cluster: Cluster) -> Object:
-    """Like `placement`, but a node must fit the node affinities of both `all` and `osd`."""
-    found, given = placement(cluster, "osd"), cluster.section("placement")
+    """Return the OSDs' placement. A node must fit the node affinities of both `all` and `osd`."""
+    merged, given = placement(cluster, "osd"), cluster.section("placement")
     only_own = cluster.section("storage").get("onlyApplyOSDPlacement")
     sections = (given.get(name) or {} for name in (("osd",) if only_own else ("all", "osd")))
-    affinity = {**found.pop("affinity", {}), "nodeAffinity": _all_of(sections)}
+    affinity = {**merged.pop("affinity", {}), "nodeAffinity": _all_of(sections)}
     affinity = {name: value for name, value in affinity.items() if value}
-    return {**({"affinity": affinity} if affinity else {}), **found}
+    return {**({"affinity": affinity} if affinity else {}), **merged}
 
 
 def _all_of(sections: Iterable[Mapping[str, Any]]) -> Object:
-    """A node must fit one term of a list, and all expressions of that term."""
-    affinities = [one["nodeAffinity"] for one in sections if one.get("nodeAffinity")]
+    """Return a node affinity that only nodes fit which fit those of all sections.
+
+    In Kubernetes, a node must fit one term of a list, and all expressions of that term.
+    """
+    affinities = [section["nodeAffinity"] for section in sections if section.get("nodeAffinity")]
     if len(affinities) < 2:  # noqa: PLR2004 - nothing to join
         return affinities[0] if affinities else {}
-    lists = [(one.get(REQUIRED_AFFINITY) or {}).get("nodeSelectorTerms") for one in affinities]
+    lists = [
+        (affinity.get(REQUIRED_AFFINITY) or {}).get("nodeSelectorTerms") for affinity in affinities
+    ]
     terms = [_joined(parts) for parts in product(*filter(None, lists)) if parts]
-    liked = [term for one in affinities for term in one.get(PREFERRED_AFFINITY) or ()]
+    preferred = [term for affinity in affinities for term in affinity.get(PREFERRED_AFFINITY) or ()]
     return {
         **({REQUIRED_AFFINITY: {"nodeSelectorTerms": terms}} if terms else {}),
-        **({PREFERRED_AFFINITY: liked} if liked else {}),
+        **({PREFERRED_AFFINITY: preferred} if preferred else {}),
     }
 
 
 def _joined(terms: Sequence[Mapping[str, Any]]) -> Object:
-    names = [x for x in ("matchExpressions", "matchFields") if any(term.get(x) for term in terms)]
-    return {name: [one for term in terms for one in term.get(name) or ()] for name in names}
+    names = [
+        field
+        for field in ("matchExpressions", "matchFields")
+        if any(term.get(field) for term in terms)
+    ]
+    return {
+        name: [expression for term in terms for expression in term.get(name) or ()]
+        for name in names
+    }
 
 
 def mon_placement(cluster: Cluster, arguments: str) -> Object:
@@ -93,9 +105,11 @@ def mon_placement(cluster: Cluster, arguments: str) -> Object:
     `zone=a`.
     """
     zones = cluster.section("mon", "stretchCluster").get("zones") or ()
-    arbiters = (str(one["name"]).replace(".", "-") for one in zones if one.get(_ARBITER))
-    own = arguments.rpartition("=")[2] in arbiters and _ARBITER in cluster.section("placement")
-    return placement(cluster, _ARBITER if own else "mon")
+    arbiters = (str(zone["name"]).replace(".", "-") for zone in zones if zone.get(_ARBITER))
+    is_arbiter = arguments.rpartition("=")[2] in arbiters and _ARBITER in cluster.section(
+        "placement"
+    )
+    return placement(cluster, _ARBITER if is_arbiter else "mon")
 
 
 def with_fast_eviction(placement: Object) -> Object:
@@ -105,7 +119,7 @@ def with_fast_eviction(placement: Object) -> Object:
     placement that already has a toleration for unreachable nodes is returned unchanged.
     """
     given = placement.get("tolerations") or []
-    if any(one.get("key") == _UNREACHABLE["key"] for one in given):
+    if any(toleration.get("key") == _UNREACHABLE["key"] for toleration in given):
         return placement
     return {**placement, "tolerations": [*given, _UNREACHABLE]}
 
@@ -128,13 +142,13 @@ def with_anti_affinity(
         "topologyKey": cluster.hostname_label,
     }
     affinity = spec.get("affinity") or {}
-    own = affinity.get("podAntiAffinity") or {}
+    anti_affinity = affinity.get("podAntiAffinity") or {}
     more: Object = (
-        {REQUIRED_AFFINITY: [*(own.get(REQUIRED_AFFINITY) or []), term]}
+        {REQUIRED_AFFINITY: [*(anti_affinity.get(REQUIRED_AFFINITY) or []), term]}
         if required
         else {
             PREFERRED_AFFINITY: [
-                *(own.get(PREFERRED_AFFINITY) or []),
+                *(anti_affinity.get(PREFERRED_AFFINITY) or []),
                 {"weight": 50, "podAffinityTerm": term},
             ]
         }
@@ -142,12 +156,12 @@ def with_anti_affinity(
     stretch = cluster.section("mon", "stretchCluster")
     if stretch and daemon_type != "mon":  # a standby in the other site survives the loss of a site
         site = {**term, "topologyKey": stretch.get("failureDomainLabel") or _ZONE}
-        earlier = more.get(PREFERRED_AFFINITY) or own.get(PREFERRED_AFFINITY) or []
+        earlier = more.get(PREFERRED_AFFINITY) or anti_affinity.get(PREFERRED_AFFINITY) or []
         more[PREFERRED_AFFINITY] = [*earlier, {"weight": 100, "podAffinityTerm": site}]
-    return {**spec, "affinity": {**affinity, "podAntiAffinity": {**own, **more}}}
+    return {**spec, "affinity": {**affinity, "podAntiAffinity": {**anti_affinity, **more}}}
 
 
 def priority(cluster: Cluster, daemon_type: str) -> Object:
-    found = cluster.section("priorityClassNames")
-    name = found.get(daemon_type) or found.get("all")
+    by_type = cluster.section("priorityClassNames")
+    name = by_type.get(daemon_type) or by_type.get("all")
     return {"priorityClassName": name} if name else {}

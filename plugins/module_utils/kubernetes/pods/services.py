@@ -41,13 +41,13 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
     section = SECTIONS[name]
     theirs = kubernetes_cluster.labels_or_annotations(cluster, "labels", section)
     noted = kubernetes_cluster.labels_or_annotations(cluster, "annotations", section)
-    own = _labels(cluster, name, node)
+    our_labels = _labels(cluster, name, node)
     inside = {**noted, **({} if noted else _prometheus_annotations(cluster, name))}
     keep = {**noted, kubernetes_cluster.RECORD: record}
     return {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
-        "metadata": cluster.metadata(deployment_name(name, node), {**theirs, **own}, keep),
+        "metadata": cluster.metadata(deployment_name(name, node), {**theirs, **our_labels}, keep),
         "spec": {
             "replicas": 1,
             "revisionHistoryLimit": cluster.revisions,
@@ -55,7 +55,7 @@ def deployment(cluster: Cluster, name: str, node: str, record: str = "") -> Obje
             "selector": {"matchLabels": _selector(name, node)},
             "template": {
                 "metadata": {
-                    "labels": {**theirs, **own},
+                    "labels": {**theirs, **our_labels},
                     **({"annotations": inside} if inside else {}),
                 },
                 "spec": _pod(cluster, name, node),
@@ -103,7 +103,7 @@ def _pod(cluster: Cluster, name: str, node: str) -> Object:
         **kubernetes_pod.network(cluster, _host_network_override(cluster, name)),
         **kubernetes_scheduling.priority(cluster, SECTIONS[name]),
         "serviceAccountName": "rook-ceph-default",
-        "initContainers": [{**one, "resources": limits} for one in init],
+        "initContainers": [{**container, "resources": limits} for container in init],
         "containers": [{**_container(cluster, name, mounted), "resources": limits}],
         "volumes": kubernetes_pod.volumes(cluster, keyring),
     }
@@ -117,11 +117,14 @@ def tolerations(cluster: Cluster, name: str) -> Object:
     placement = cluster.section("placement")
     kinds = ("all", *daemon_types.TYPES, "arbiter", SECTIONS[name])
     sets = cluster.section("storage").get("storageClassDeviceSets") or ()
-    found: list[Object] = []
-    for place in (*map(placement.get, kinds), *(one.get("placement") for one in sets)):
+    merged: list[Object] = []
+    for place in (
+        *map(placement.get, kinds),
+        *(device_set.get("placement") for device_set in sets),
+    ):
         listed = (place or {}).get("tolerations") or []
-        found += [dict(one) for one in listed if one not in found]
-    return {"tolerations": found} if found else {}
+        merged += [dict(toleration) for toleration in listed if toleration not in merged]
+    return {"tolerations": merged} if merged else {}
 
 
 def _host_network_override(cluster: Cluster, name: str) -> Any:  # noqa: ANN401 - from the manifest
@@ -164,10 +167,10 @@ def _options(cluster: Cluster) -> list[str]:
         "--prio-limit": _int_option(asked, "perfCountersPrioLimit", _PRIORITY),
         "--stats-period": _int_option(asked, "statsPeriodSeconds", _PERIOD),
     }
-    found = [word for pair in values.items() for word in map(str, pair)]
+    options = [word for pair in values.items() for word in map(str, pair)]
     network = cluster.section("network")
     six = network.get("ipFamily") == "IPv6" or bool(network.get("dualStack"))
-    return [*found, "--addrs", "::"] if six else found
+    return [*options, "--addrs", "::"] if six else options
 
 
 def _int_option(settings: Mapping[str, Any], name: str, default: int) -> int:
@@ -207,11 +210,11 @@ def deployments_by_node(name: str, deployments: Iterable[Mapping[str, Any]]) -> 
     Deployments marked `do-not-reconcile` are skipped.
     """
     return {
-        node: one["metadata"]["name"]
-        for one in deployments
-        if (one["metadata"].get("labels") or {}).get("app") == APPS[name]
-        and not kubernetes_cluster.has_do_not_reconcile(one)
-        and (node := kubernetes_cluster.pinned_node(one["spec"]["template"]["spec"]))
+        node: live["metadata"]["name"]
+        for live in deployments
+        if (live["metadata"].get("labels") or {}).get("app") == APPS[name]
+        and not kubernetes_cluster.has_do_not_reconcile(live)
+        and (node := kubernetes_cluster.pinned_node(live["spec"]["template"]["spec"]))
     }
 
 
@@ -249,14 +252,16 @@ def _drift_messages(
     """Report each missing or outdated Deployment or Service of a crash collector or exporter."""
     made = live[("Deployment", deployment_name(name, node))]
     record = made["metadata"]["annotations"][kubernetes_cluster.RECORD]
-    found = []
+    messages = []
     desired = kubernetes_adoption.with_rooks_template(made, deployment(cluster, name, node, record))
     desired = privileges.granted(cluster, made, desired)
     for wanted in (desired, *services(cluster, name)):
-        kind, own = wanted["kind"], wanted["metadata"]["name"]
-        there = live.get((kind, own))
+        kind, object_name = wanted["kind"], wanted["metadata"]["name"]
+        there = live.get((kind, object_name))
         if there is None:
-            found.append(f"{kind} {own}: missing")
+            messages.append(f"{kind} {object_name}: missing")
         elif differing := kubernetes_drift.paths_to_update(there, wanted):
-            found.append(f"{kind} {own} differs: {kubernetes_drift.summarize_paths(differing)}")
-    return found
+            messages.append(
+                f"{kind} {object_name} differs: {kubernetes_drift.summarize_paths(differing)}"
+            )
+    return messages

@@ -39,6 +39,6 @@ def labels(image: str, version_config_map: Mapping[str, Any] | None) -> dict[str
     image, `ceph-version` is left out.
     """
     answer = (version_config_map or {}).get("data") or {}
-    found = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None
-    ceph = {"ceph-version": f"{found[1]}-{found[2] or 0}"} if found else {}
+    match = _CEPH.search(str(answer.get("stdout") or "")) if answer.get("image") == image else None
+    ceph = {"ceph-version": f"{match[1]}-{match[2] or 0}"} if match else {}
     return {"rook-version": f"v{OPERATOR}", **ceph}

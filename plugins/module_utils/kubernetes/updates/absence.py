@@ -36,16 +36,20 @@ def remove_daemons(
     A mon that keeps its data may be started again later. So it also keeps its Service and its
     entry in the mon endpoints ConfigMap.
     """
-    wanted = [one for daemon in daemons for one in _objects(daemon)]
+    wanted = [kind_and_name for daemon in daemons for kind_and_name in _objects(daemon)]
     there = [(kind, name) for kind, name in wanted if api.get(kind, name) is not None]
     done = [f"delete {kind} {name}" for kind, name in there]
     if check:
         return done
     for kind, name in there:
         api.delete(kind, name)
-    gone = [str(one["id"]) for one in daemons if one["type"] == "mon" and not _keeps_data(one)]
-    if gone:
-        done += _forget_mons(api, cluster, gone)
+    removed_mons = [
+        str(daemon["id"])
+        for daemon in daemons
+        if daemon["type"] == "mon" and not _keeps_data(daemon)
+    ]
+    if removed_mons:
+        done += _forget_mons(api, cluster, removed_mons)
     kubernetes_api.wait_until(lambda: not _pods(api, cluster, daemons), timeout)
     return done
 
@@ -59,7 +63,9 @@ def remove_node_services(
     """
     if not cluster.deleting:
         return []
-    names = [kubernetes_services.deployment_name(one, node) for one in kubernetes_services.NAMES]
+    names = [
+        kubernetes_services.deployment_name(service, node) for service in kubernetes_services.NAMES
+    ]
     there = [name for name in names if api.get("Deployment", name) is not None]
     if not check:
         for name in there:
@@ -74,36 +80,39 @@ def _keeps_data(daemon: Mapping[str, Any]) -> bool:
 def _objects(daemon: Mapping[str, Any]) -> list[tuple[str, str]]:
     kind, daemon_id = str(daemon["type"]), str(daemon["id"])
     name = kubernetes_cluster.deployment_name(kind, daemon_id)
-    found = [("Deployment", name)]
+    objects = [("Deployment", name)]
     if kind == "mon" and not _keeps_data(daemon):
-        found.append(("Service", name))
+        objects.append(("Service", name))
     if kind == "nfs":
-        found += [("Service", name), ("ConfigMap", name)]
+        objects += [("Service", name), ("ConfigMap", name)]
     if secret := daemon_types.by_name(kind).secret(daemon_id):
-        found.append(("Secret", secret))
-    return found
+        objects.append(("Secret", secret))
+    return objects
 
 
 def _forget_mons(api: Api, cluster: Cluster, names: Sequence[str]) -> list[str]:
     stored = api.get("ConfigMap", MON_ENDPOINTS)
     if stored is None:
         return []
-    found = kubernetes_identity.parse_mon_map(stored.get("data"))
-    wanted = found.without(names)
-    if wanted == found:
+    mon_map = kubernetes_identity.parse_mon_map(stored.get("data"))
+    wanted = mon_map.without(names)
+    if wanted == mon_map:
         return []
     api.ensure(kubernetes_identity.endpoints_config_map(cluster, wanted))
     api.ensure(kubernetes_identity.mon_host_secret(cluster, wanted))
-    told = kubernetes_csi_objects.update_mon_addresses(
+    csi_actions = kubernetes_csi_objects.update_mon_addresses(
         api, cluster, kubernetes_identity.mon_endpoints(wanted)
     )
-    return [f"change ConfigMap {MON_ENDPOINTS}", *told]
+    return [f"change ConfigMap {MON_ENDPOINTS}", *csi_actions]
 
 
 def _pods(api: Api, cluster: Cluster, daemons: Sequence[Mapping[str, Any]]) -> list[Any]:
     selectors = [
-        kubernetes_cluster.selector(cluster, str(one["type"]), str(one["id"])) for one in daemons
+        kubernetes_cluster.selector(cluster, str(daemon["type"]), str(daemon["id"]))
+        for daemon in daemons
     ]
     return [
-        pod for one in selectors for pod in api.list("Pod", kubernetes_cluster.format_selector(one))
+        pod
+        for selector in selectors
+        for pod in api.list("Pod", kubernetes_cluster.format_selector(selector))
     ]

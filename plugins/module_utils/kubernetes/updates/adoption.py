@@ -112,24 +112,28 @@ def differences(live: Mapping[str, Any], wanted: Object, daemon_type: str) -> li
 
     Settings that Rook adds by itself, such as tolerations, do not count.
     """
-    held, asked = (one["spec"]["template"]["spec"] for one in (live, wanted))
-    daemons = [_container(one, daemon_type) for one in (held, asked)]
-    affinity = [(one.get("affinity") or {}).get("nodeAffinity") for one in (held, asked)]
+    live_pod, wanted_pod = (deployment["spec"]["template"]["spec"] for deployment in (live, wanted))
+    daemons = [_container(pod, daemon_type) for pod in (live_pod, wanted_pod)]
+    affinity = [(pod.get("affinity") or {}).get("nodeAffinity") for pod in (live_pod, wanted_pod)]
     pairs = {
-        **{name: (held.get(name), asked.get(name)) for name in _POD},
+        **{name: (live_pod.get(name), wanted_pod.get(name)) for name in _POD},
         **{name: (daemons[0].get(name), daemons[1].get(name)) for name in _CONTAINER},
         "nodeAffinity": (affinity[0], affinity[1]),
     }
-    if mounted := kubernetes_pod.mounted_conf_map_name(held):
-        pairs["ceph.conf"] = (mounted, kubernetes_pod.mounted_conf_map_name(asked))
-    missing = [one for one in asked.get("tolerations") or [] if one not in _tolerations(held)]
-    found = [name for name, (one, other) in pairs.items() if _differ(one, other)]
-    return found + (["tolerations"] if missing else [])
+    if mounted := kubernetes_pod.mounted_conf_map_name(live_pod):
+        pairs["ceph.conf"] = (mounted, kubernetes_pod.mounted_conf_map_name(wanted_pod))
+    missing = [
+        toleration
+        for toleration in wanted_pod.get("tolerations") or []
+        if toleration not in _tolerations(live_pod)
+    ]
+    differing = [name for name, (ours, theirs) in pairs.items() if _differ(ours, theirs)]
+    return differing + (["tolerations"] if missing else [])
 
 
 def _container(spec: Mapping[str, Any], daemon_type: str) -> Mapping[str, Any]:
     name = kubernetes_cluster.container_name(daemon_type)
-    return next((one for one in spec["containers"] if one["name"] == name), {})
+    return next((container for container in spec["containers"] if container["name"] == name), {})
 
 
 def _tolerations(spec: Mapping[str, Any]) -> list[Any]:

@@ -33,8 +33,8 @@ def with_last_applied(wanted: Object) -> Object:
         return wanted
     metadata = dict(wanted["metadata"])
     text = json.dumps(_without_cluster_ip(wanted), sort_keys=True, separators=(",", ":"))
-    own = {**(metadata.get("annotations") or {}), APPLIED: text}
-    return {**wanted, "metadata": {**metadata, "annotations": own}}
+    annotations = {**(metadata.get("annotations") or {}), APPLIED: text}
+    return {**wanted, "metadata": {**metadata, "annotations": annotations}}
 
 
 def _without_cluster_ip(wanted: Object) -> Object:
@@ -51,10 +51,10 @@ def last_applied(live: Mapping[str, Any]) -> Object | None:
     """Parse our `last-applied` annotation. Return None if it is missing or invalid."""
     text = (live["metadata"].get("annotations") or {}).get(APPLIED)
     try:
-        found = json.loads(text or "null")
+        body = json.loads(text or "null")
     except ValueError:
         return None
-    return found if isinstance(found, dict) else None
+    return body if isinstance(body, dict) else None
 
 
 def edited_paths(live: Mapping[str, Any]) -> list[str]:
@@ -65,8 +65,8 @@ def edited_paths(live: Mapping[str, Any]) -> list[str]:
     body = {key: value for key, value in wanted.items() if key != "metadata"}
     names = [part for part in ("labels", "annotations") if wanted["metadata"].get(part)]
     kept = {part: wanted["metadata"][part] for part in names}
-    found = differences(live, {**body, "metadata": kept})
-    return [path for path in found if path != ".spec.selector"]
+    paths = differences(live, {**body, "metadata": kept})
+    return [path for path in paths if path != ".spec.selector"]
 
 
 def differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
@@ -86,20 +86,20 @@ def paths_to_update(live: Mapping[str, Any], wanted: Object) -> list[str]:
     The `last-applied` annotation is listed only if it is the sole difference. That happens
     when a field was removed from the desired object.
     """
-    found = differences(live, with_last_applied(wanted))
+    paths = differences(live, with_last_applied(wanted))
     note = f".metadata.annotations.{APPLIED}"
     before, now = last_applied(live), last_applied(with_last_applied(wanted))
     if before and kubernetes_quantities.normalize_resources(
         before
     ) == kubernetes_quantities.normalize_resources(now):
-        found = [path for path in found if path != note]
-    shown = [path for path in found if path != note and not path.startswith(".spec.selector")]
-    return shown or [path for path in found if path == note]
+        paths = [path for path in paths if path != note]
+    shown = [path for path in paths if path != note and not path.startswith(".spec.selector")]
+    return shown or [path for path in paths if path == note]
 
 
 def template_differences(live: Mapping[str, Any], wanted: Mapping[str, Any]) -> list[str]:
     """List the pod template fields that differ. Updating them restarts the pods."""
-    theirs, ours = (one["spec"]["template"] for one in (live, wanted))
+    theirs, ours = (deployment["spec"]["template"] for deployment in (live, wanted))
     return [f"spec.template{path}" for path in _differences(theirs, ours, "")]
 
 
@@ -110,13 +110,13 @@ def describe_missing_or_edited(
 
     `live` maps names to the existing objects.
     """
-    found = []
+    messages = []
     for name in names:
         if name not in live:
-            found.append(f"{kind} {name}: missing")
+            messages.append(f"{kind} {name}: missing")
         elif paths := edited_paths(live[name]):
-            found.append(f"{kind} {name} was edited: {summarize_paths(paths)}")
-    return found
+            messages.append(f"{kind} {name} was edited: {summarize_paths(paths)}")
+    return messages
 
 
 def summarize_paths(paths: list[str]) -> str:
@@ -126,9 +126,9 @@ def summarize_paths(paths: list[str]) -> str:
 
 def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
     if hasattr(wanted, "items"):
-        held = live if hasattr(live, "items") else {}
+        live_fields = live if hasattr(live, "items") else {}
         for key, value in wanted.items():
-            yield from _differences(held.get(key), value, f"{path}.{key}")
+            yield from _differences(live_fields.get(key), value, f"{path}.{key}")
     elif isinstance(wanted, (list, tuple)):
         yield from _list_differences(live, wanted, path)
     elif not _is_same_value(live, wanted):
@@ -136,12 +136,12 @@ def _differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: A
 
 
 def _list_differences(live: Any, wanted: Any, path: str) -> Iterator[str]:  # noqa: ANN401 - JSON
-    held = live or []
-    if len(held) != len(wanted):
+    live_items = live or []
+    if len(live_items) != len(wanted):
         yield path
         return
-    for place, (one, other) in enumerate(zip(held, wanted)):
-        yield from _differences(one, other, f"{path}[{place}]")
+    for place, (live_item, wanted_item) in enumerate(zip(live_items, wanted)):
+        yield from _differences(live_item, wanted_item, f"{path}[{place}]")
 
 
 def _is_same_value(live: Any, wanted: Any) -> bool:  # noqa: ANN401 - JSON

@@ -28,8 +28,10 @@ def kind_of(deployment: Object) -> str:
     Rook's canary Deployments run no daemon. They only find a node for a mon.
     """
     labels = deployment["metadata"].get("labels") or {}
-    found = str(labels.get("app", "")).replace("rook-ceph-", "", 1)
-    return found if found in daemon_types.TYPES and labels.get(_CANARY) != "true" else ""
+    daemon_type = str(labels.get("app", "")).replace("rook-ceph-", "", 1)
+    return (
+        daemon_type if daemon_type in daemon_types.TYPES and labels.get(_CANARY) != "true" else ""
+    )
 
 
 def id_of(deployment: Object) -> str:
@@ -44,7 +46,9 @@ def find_in_deployments(deployments: Iterable[Object]) -> frozenset[tuple[str, s
     The mark can be a label or an annotation.
     """
     marked = filter(kubernetes_cluster.has_do_not_reconcile, deployments)
-    return frozenset((kind_of(one), id_of(one)) for one in marked if kind_of(one))
+    return frozenset(
+        (kind_of(deployment), id_of(deployment)) for deployment in marked if kind_of(deployment)
+    )
 
 
 def fetch_daemons(api: Api) -> frozenset[tuple[str, str]]:
@@ -54,12 +58,12 @@ def fetch_daemons(api: Api) -> frozenset[tuple[str, str]]:
 
 def one_deployment_per_daemon(deployments: Iterable[Object]) -> list[Object]:
     """Return one Deployment per daemon. Prefer the regular Deployment to a maintenance copy."""
-    found: dict[tuple[str, str], Object] = {}
-    for one in deployments:
-        name = kind_of(one), id_of(one)
-        if name[0] and (name not in found or _is_regular_deployment(one, *name)):
-            found[name] = one
-    return list(found.values())
+    by_daemon: dict[tuple[str, str], Object] = {}
+    for deployment in deployments:
+        name = kind_of(deployment), id_of(deployment)
+        if name[0] and (name not in by_daemon or _is_regular_deployment(deployment, *name)):
+            by_daemon[name] = deployment
+    return list(by_daemon.values())
 
 
 def _is_regular_deployment(deployment: Object, kind: str, daemon_id: str) -> bool:

@@ -42,8 +42,8 @@ def merged(live: Mapping[str, Any], wanted: Object, keep: Iterable[str] = ()) ->
     body = {**wanted, "metadata": metadata}
     if "data" in wanted:
         body["data"] = _merge_mapping(live.get("data"), before.get("data"), wanted["data"])
-    held = live.get("spec") or {}
-    kept = {name: held[name] for name in keep if name in held}
+    live_spec = live.get("spec") or {}
+    kept = {name: live_spec[name] for name in keep if name in live_spec}
     return {**body, "spec": {**wanted["spec"], **kept}} if kept else body
 
 

@@ -25,11 +25,11 @@ def restart(api: kubernetes_api.Api, daemon: str, seconds: float) -> None:
 
 def _deployments(api: kubernetes_api.Api, daemon: str) -> list[dict[str, Any]]:
     if daemon == services.USERS[services.EXPORTER]:
-        found = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
+        deployments = api.list("Deployment", f"app={services.APPS[services.EXPORTER]}")
     else:
         kind, daemon_id = daemon_types.of_entity(daemon)
-        found = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
-    return [one for one in found if not kubernetes_cluster.has_do_not_reconcile(one)]
+        deployments = list(filter(None, [api.get("Deployment", kind.deployment(daemon_id))]))
+    return [live for live in deployments if not kubernetes_cluster.has_do_not_reconcile(live)]
 
 
 def _has_ready_pods(api: kubernetes_api.Api, selector: str, count: int) -> bool:

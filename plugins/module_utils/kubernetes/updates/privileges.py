@@ -36,7 +36,11 @@ def are_missing(cluster: Cluster, live: Mapping[str, Any]) -> bool:
 def _unprivileged(deployment: Mapping[str, Any]) -> list[Object]:
     pod = deployment["spec"]["template"]["spec"]
     every = (*(pod.get("initContainers") or ()), *pod["containers"])
-    return [one for one in every if (one.get("securityContext") or {}).get("privileged") is False]
+    return [
+        container
+        for container in every
+        if (container.get("securityContext") or {}).get("privileged") is False
+    ]
 
 
 def _is_ready(deployment: Mapping[str, Any]) -> bool:

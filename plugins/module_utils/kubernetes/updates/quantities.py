@@ -43,15 +43,17 @@ def normalize_resources(value: Any) -> Any:  # noqa: ANN401 - JSON
     """Return a copy of `value` with all limits and requests normalized: `4096Mi` becomes `4Gi`."""
     if hasattr(value, "items"):
         return {
-            key: _normalize_quantities(one) if key in _AMOUNTS else normalize_resources(one)
-            for key, one in value.items()
+            key: _normalize_quantities(child) if key in _AMOUNTS else normalize_resources(child)
+            for key, child in value.items()
         }
     return (
-        [normalize_resources(one) for one in value] if isinstance(value, (list, tuple)) else value
+        [normalize_resources(child) for child in value]
+        if isinstance(value, (list, tuple))
+        else value
     )
 
 
 def _normalize_quantities(value: Any) -> Any:  # noqa: ANN401 - JSON
     if not hasattr(value, "items"):
         return value
-    return {name: shortest_form(one) for name, one in value.items()}
+    return {name: shortest_form(amount) for name, amount in value.items()}

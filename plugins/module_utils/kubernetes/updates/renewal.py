@@ -48,8 +48,10 @@ def with_compatible_hash(
     have computed this hash in another way. If no setting has changed, keep the old hash.
     """
     metadata = wanted["metadata"]
-    found = kubernetes_pod.settings_hash(cluster, daemon_type, held=_settings_hash(live))
-    notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: found}
+    settings_hash = kubernetes_pod.settings_hash(
+        cluster, daemon_type, existing=_settings_hash(live)
+    )
+    notes = {**metadata["annotations"], kubernetes_cluster.SETTINGS: settings_hash}
     return {**wanted, "metadata": {**metadata, "annotations": notes}}
 
 
@@ -66,8 +68,8 @@ def needs_new_pod(live: Mapping[str, Any], wanted: Object) -> bool:
         return True
     if _settings_hash(live) != _settings_hash(wanted):
         return True
-    one, other = (_restart_relevant_parts(body["spec"]["template"]) for body in (before, wanted))
-    return bool(kubernetes_drift.differences(one, other) + kubernetes_drift.differences(other, one))
+    old, new = (_restart_relevant_parts(body["spec"]["template"]) for body in (before, wanted))
+    return bool(kubernetes_drift.differences(old, new) + kubernetes_drift.differences(new, old))
 
 
 def with_previous_template(live: Mapping[str, Any], wanted: Object) -> Object:
@@ -103,9 +105,10 @@ def _restart_relevant_parts(template: Mapping[str, Any]) -> Object:
             **pod,
             "volumes": _without_admin_keyring(pod.get("volumes")),
             "initContainers": [
-                {**_container(one), "resources": {}} for one in pod.get("initContainers") or []
+                {**_container(container), "resources": {}}
+                for container in pod.get("initContainers") or []
             ],
-            "containers": [_container(one) for one in pod["containers"]],
+            "containers": [_container(container) for container in pod["containers"]],
         },
     }
 
@@ -119,8 +122,8 @@ def _container(container: Mapping[str, Any]) -> Object:
         **_mask_scripts(container),
         **({"command": [kubernetes_osd.GROWTH_TOOL]} if grows else {}),
         "volumeMounts": _without_admin_keyring(container.get("volumeMounts")),
-        "env": [one for one in listed if not _is_rook_only_variable(one)],
-        "args": [_mask_scripts(one) for one in arguments if not one.startswith(_BOUND)],
+        "env": [variable for variable in listed if not _is_rook_only_variable(variable)],
+        "args": [_mask_scripts(flag) for flag in arguments if not flag.startswith(_BOUND)],
     }
 
 
@@ -133,7 +136,9 @@ def _without_admin_keyring(
     keyring, and that difference alone must not restart them.
     """
     return [
-        one for one in volumes_or_mounts or () if one["name"] != kubernetes_identity.ADMIN_KEYRING
+        entry
+        for entry in volumes_or_mounts or ()
+        if entry["name"] != kubernetes_identity.ADMIN_KEYRING
     ]
 
 
@@ -150,7 +155,7 @@ def _mask_scripts(value: Any) -> Any:  # noqa: ANN401 - JSON
     if isinstance(value, str):
         return "(a program)" if "\n" in value else value
     if hasattr(value, "items"):
-        return {key: _mask_scripts(one) for key, one in value.items()}
+        return {key: _mask_scripts(child) for key, child in value.items()}
     if isinstance(value, (list, tuple)):
-        return [_mask_scripts(one) for one in value]
+        return [_mask_scripts(child) for child in value]
     return value

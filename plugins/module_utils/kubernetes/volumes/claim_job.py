@@ -40,7 +40,7 @@ def name(claim: str) -> str:
 
 
 def job(
-    cluster: Cluster, order: Mapping[str, Any], claim: Mapping[str, Any], fsid: str, program: str
+    cluster: Cluster, request: Mapping[str, Any], claim: Mapping[str, Any], fsid: str, program: str
 ) -> Object:
     """Return the Job that creates an OSD on the given data PVC.
 
@@ -52,16 +52,16 @@ def job(
         "app": APP,
         "rook_cluster": cluster.namespace,
         kubernetes_volume_claims.OF_OSD: data,
-        kubernetes_volume_claims.SET: order["device_set"],
+        kubernetes_volume_claims.SET: request["device_set"],
     }
     notes = kubernetes_cluster.labels_or_annotations(cluster, "annotations", _KEY)
-    own = {kubernetes_cluster.RECORD: order["record"]}
-    own |= kubernetes_osd_encryption.annotation(order)
-    metadata = cluster.metadata(name(data), labels, own)
-    osd = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={order['device_class']}"]
-    pod = _pod(cluster, order, program, osd)
-    if order.get("key_store"):
-        pod = _with_encryption(cluster, pod, order, program, osd)
+    annotations = {kubernetes_cluster.RECORD: request["record"]}
+    annotations |= kubernetes_osd_encryption.annotation(request)
+    metadata = cluster.metadata(name(data), labels, annotations)
+    osd = [f"--fsid={fsid}", f"--uuid={uid}", f"--device-class={request['device_class']}"]
+    pod = _pod(cluster, request, program, osd)
+    if request.get("key_store"):
+        pod = _with_encryption(cluster, pod, request, program, osd)
     return {
         "apiVersion": "batch/v1",
         "kind": "Job",
@@ -74,8 +74,8 @@ def job(
     }
 
 
-def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str]) -> Object:
-    admin, claims = kubernetes_identity.ADMIN_KEYRING, order["volumes"]
+def _pod(cluster: Cluster, request: Mapping[str, Any], program: str, osd: list[str]) -> Object:
+    admin, claims = kubernetes_identity.ADMIN_KEYRING, request["volumes"]
     conf = [kubernetes_pod.mounts()[0], kubernetes_osd.admin_mount()]
     container = {
         **kubernetes_pod.container(cluster, "provision", conf),
@@ -83,11 +83,11 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str
         "command": ["python3", "-c", program],
         "args": [*osd, *(f"--{role}=/{claim}" for role, claim in sorted(claims.items()))],
         "volumeDevices": kubernetes_volume_claims.devices(claims),
-        "resources": kubernetes_pod.resources(cluster, _KEY) or order["resources"],
+        "resources": kubernetes_pod.resources(cluster, _KEY) or request["resources"],
         "terminationMessagePolicy": "FallbackToLogsOnError",
     }
     return {
-        **order["scheduling"],
+        **request["scheduling"],
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, _KEY),
         "restartPolicy": "Never",
@@ -102,7 +102,7 @@ def _pod(cluster: Cluster, order: Mapping[str, Any], program: str, osd: list[str
 
 
 def _with_encryption(
-    cluster: Cluster, pod: Object, order: Mapping[str, Any], program: str, osd: list[str]
+    cluster: Cluster, pod: Object, request: Mapping[str, Any], program: str, osd: list[str]
 ) -> Object:
     """Return the Job's pod spec, changed so that it creates an encrypted OSD.
 
@@ -110,13 +110,13 @@ def _with_encryption(
     privileged container. So an init container copies the device nodes into a shared folder.
     """
     (plain,), folder = pod["containers"], {"name": "bridge", "mountPath": "/mnt"}
-    mapper = kubernetes_osd_on_claims.device_mapper(cluster, order, folder)
-    own = kubernetes_osd_encryption.container(cluster, "prepare", order, folder, program)
+    mapper = kubernetes_osd_on_claims.device_mapper(cluster, request, folder)
+    encrypting = kubernetes_osd_encryption.container(cluster, "prepare", request, folder, program)
     container = {
-        **own,
+        **encrypting,
         **{field: plain[field] for field in ("name", "envFrom", "resources")},
-        "args": [*osd, *own["args"]],
-        "volumeMounts": [*plain["volumeMounts"], *own["volumeMounts"]],
+        "args": [*osd, *encrypting["args"]],
+        "volumeMounts": [*plain["volumeMounts"], *encrypting["volumeMounts"]],
     }
     nodes = {"name": folder["name"], "emptyDir": {"medium": "Memory"}}
     return {

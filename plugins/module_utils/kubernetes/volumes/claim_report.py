@@ -46,32 +46,33 @@ def report(api: Api, snapshot: kubernetes_daemons.Known) -> list[dict[str, Any]]
         for deployment in snapshot.daemons
         if kubernetes_daemons.kind_of(deployment) == "mon"
     }
-    claims = [one for one in api.list(kubernetes_volume_claims.KIND) if _owner(one, mons)]
-    roles = {one["metadata"]["name"]: kubernetes_volume_claims.role_of(one) for one in claims}
+    claims = [pvc for pvc in api.list(kubernetes_volume_claims.KIND) if _owner(pvc, mons)]
+    roles = {pvc["metadata"]["name"]: kubernetes_volume_claims.role_of(pvc) for pvc in claims}
     jobs = {
-        one["metadata"]["name"]: one for one in api.list("Job", kubernetes_volume_claims.OF_OSD)
+        job["metadata"]["name"]: job for job in api.list("Job", kubernetes_volume_claims.OF_OSD)
     }
     osds = {
-        kubernetes_daemons.claim_of(one): _osd_of_deployment(one, roles)
-        for one in snapshot.daemons
-        if kubernetes_daemons.kind_of(one) == "osd" and kubernetes_daemons.claim_of(one)
+        kubernetes_daemons.claim_of(deployment): _osd_of_deployment(deployment, roles)
+        for deployment in snapshot.daemons
+        if kubernetes_daemons.kind_of(deployment) == "osd"
+        and kubernetes_daemons.claim_of(deployment)
     }
     rotations = {
-        one["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]: one
-        for one in api.list(kubernetes_cluster.CRON_JOB, kubernetes_volume_claims.OF_OSD)
+        cron_job["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]: cron_job
+        for cron_job in api.list(kubernetes_cluster.CRON_JOB, kubernetes_volume_claims.OF_OSD)
     }
     return [
         {
-            **_owner(one, mons),
-            **_claim(one),
-            "osd": osds.get(name) or _parse(_notes(one).get(kubernetes_volume_claims.OSD)) or None,
+            **_owner(pvc, mons),
+            **_claim(pvc),
+            "osd": osds.get(name) or _parse(_notes(pvc).get(kubernetes_volume_claims.OSD)) or None,
             "rotation": kubernetes_key_rotation.report(rotations[name], list(jobs.values()))
             if name in rotations
             else None,
             "job": _job(job, snapshot, roles) if job else None,
         }
-        for one in claims
-        for name in [one["metadata"]["name"]]
+        for pvc in claims
+        for name in [pvc["metadata"]["name"]]
         for job in [jobs.get(kubernetes_claim_job.name(name))]
     ]
 
@@ -116,20 +117,23 @@ def _bytes(amounts: Object | None) -> int:
 
 def _parse(text: str | None) -> dict[str, Any]:
     try:
-        found = json.loads(text or "{}")
+        parsed = json.loads(text or "{}")
     except ValueError:
         return {}
-    return found if isinstance(found, dict) else {}
+    return parsed if isinstance(parsed, dict) else {}
 
 
 def _volumes(pod: Object, roles: Mapping[str, str]) -> dict[str, str]:
-    return {roles.get(one, "lost"): one for one in kubernetes_volume_claims.mounted_by(pod)}
+    return {
+        roles.get(pvc_name, "lost"): pvc_name
+        for pvc_name in kubernetes_volume_claims.mounted_by(pod)
+    }
 
 
 def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str, Any]:
     pod, labels = deployment["spec"]["template"]["spec"], deployment["metadata"]["labels"]
     variables, notes = kubernetes_daemons.environment_of(deployment), _notes(deployment)
-    words = (one for one in pod["containers"][0].get("args") or () if one.startswith(_LOCATION))
+    words = (word for word in pod["containers"][0].get("args") or () if word.startswith(_LOCATION))
     encrypted = labels.get("encrypted") == "true" or "-dmcrypt" in variables.get(
         "ROOK_BLOCK_PATH", ""
     )
@@ -150,7 +154,7 @@ def _osd_of_deployment(deployment: Object, roles: Mapping[str, str]) -> dict[str
 
 def _job(job: Object, snapshot: kubernetes_daemons.Known, roles: Mapping[str, str]) -> Object:
     uid = job["metadata"]["uid"]
-    pods = (one for one in snapshot.pods if _is_owned_by(one, uid))
+    pods = (pod for pod in snapshot.pods if _is_owned_by(pod, uid))
     pod: Object = next(pods, {})
     node = (pod.get("spec") or {}).get("nodeName") or ""
     return {
@@ -166,7 +170,7 @@ def _job(job: Object, snapshot: kubernetes_daemons.Known, roles: Mapping[str, st
 
 
 def _is_owned_by(pod: Object, uid: str) -> bool:
-    return any(one.get("uid") == uid for one in pod["metadata"].get("ownerReferences") or ())
+    return any(owner.get("uid") == uid for owner in pod["metadata"].get("ownerReferences") or ())
 
 
 def _progress(job: Object, status: Object) -> Object:
@@ -175,9 +179,9 @@ def _progress(job: Object, status: Object) -> Object:
         return _result(ended)
     if state.get("running"):
         return {"state": "running"}
-    if any((job.get("status") or {}).get(one) for one in ("failed", "succeeded")):
+    if any((job.get("status") or {}).get(ending) for ending in ("failed", "succeeded")):
         return {"state": "failed", "message": "its pod is gone"}
-    return {"state": "waiting", "message": next(_obstacles(status, state), "it has no pod")}
+    return {"state": "waiting", "message": next(_blockers(status, state), "it has no pod")}
 
 
 def _result(ended: Object) -> Object:
@@ -189,10 +193,10 @@ def _result(ended: Object) -> Object:
     return {"state": state, "message": said[-_LONGEST:] or str(ended.get("reason") or "")}
 
 
-def _obstacles(status: Object, state: Object) -> Iterator[str]:
-    for one in status.get("conditions") or ():
-        if one["type"] == "PodScheduled" and one["status"] == "False":
-            yield str(one.get("message") or one.get("reason"))[:_LONGEST]
+def _blockers(status: Object, state: Object) -> Iterator[str]:
+    for condition in status.get("conditions") or ():
+        if condition["type"] == "PodScheduled" and condition["status"] == "False":
+            yield str(condition.get("message") or condition.get("reason"))[:_LONGEST]
     if state.get("waiting"):
         yield str(state["waiting"].get("reason"))
     if status:
@@ -204,17 +208,21 @@ def free_classes(api: Api, hostname_label: str) -> dict[str, list[str]]:
 
     Only volumes that a mon can use are counted.
     """
-    found: dict[str, list[str]] = {}
-    for one in api.list("PersistentVolume"):
-        spec = one["spec"]
-        if (one.get("status") or {}).get("phase") == "Available" and spec["volumeMode"] != "Block":
+    classes_by_node: dict[str, list[str]] = {}
+    for volume in api.list("PersistentVolume"):
+        spec = volume["spec"]
+        if (volume.get("status") or {}).get("phase") == "Available" and spec[
+            "volumeMode"
+        ] != "Block":
             for node in _nodes_of_volume(spec, hostname_label):
-                found.setdefault(node, []).append(spec.get("storageClassName") or "")
-    return found
+                classes_by_node.setdefault(node, []).append(spec.get("storageClassName") or "")
+    return classes_by_node
 
 
 def _nodes_of_volume(spec: Object, label: str) -> Iterator[str]:
     terms = ((spec.get("nodeAffinity") or {}).get("required") or {}).get("nodeSelectorTerms")
-    for one in (one for term in terms or () for one in term.get("matchExpressions") or ()):
-        if one["key"] in (label, HOSTNAME_LABEL) and one["operator"] == "In":
-            yield from one["values"]
+    for expression in (
+        expression for term in terms or () for expression in term.get("matchExpressions") or ()
+    ):
+        if expression["key"] in (label, HOSTNAME_LABEL) and expression["operator"] == "In":
+            yield from expression["values"]

@@ -61,22 +61,22 @@ def cron_job(
     }
 
 
-def _pod(cluster: Cluster, order: Mapping[str, Any], program: str) -> Object:
+def _pod(cluster: Cluster, request: Mapping[str, Any], program: str) -> Object:
     """Return the pod spec of the key rotation Job.
 
     The pod runs on the same node as the OSD. It uses the device nodes in the OSD's folder.
     """
-    data = order["volumes"]["data"]
+    data = request["volumes"]["data"]
     folder = {"name": "bridge", "mountPath": "/var/lib/ceph/osd"}
-    on_node = f"{cluster.namespace_dir}/{data}/ceph-{order['id']}"
-    osd = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(order["id"]))}
+    on_node = f"{cluster.namespace_dir}/{data}/ceph-{request['id']}"
+    osd = {"matchLabels": kubernetes_cluster.selector(cluster, "osd", str(request["id"]))}
     beside = [{"labelSelector": osd, "topologyKey": cluster.hostname_label}]
-    container = kubernetes_osd_encryption.container(cluster, "rotate", order, folder, program)
+    container = kubernetes_osd_encryption.container(cluster, "rotate", request, folder, program)
     return {
         **kubernetes_pod.network(cluster),
         **kubernetes_scheduling.priority(cluster, "osd"),
         "affinity": {"podAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": beside}},
-        "tolerations": order["tolerations"],
+        "tolerations": request["tolerations"],
         "restartPolicy": "Never",
         "serviceAccountName": "rook-ceph-osd",
         "containers": [{**container, "resources": kubernetes_osd_encryption.FOR_PROGRAM}],
@@ -94,12 +94,12 @@ def report(live: Mapping[str, Any], jobs: Sequence[Mapping[str, Any]]) -> Object
     """
     claim = live["metadata"]["labels"][kubernetes_volume_claims.OF_OSD]
     ends = [
-        (job["metadata"]["creationTimestamp"], one["type"], job["metadata"]["name"])
+        (job["metadata"]["creationTimestamp"], condition["type"], job["metadata"]["name"])
         for job in jobs
         if {"app": APP, kubernetes_volume_claims.OF_OSD: claim}.items()
         <= job["metadata"]["labels"].items()
-        for one in (job.get("status") or {}).get("conditions") or ()
-        if one["type"] in ("Complete", "Failed") and one["status"] == "True"
+        for condition in (job.get("status") or {}).get("conditions") or ()
+        if condition["type"] in ("Complete", "Failed") and condition["status"] == "True"
     ]
     __, end, name = max(ends, default=("", "", ""))
     return {

@@ -89,7 +89,8 @@ def _template(api: Api, cluster: Cluster, node: str) -> Object | None:
     label, templates = kubernetes_volume_claims.mon_zones(cluster)
     nodes = api.node_labels().values() if templates else ()
     zone = next(
-        (one.get(label, "") for one in nodes if one.get(cluster.hostname_label) == node), ""
+        (labels.get(label, "") for labels in nodes if labels.get(cluster.hostname_label) == node),
+        "",
     )
-    found: Object | None = templates.get(zone, cluster.section("mon").get("volumeClaimTemplate"))
-    return found
+    template: Object | None = templates.get(zone, cluster.section("mon").get("volumeClaimTemplate"))
+    return template

@@ -45,7 +45,7 @@ def deployment(
     """Return the Deployment of an OSD on PVCs. `daemon["claim"]` describes the PVCs."""
     claim = daemon["claim"]
     data = claim["volumes"]["data"]
-    told = {
+    osd = {
         **daemon,
         "path": f"/mnt/{data}",
         "encrypted": bool(claim.get("key_store")),
@@ -54,7 +54,7 @@ def deployment(
         **({"conf_map": CONFIG_OVERRIDE} if claim["portable"] else {}),
     }
     node = data if claim["portable"] else claim["node"]
-    built = kubernetes_osd.deployment(cluster, told, fsid, node, programs)
+    built = kubernetes_osd.deployment(cluster, osd, fsid, node, programs)
     template = built["spec"]["template"]
     template["spec"] = _pod(cluster, template["spec"], claim, str(daemon["id"]))
     if claim.get("key_store"):
@@ -86,14 +86,16 @@ def _pod(cluster: Cluster, pod: Object, claim: Mapping[str, Any], osd: str) -> O
     dropped = (*_PLACEMENT, *(["nodeSelector"] if claim["portable"] else []))
     amounts = claim["settings"].get("resources") or {}
     first = [device_mapper(cluster, claim, bridge), *pod["initContainers"]]
-    daemon, *beside = (_with_bridge(one, bridge) for one in pod["containers"])
+    daemon, *beside = (_with_bridge(container, bridge) for container in pod["containers"])
     return {
         **{name: value for name, value in pod.items() if name not in dropped},
         **claim["scheduling"],
-        "initContainers": [{**_with_bridge(one, bridge), "resources": amounts} for one in first],
+        "initContainers": [
+            {**_with_bridge(container, bridge), "resources": amounts} for container in first
+        ],
         "containers": [{**_daemon_container(daemon, claim), "resources": amounts}, *beside],
         "volumes": [
-            *(one for one in pod["volumes"] if one["name"] not in _OF_DISKS),
+            *(volume for volume in pod["volumes"] if volume["name"] not in _OF_DISKS),
             *map(kubernetes_volume_claims.volume, sorted(claim["volumes"].values())),
             kubernetes_pod.host_path(bridge["name"], f"{cluster.namespace_dir}/{data}"),
         ],
@@ -135,20 +137,20 @@ def device_mapper(cluster: Cluster, osd: Mapping[str, Any], bridge: Object) -> O
 
 
 def _with_bridge(container: Object, bridge: Object) -> Object:
-    kept = (one for one in container["volumeMounts"] if one["name"] not in _OF_DISKS)
+    kept = (mount for mount in container["volumeMounts"] if mount["name"] not in _OF_DISKS)
     return {**container, "volumeMounts": [*kept, bridge]}
 
 
 def _daemon_container(container: Object, claim: Mapping[str, Any]) -> Object:
-    own = {
+    variables = {
         "ROOK_PVC_BACKED_OSD": "true",
         "ROOK_OSD_PVC_SIZE": claim["size"],
         "ROOK_TOPOLOGY_AFFINITY": claim["affinity"],
     }
-    kept = (one for one in container["env"] if one["name"] not in own)
+    kept = (variable for variable in container["env"] if variable["name"] not in variables)
     return {
         **container,
-        "env": [*kept, *({"name": name, "value": value} for name, value in own.items())],
+        "env": [*kept, *({"name": name, "value": value} for name, value in variables.items())],
         "args": [
             *container["args"],
             *map(arguments.in_pod, claim["settings"].get("arguments", ())),

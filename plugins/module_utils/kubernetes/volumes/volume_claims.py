@@ -46,7 +46,7 @@ def claim_id(device_set: str, template: str, index: object) -> str:
 def role_of(claim: Mapping[str, Any]) -> str:
     """Return the role of a device set's PVC: "data", "metadata" or "wal"."""
     labels = claim["metadata"].get("labels") or {}
-    ids = {claim_id(labels.get(SET, ""), one, labels.get(INDEX)): one for one in (METADATA, WAL)}
+    ids = {claim_id(labels.get(SET, ""), role, labels.get(INDEX)): role for role in (METADATA, WAL)}
     return ids.get(labels.get(ID, ""), DATA)
 
 
@@ -61,10 +61,10 @@ def for_osd(cluster: Cluster, device_set: str, index: int, template: Mapping[str
 
 def for_mon(cluster: Cluster, mon: str, template: Mapping[str, Any]) -> Object:
     given, spec = template.get("metadata") or {}, template.get("spec") or {}
-    own = kubernetes_cluster.labels(cluster, "mon", mon)
+    mon_labels = kubernetes_cluster.labels(cluster, "mon", mon)
     metadata = {
         "name": kubernetes_cluster.deployment_name("mon", mon),
-        "labels": {**(given.get("labels") or {}), **own},
+        "labels": {**(given.get("labels") or {}), **mon_labels},
         "annotations": _annotations(template),
     }
     amounts = spec.get("resources") or {}
@@ -113,7 +113,9 @@ def with_note(live: Mapping[str, Any], fsid: str, osd: Mapping[str, Any] | None)
 
 def without_cluster_as_owner(live: Mapping[str, Any]) -> Object:
     metadata = live["metadata"]
-    owners = [one for one in metadata.get("ownerReferences") or () if one["kind"] != "CephCluster"]
+    owners = [
+        owner for owner in metadata.get("ownerReferences") or () if owner["kind"] != "CephCluster"
+    ]
     changed = {"ownerReferences": owners} if metadata.get("ownerReferences") else {}
     return {**live, "metadata": {**metadata, **changed}}
 
@@ -125,8 +127,8 @@ def as_owner(claim: Mapping[str, Any]) -> Object:
 
 def mounted_by(pod: Mapping[str, Any]) -> list[str]:
     """Return the names of the PVCs that a pod spec uses."""
-    sources = (one.get("persistentVolumeClaim") for one in pod.get("volumes") or ())
-    return [str(one["claimName"]) for one in sources if one]
+    sources = (volume.get("persistentVolumeClaim") for volume in pod.get("volumes") or ())
+    return [str(source["claimName"]) for source in sources if source]
 
 
 def volume(claim: str, name: str = "") -> Object:
@@ -145,10 +147,10 @@ def mon_zones(cluster: Cluster) -> tuple[str, Object]:
     """
     section = cluster.section("mon", "stretchCluster") or cluster.section("mon")
     zones = (
-        one for one in section.get("zones") or () if one.get("volumeClaimTemplate") is not None
+        zone for zone in section.get("zones") or () if zone.get("volumeClaimTemplate") is not None
     )
     label = section.get("failureDomainLabel") or "topology.kubernetes.io/zone"
-    return label, {one.get("name"): one["volumeClaimTemplate"] for one in zones}
+    return label, {zone.get("name"): zone["volumeClaimTemplate"] for zone in zones}
 
 
 def are_wanted_for_mons(cluster: Cluster) -> bool:

@@ -507,7 +507,7 @@ def test_an_equal_amount_in_another_form_changes_nothing(memory):
     [("4Gi", "6210e086b39f81fc"), ("4096Mi", "820527b56f591ade"), (4294967296, "46d315647a9e7e5d")],
 )
 def test_the_hash_of_an_earlier_release_stays_valid(memory, released):
-    assert kubernetes_pod.settings_hash(with_memory(memory), "mon", held=released) == released
+    assert kubernetes_pod.settings_hash(with_memory(memory), "mon", existing=released) == released
 
 
 KEY = f"sha256:{'ab' * 32}"
