@@ -13,15 +13,15 @@
       ceph_orchestrator.ceph.ceph_osd_ok_to_stop_info:
         fsid: "{{ ceph_fsid }}"
         osds: "{{ upgrade_consent_osds }}"
-      register: _upgrade_consent
+      register: _upgrade_ok_to_stop
       delegate_to: "{{ ceph_admin_host }}"
       run_once: true
       when: upgrade_consent_osds | length > 0
 
     - name: Stop unless Ceph allows the restart
       ansible.builtin.fail:
-        msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_consent.reason }}"
-      when: upgrade_consent_osds | length > 0 and not _upgrade_consent.ok
+        msg: "no OSD is restarted: {{ upgrade_daemons | join(', ') }}: {{ _upgrade_ok_to_stop.reason }}"
+      when: upgrade_consent_osds | length > 0 and not _upgrade_ok_to_stop.ok
 
     - name: Wait until the quorum can do without the mon
       ceph_orchestrator.ceph.ceph_restart:

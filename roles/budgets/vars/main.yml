@@ -1,5 +1,6 @@
 ---
-_budgets_flagged: "{{ [budgets_draining] if budgets_noout and budgets_draining | length > 0 else [] }}"
+# The CRUSH buckets that get the flag noout: the failure domain that is being drained, if any.
+_budgets_noout_buckets: "{{ [budgets_draining] if budgets_noout and budgets_draining | length > 0 else [] }}"
 
 _budgets_service:
   name: budgets

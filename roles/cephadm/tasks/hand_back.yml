@@ -4,14 +4,14 @@
     fsid: "{{ ceph_fsid }}"
     state: parted
     services: "{{ cephadm_services }}"
-  register: _cephadm_parted
+  register: _cephadm_split_conf
   no_log: true
 
 - name: Store the options that cephadm would drop
   ceph_orchestrator.ceph.ceph_cephadm:
     fsid: "{{ ceph_fsid }}"
     state: configured
-    settings: "{{ ansible_play_hosts | map('extract', hostvars, ['_cephadm_parted', 'settings']) | combine }}"
+    settings: "{{ ansible_play_hosts | map('extract', hostvars, ['_cephadm_split_conf', 'settings']) | combine }}"
   delegate_to: "{{ ceph_admin_host }}"
   run_once: true
   no_log: true

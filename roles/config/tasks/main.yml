@@ -2,15 +2,15 @@
 - name: Keep the cluster's settings
   ceph_orchestrator.ceph.ceph_config:
     fsid: "{{ ceph_fsid | default('') }}"
-    settings: "{{ _config_all }}"
+    settings: "{{ _config_changes }}"
     record: true
   delegate_to: "{{ _config_admin_host }}"
   run_once: true
-  when: _config_all | length > 0
+  when: _config_changes | length > 0
   tags: config_run
 
 - name: Set secret settings and users
-  when: _config_hidden | length > 0
+  when: _config_secret_entries | length > 0
   tags: config_run
   block:
     - name: Set the secret settings

@@ -4,9 +4,9 @@ _crash_user: {entity: client.crash, caps: {mon: allow profile crash, mgr: allow 
 
 # The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
 # set for this host alone, the default of the others is `present`.
-_crash_others: "{{ 'present' if 'crash_state' in hostvars[inventory_hostname] else crash_state }}"
+_crash_default_state: "{{ 'present' if 'crash_state' in hostvars[inventory_hostname] else crash_state }}"
 _crash_states: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_others) }}
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='crash_state', default=_crash_default_state) }}
 
 _crash_keyring:
   entity: "{{ _crash_user.entity }}"

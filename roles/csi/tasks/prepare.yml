@@ -5,7 +5,7 @@
     - name: Make the drivers' users in Ceph
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ _csi_wanted }}"
+        users: "{{ _csi_users }}"
         ciphers: "{{ csi_ciphers }}"
       register: _csi_auth
       delegate_to: "{{ _cluster_admin_host }}"
@@ -19,7 +19,7 @@
         rolespec_validate: false
       vars:
         daemon_keyrings: >-
-          {{ _csi_named | ceph_orchestrator.ceph.filled(_csi_keyring)
+          {{ _csi_keyring_users | ceph_orchestrator.ceph.filled(_csi_keyring)
              | ceph_orchestrator.ceph.with_keys(_csi_keys) }}
 
     - name: Remove the drivers' oldest users

@@ -4,7 +4,7 @@
     cluster: "{{ daemon_cluster }}"
     node: "{{ inventory_hostname }}"
     conf: "{{ daemon_conf }}"
-    files: "{{ daemon_files + [_daemon_watcher, _daemon_encryption] }}"
+    files: "{{ daemon_files + [_daemon_mgr_watcher_file, _daemon_encryption_file] }}"
     daemons: "{{ daemon_instances }}"
     descriptions: "{{ ceph_descriptions | default(omit) }}"
     wait: "{{ daemon_start_timeout }}"

@@ -7,7 +7,7 @@
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"
         fsid: "{{ daemon_fsid }}"
-      register: _daemon_whose
+      register: _daemon_stored_identity
       delegate_to: "{{ ceph_admin_host }}"
       no_log: true
 
@@ -17,7 +17,7 @@
         root: /rook-data
         namespace: "{{ daemon_cluster.metadata.namespace }}"
         fsid: "{{ daemon_fsid }}"
-        mon_key: "{{ _daemon_whose.mon_key }}"
+        mon_key: "{{ _daemon_stored_identity.mon_key }}"
       no_log: true
 
     - name: Remove this node's mons from the namespace
@@ -25,7 +25,7 @@
         cluster: "{{ daemon_cluster }}"
         node: "{{ inventory_hostname }}"
         fsid: "{{ daemon_fsid }}"
-        daemons: "{{ _daemon_whose.mons | ceph_orchestrator.ceph.filled(_daemon_forgotten) }}"
+        daemons: "{{ _daemon_stored_identity.mons | ceph_orchestrator.ceph.filled(_daemon_absent_mon) }}"
       delegate_to: "{{ ceph_admin_host }}"
       throttle: 1
   rescue:

@@ -13,14 +13,14 @@
   ignore_unreachable: true
 
 - name: Go on without the hosts that gave no answer
-  when: _daemon_own_silence | length > 0
+  when: _daemon_failed_queries | length > 0
   block:
     - name: Let Ansible count the host as unreachable
       ansible.builtin.ping:
 
     - name: Report why the host gave no answer
       ansible.builtin.fail:
-        msg: "its mons and mgrs are unknown: {{ _daemon_own_silence[0].msg }}"
+        msg: "its mons and mgrs are unknown: {{ _daemon_failed_queries[0].msg }}"
 
 - name: Name the daemons
   ansible.builtin.import_tasks: names.yml

@@ -1,12 +1,14 @@
 ---
+# Templates. The filter `filled` replaces each `{name}` by the value of that field in an entry.
 _daemon_name: {type: "{type}", id: "{id}"}
 _daemon_mon: {name: "{name}", host: "{host}", address: "{address}"}
-_daemon_forgotten: {type: mon, id: "{id}", state: absent, data: delete}
+_daemon_absent_mon: {type: mon, id: "{id}", state: absent, data: delete}
 _daemon_keyring: {entity: "{entity}", key: "{key}", state: "{state}"}
-_daemon_watcher:
+# Programs that run in pods. That for encryption is only read if a daemon is on a PVC.
+_daemon_mgr_watcher_file:
   path: watch-active
   content: "{{ lookup('ansible.builtin.file', 'ceph_mgr_watch_active.py', rstrip=false) }}"
-_daemon_encryption:
+_daemon_encryption_file:
   path: encryption
   content: >-
     {{ lookup('ceph_orchestrator.ceph.encryption_program')
@@ -16,8 +18,10 @@ _daemon_encryption:
 _daemon_mon_hosts: >-
   {{ ceph_mons | map(attribute='host') | list if ceph_mons is defined else groups.mons | default([]) }}
 _daemon_asked_hosts: "{{ (_daemon_mon_hosts + daemon_mgr_hosts + [ceph_admin_host | default('')]) | select | unique }}"
+# Maps each mon host to its `ansible_host`, or to an empty text.
 _daemon_mon_group: >-
   {{ dict(_daemon_mon_hosts
           | zip(_daemon_mon_hosts | map('extract', hostvars) | map(attribute='ansible_host', default=''))) }}
-_daemon_own_silence: >-
+# The result of the query of this host, if it has failed.
+_daemon_failed_queries: >-
   {{ _daemon_answers.results | selectattr('_daemon_host', 'eq', inventory_hostname) | rejectattr('mons', 'defined') }}

@@ -6,9 +6,9 @@ _exporter_user:
 
 # The user is made once for all hosts, if any of them needs it. The first host may have `absent`. If the value is
 # set for this host alone, the default of the others is `present`.
-_exporter_others: "{{ 'present' if 'exporter_state' in hostvars[inventory_hostname] else exporter_state }}"
+_exporter_default_state: "{{ 'present' if 'exporter_state' in hostvars[inventory_hostname] else exporter_state }}"
 _exporter_states: >-
-  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_others) }}
+  {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='exporter_state', default=_exporter_default_state) }}
 
 _exporter_keyring:
   entity: "{{ _exporter_user.entity }}"

@@ -14,4 +14,4 @@
     question: "{{ facts_question }}"
     runtime: "{{ ceph_runtime | default(omit) }}"
     speaks: "{{ facts_speaks }}"
-  register: _facts_seen
+  register: _facts_gathered

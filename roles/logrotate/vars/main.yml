@@ -2,13 +2,14 @@
 # Since 3.21 logrotate has the option ignoreduplicates. An older one reports an error each day for a file with this
 # option, or with logs that the packaged rules name too. On such a host our rules are in a file that the host's own
 # rotation does not read.
-_logrotate_shared: /etc/logrotate.d/00-ceph-orchestrator
-_logrotate_own: /var/lib/ceph-orchestrator/logrotate.conf
+_logrotate_shared_path: /etc/logrotate.d/00-ceph-orchestrator
+_logrotate_private_path: /var/lib/ceph-orchestrator/logrotate.conf
+# The first version number in the output. Without one, we assume a new logrotate.
 _logrotate_version: >-
-  {{ (_logrotate_said.stdout | default('') ~ _logrotate_said.stderr | default(''))
+  {{ (_logrotate_version_output.stdout | default('') ~ _logrotate_version_output.stderr | default(''))
      | regex_search('(?<![0-9])[0-9]+[.][0-9]+') | default('3.21', true) }}
-_logrotate_ignores: "{{ _logrotate_version is version('3.21', '>=') }}"
-_logrotate_path: "{{ _logrotate_shared if _logrotate_ignores else _logrotate_own }}"
+_logrotate_has_ignoreduplicates: "{{ _logrotate_version is version('3.21', '>=') }}"
+_logrotate_path: "{{ _logrotate_shared_path if _logrotate_has_ignoreduplicates else _logrotate_private_path }}"
 
 _logrotate_daemons: [ceph-mon, ceph-mgr, ceph-mds, ceph-osd, ceph-fuse, radosgw, rbd-mirror, cephfs-mirror]
 
@@ -21,7 +22,7 @@ _logrotate_rules: |
       rotate 7
       {{ logrotate_periodicity }}
       maxsize {{ logrotate_max_size_mb }}M
-      {{ 'ignoreduplicates' if _logrotate_ignores else '' }}
+      {{ 'ignoreduplicates' if _logrotate_has_ignoreduplicates else '' }}
       compress
       sharedscripts
       postrotate

@@ -15,5 +15,6 @@ _mds_description:
   data_dir: /var/lib/ceph/mds/ceph-{id}
 _mds_instances: "{{ mds_daemons | ceph_orchestrator.ceph.daemon_descriptions(_mds_description) }}"
 
+# Templates for what is removed: an MDS, and one of its options.
 _mds_absent: {type: mds, id: "{id}", data: delete, state: absent, data_dir: "/var/lib/ceph/mds/ceph-{id}"}
 _mds_absent_setting: {section: "{section}", name: "{name}", state: absent}

@@ -21,6 +21,7 @@ _mgr_description:
 
 _mgr_secrets: "{{ lookup('ceph_orchestrator.ceph.secrets', named_in=mgr_dashboard, required=true) }}"
 _mgr_password: "{{ mgr_dashboard.password | default(none) | ceph_orchestrator.ceph.secret_value(_mgr_secrets) }}"
+# The mgrs that have not come up in time.
 _mgr_missing: "{{ [] if ansible_check_mode else _mgr_ready.missing | default([]) }}"
 _mgr_instances: "{{ _mgr_daemons | ceph_orchestrator.ceph.daemon_descriptions(_mgr_description) }}"
 

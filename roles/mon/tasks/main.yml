@@ -30,7 +30,7 @@
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _mon_identity.fsid }}"
     wait: 0
-  register: _mon_seen
+  register: _mon_current_monmap
   delegate_to: "{{ _mon_identity.seed | default(_cluster_quorum_host, true) }}"
   when: _mon_joining
   tags: mon_prepare

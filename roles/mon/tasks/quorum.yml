@@ -4,7 +4,7 @@
     fsid: "{{ _mon_identity.fsid }}"
     mons: "{{ _mon_members | ceph_orchestrator.ceph.present_mons(mon_readdressed) }}"
     wait: "{{ mon_quorum_timeout }}"
-  register: _mon_spoken
+  register: _mon_monmap_change
   delegate_to: "{{ _cluster_quorum_host }}"
   run_once: true
   when: mon_readdressed | length > 0

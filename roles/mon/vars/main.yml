@@ -1,4 +1,5 @@
 ---
+# All mons with their addresses, those of this host, and those that this run handles on this host.
 _mon_members: "{{ _cluster_mons | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}"
 _mon_here: "{{ _mon_members | selectattr('host', 'eq', inventory_hostname) | list }}"
 _mon_daemons: "{{ mon_daemons | default([] if ceph_targets is defined else _mon_here) }}"
@@ -16,6 +17,7 @@ _mon_given_identity:
   mon_key: "{{ ceph_mon_key | default('') }}"
   admin_key: "{{ ceph_admin_key | default('') }}"
 
+# Only a new cluster gets the initial settings. Later runs do not remove them.
 _mon_first_settings: >-
   {{ (mon_initial_settings if _mon_identity.new else []) | ceph_orchestrator.ceph.owned_by_nobody }}
 _mon_settings: "{{ _mon_first_settings + config_settings | default([]) }}"
@@ -23,7 +25,7 @@ _mon_settings: "{{ _mon_first_settings + config_settings | default([]) }}"
 # Mons to make on this host, and the monmap with which they start.
 _mon_missing: "{{ _mon_daemons | map(attribute='id') | difference(daemon_identity.mons | map(attribute='id')) }}"
 _mon_joining: "{{ not _mon_identity.new and _mon_missing | length > 0 }}"
-_mon_monmap: "{{ (_mon_seen.mons | ceph_orchestrator.ceph.mon_members) if _mon_joining else _mon_members }}"
+_mon_monmap: "{{ (_mon_current_monmap.mons | ceph_orchestrator.ceph.mon_members) if _mon_joining else _mon_members }}"
 
 _mon_conf:
   global:
@@ -40,13 +42,15 @@ _mon_handled: "{{ (_mon_planned if ceph_targets is defined else _cluster_mons) |
 _mon_present: >-
   {{ _mon_members | selectattr('host', 'in', ansible_play_hosts) | selectattr('name', 'in', _mon_handled) | list }}
 # If a mon with new addresses is not in quorum yet, the next run notices it.
-_mon_awaited: "{{ _mon_present | map(attribute='name') | difference(_mon_spoken.outside | default([])) }}"
+_mon_awaited: "{{ _mon_present | map(attribute='name') | difference(_mon_monmap_change.outside | default([])) }}"
+# The mons that have not joined the quorum in time.
 _mon_outside_ids: "{{ _mon_ready.missing | map('regex_replace', '^mon[.]', '') }}"
 _mon_outside: "{{ _mon_names | selectattr('id', 'in', _mon_outside_ids) | list }}"
 _mon_addressed: >-
   {{ _mon_daemons | ceph_orchestrator.ceph.with_addrs
      | ceph_orchestrator.ceph.addressed(daemon_addresses.mons | default({})) }}
 
+# A template for a mon that is removed. `{id}` and `{data}` are replaced by its values.
 _mon_absent:
   type: mon
   id: "{id}"

@@ -3,13 +3,13 @@
 - name: Remove one object store
   vars:
     _object_stores_gone:
-      - name: "{{ _object_stores_one.name }}"
-        pools: "{{ _object_stores_one.pools | default([]) }}"
-        shared_pool: "{{ _object_stores_one.shared_pool | default('') }}"
-        realm: "{{ _object_stores_one.realm | default('') }}"
-        zonegroup: "{{ _object_stores_one.zonegroup | default('') }}"
-        zone: "{{ _object_stores_one.zone | default('') }}"
-    _object_stores_gateways: "{{ _object_stores_one.gateways | default([]) }}"
+      - name: "{{ _object_stores_store.name }}"
+        pools: "{{ _object_stores_store.pools | default([]) }}"
+        shared_pool: "{{ _object_stores_store.shared_pool | default('') }}"
+        realm: "{{ _object_stores_store.realm | default('') }}"
+        zonegroup: "{{ _object_stores_store.zonegroup | default('') }}"
+        zone: "{{ _object_stores_store.zone | default('') }}"
+    _object_stores_gateways: "{{ _object_stores_store.gateways | default([]) }}"
   block:
     # In check mode the module only looks. While the gateways run, users can still empty their buckets.
     - name: Refuse to remove an object store that has buckets
@@ -30,7 +30,7 @@
       vars:
         daemon_fsid: "{{ ceph_fsid | default('') }}"
         daemon_removed: >-
-          {{ _object_stores_gateways | ceph_orchestrator.ceph.daemon_descriptions(_object_stores_gateway) }}
+          {{ _object_stores_gateways | ceph_orchestrator.ceph.daemon_descriptions(_object_stores_absent_gateway) }}
 
     - name: Remove its realm, its zone and its pools
       ceph_orchestrator.ceph.ceph_object_store:
@@ -38,7 +38,7 @@
         removed: "{{ _object_stores_gone }}"
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
-      when: _object_stores_one.zone is not defined
+      when: _object_stores_store.zone is not defined
 
     # This comes last: as long as a user is there, something of the store is left.
     - name: Remove the users of its RGWs, and their options
@@ -49,15 +49,15 @@
       when: _object_stores_gateways | length > 0 and inventory_hostname == ansible_play_hosts[0]
       vars:
         rgw_removed: "{{ _object_stores_gateways }}"
-        rgw_removed_settings: "{{ _object_stores_one.settings | default([]) }}"
+        rgw_removed_settings: "{{ _object_stores_store.settings | default([]) }}"
 
     - name: Forget that it served a zone
       ceph_orchestrator.ceph.ceph_object_store:
         fsid: "{{ ceph_fsid | default('') }}"
-        forgotten: ["{{ _object_stores_one.name }}"]
+        forgotten: ["{{ _object_stores_store.name }}"]
       delegate_to: "{{ _cluster_admin_host }}"
       run_once: true
-      when: _object_stores_one.zone is defined
+      when: _object_stores_store.zone is defined
   rescue:
     - name: Note what keeps the object store
       ansible.builtin.set_fact:

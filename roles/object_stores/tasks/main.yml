@@ -38,8 +38,8 @@
   ansible.builtin.include_tasks: absent.yml
   loop: "{{ object_stores_removed }}"
   loop_control:
-    loop_var: _object_stores_one
-    label: "{{ _object_stores_one.name }}"
+    loop_var: _object_stores_store
+    label: "{{ _object_stores_store.name }}"
   tags: object_stores_run
 
 - name: Report what has failed, and what keeps object stores

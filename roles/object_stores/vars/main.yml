@@ -1,5 +1,6 @@
 ---
-_object_stores_gateway:
+# A template for a gateway that is removed. `{id}` is replaced by its id.
+_object_stores_absent_gateway:
   type: rgw
   id: "{id}"
   data: delete

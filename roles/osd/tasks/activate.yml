@@ -3,10 +3,10 @@
 - name: Check which stopped OSDs the cluster still has
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_work.stopped | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait) }}"
+    osds: "{{ _osd_work.stopped | ceph_orchestrator.ceph.booting | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
     wait: 0
     fail: false
-  register: _osd_known
+  register: _osd_stopped_check
   delegate_to: "{{ _cluster_quorum_host }}"
   when: _osd_work.stopped | length > 0
 
@@ -15,7 +15,7 @@
   ceph_orchestrator.ceph.ceph_osd_weight:
     fsid: "{{ _osd_fsid }}"
     osds: "{{ _osd_work.weighted | ceph_orchestrator.ceph.filled(_osd_weight) }}"
-    crush_location: "{{ osd_first_place | default(osd_crush_location | default(_osd_own_location)) }}"
+    crush_location: "{{ osd_first_place | default(osd_crush_location | default(_osd_default_location)) }}"
   delegate_to: "{{ _cluster_quorum_host }}"
   when: _osd_work.weighted | length > 0 and _osd_fsid | length > 0
 
@@ -53,7 +53,7 @@
 - name: Wait until the OSDs are up
   ceph_orchestrator.ceph.ceph_ready_info:
     fsid: "{{ _osd_fsid }}"
-    osds: "{{ _osd_awaited | ceph_orchestrator.ceph.filled(_osd_wait) }}"
+    osds: "{{ _osd_awaited | ceph_orchestrator.ceph.filled(_osd_wait_template) }}"
     wait: "{{ osd_up_timeout }}"
     fail: false
   register: _osd_ready

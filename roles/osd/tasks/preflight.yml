@@ -15,5 +15,5 @@
   check_mode: true
   diff: false
   changed_when: false
-  register: _osd_look
+  register: _osd_scan
   when: osd_look_first or not _osd_any_blank

@@ -22,7 +22,7 @@
         allow_loop_devices: "{{ ceph_allow_loop_devices | default(false) }}"
       register: _osd_made
       no_log: true
-      when: _osd_look.blank | default(['?']) | length > 0 or _osd_look.unfinished | length > 0
+      when: _osd_scan.blank | default(['?']) | length > 0 or _osd_scan.unfinished | length > 0
   rescue:
     - name: Report why no OSD was made
       ansible.builtin.fail:

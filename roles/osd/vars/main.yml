@@ -1,8 +1,9 @@
 ---
 # If the supervisor gave the mons their addresses, only the cluster knows them.
-_osd_met: "{{ _osd_cluster.mons | default([]) | ceph_orchestrator.ceph.mon_members }}"
+_osd_monmap_mons: "{{ _osd_cluster.mons | default([]) | ceph_orchestrator.ceph.mon_members }}"
 _osd_mons: >-
-  {{ _cluster_mons | ceph_orchestrator.ceph.addressed(dict(_osd_met | map(attribute='id') | zip(_osd_met))) }}
+  {{ _cluster_mons
+     | ceph_orchestrator.ceph.addressed(dict(_osd_monmap_mons | map(attribute='id') | zip(_osd_monmap_mons))) }}
 
 _osd_fsid: "{{ ceph_fsid | default(_osd_cluster.fsid, true) }}"
 _osd_conf:
@@ -14,25 +15,28 @@ _osd_conf:
   osd:
     crush_location: "{{ osd_crush_location | default('') | ceph_orchestrator.ceph.crush_location }}"
 # Ceph's default place. It is not written into ceph.conf: there it would replace settings of the mons, and a hook.
-_osd_own_location: "root=default host={{ inventory_hostname_short }}"
+_osd_default_location: "root=default host={{ inventory_hostname_short }}"
 
 # Whether any host of the play may have a device to prepare.
-_osd_looks: "{{ ansible_play_hosts | map('extract', hostvars, '_osd_look') }}"
-_osd_blank: "{{ _osd_looks | map(attribute='blank', default=[]) | flatten }}"
+_osd_scans: "{{ ansible_play_hosts | map('extract', hostvars, '_osd_scan') }}"
+_osd_blank: "{{ _osd_scans | map(attribute='blank', default=[]) | flatten }}"
 _osd_listed: "{{ ansible_play_hosts | map('extract', hostvars) | map(attribute='osd_devices', default=[]) | flatten }}"
-_osd_unfinished: "{{ _osd_looks | map(attribute='unfinished', default=[]) | flatten }}"
+_osd_unfinished: "{{ _osd_scans | map(attribute='unfinished', default=[]) | flatten }}"
 _osd_any_blank: "{{ ((_osd_blank + _osd_unfinished) if osd_look_first else _osd_listed) | length > 0 }}"
 
 # The OSDs on the host after the preparation, and what to do with them.
 _osd_result: >-
-  {{ {'osds': osd_claimed, 'refused': []} if osd_claimed else _osd_made if _osd_made.osds is defined else _osd_look }}
+  {{ {'osds': osd_claimed, 'refused': []} if osd_claimed else _osd_made if _osd_made.osds is defined else _osd_scan }}
+# Sorts the OSDs into lists such as `run`, `stopped` and `restarted`; see the filter `osd_work`.
 _osd_work: >-
   {{ _osd_result.osds | ceph_orchestrator.ceph.classed(osd_resources, osd_known_classes)
      | ceph_orchestrator.ceph.osd_work(
          ignored=osd_ignored_uuids, restarts=osd_restarts, rekeyed=osd_rekeyed, renewed=osd_renewed,
-         unknown=_osd_known.unknown_osds | default([]), kept=daemon_kept.daemons | default([])) }}
+         unknown=_osd_stopped_check.unknown_osds | default([]), kept=daemon_kept.daemons | default([])) }}
+# The OSDs that must come up. One that was restarted counts only after a new boot.
 _osd_awaited: >-
-  {{ _osd_work.run | ceph_orchestrator.ceph.booting(_osd_work.restarted, _osd_consent.booted | default({})) }}
+  {{ _osd_work.run | ceph_orchestrator.ceph.booting(_osd_work.restarted, _osd_ok_to_stop.booted | default({})) }}
+# What the OSDs still lack after the wait; see the filter `osd_outcome`.
 _osd_outcome: >-
   {{ _osd_work | ceph_orchestrator.ceph.osd_outcome(
        mapped=_osd_ready.osds | default([]), class_update=osd_class_update,
@@ -66,9 +70,11 @@ _osd_user:
 _osd_keyring: {entity: "osd.{id}", path: "/var/lib/ceph/osd/ceph-{id}/keyring"}
 _osd_kept_keyring: {entity: "osd.{id}", path: "/var/lib/ceph/osd/ceph-{id}/keyring.{uuid}"}
 
+# Templates for the arguments of modules.
+# The filter `filled` replaces each `{name}` by the value of that field in an entry.
 _osd_class: {id: "{id}", device_class: "{device_class}"}
 _osd_weight: {id: "{id}", initial_weight: "{initial_weight}", primary_affinity: "{primary_affinity}"}
-_osd_wait: {id: "{id}", uuid: "{uuid}", path: "{path}", joined: "{new}", booted_after: "{booted_after}"}
+_osd_wait_template: {id: "{id}", uuid: "{uuid}", path: "{path}", joined: "{new}", booted_after: "{booted_after}"}
 
 # One description for all OSDs of a host. `{id}`, `{uuid}` and `{path}` are replaced by each OSD's own values.
 _osd_activate: /usr/local/libexec/ceph-orchestrator/ceph-osd-activate

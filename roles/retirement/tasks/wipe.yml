@@ -9,5 +9,5 @@
 - name: Note that they are wiped
   ceph_orchestrator.ceph.ceph_retirement:
     fsid: "{{ ceph_fsid }}"
-    orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped) }}"
+    orders: "{{ retirement_wiped | ceph_orchestrator.ceph.filled(_retirement_wiped_template) }}"
   delegate_to: "{{ _cluster_admin_host }}"

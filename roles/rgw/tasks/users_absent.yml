@@ -11,7 +11,7 @@
     - name: Remove the users
       ceph_orchestrator.ceph.ceph_auth:
         fsid: "{{ ceph_fsid | default('') }}"
-        users: "{{ rgw_removed | ceph_orchestrator.ceph.filled(_rgw_former) }}"
+        users: "{{ rgw_removed | ceph_orchestrator.ceph.filled(_rgw_absent_user) }}"
       delegate_to: "{{ _cluster_quorum_host }}"
       no_log: true
   rescue:

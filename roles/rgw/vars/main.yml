@@ -23,6 +23,7 @@ _rgw_description:
   restart_on: "{settings}"
 _rgw_instances: "{{ _rgw_daemons | ceph_orchestrator.ceph.daemon_descriptions(_rgw_description) }}"
 
+# Templates for what is removed: a gateway, its Ceph user, and one of its options.
 _rgw_absent: {type: rgw, data: delete, state: absent, data_dir: "/var/lib/ceph/radosgw/ceph-rgw.{id}"}
-_rgw_former: {entity: "client.rgw.{id}", state: absent}
+_rgw_absent_user: {entity: "client.rgw.{id}", state: absent}
 _rgw_absent_setting: {section: "{section}", name: "{name}", state: absent}

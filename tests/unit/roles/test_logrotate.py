@@ -14,7 +14,7 @@ ROLE = Path(__file__).resolve().parents[3] / "roles" / "logrotate"
 def filled_in(said, tmp_path):
     """Return the role's only file for a host where `logrotate --version` printed `said`."""
     given = tmp_path / "given.json"
-    given.write_text(json.dumps({"_logrotate_said": {"stdout": "", "stderr": said}}))
+    given.write_text(json.dumps({"_logrotate_version_output": {"stdout": "", "stderr": said}}))
     ansible = Path(sys.executable).with_name("ansible")
     words = ("localhost", "-c", "local", "-m", "debug", "-a", "var=_logrotate_service.files[0]")
     files = (ROLE / "defaults" / "main.yml", ROLE / "vars" / "main.yml", given)
